@@ -44,7 +44,7 @@ var errPostgresBackup = errors.New("this room's database is PostgreSQL: back tha
 
 // Run writes a backup of the room.
 func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
-	if id, err := postgres.ReadMarker(c.DataDir); err != nil || id != "" {
+	if id, err := postgres.ReadRoomMarkerFile(c.DataDir); err != nil || id != "" {
 		return errors.Join(err, errPostgresBackup)
 	}
 	r, err := backup.WriteFile(ctx, c.DataDir, c.OutputFile)
@@ -52,7 +52,7 @@ func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	var b strings.Builder
-	if r.VoteWasOpen {
+	if r.SecretVoteWasOpen {
 		b.WriteString("A secret vote is open: its ballots are not in this backup. Make another one after the vote.\n")
 	}
 	if r.BallotsDamaged {
@@ -126,7 +126,7 @@ func (f recoveryKeyFlag) withExtractedBackup(ctx context.Context, path string, o
 	if err != nil {
 		return err
 	}
-	return errors.Join(b.WithFolder(ctx, use), b.Close())
+	return errors.Join(b.WithExtractedDataDir(ctx, use), b.Close())
 }
 
 // isInteractive reports whether a person is at the terminal.
@@ -169,7 +169,7 @@ func (c restoreCommand) Run(ctx context.Context, out io.Writer) (err error) {
 		if c.DataDir == "" {
 			return errors.New("name the data folder to restore into: --data DIR")
 		}
-		if err := backup.CheckEmpty(c.DataDir); err != nil {
+		if err := backup.CheckDataDirEmpty(c.DataDir); err != nil {
 			return err
 		}
 	}
@@ -182,7 +182,7 @@ func (c restoreCommand) Run(ctx context.Context, out io.Writer) (err error) {
 	if locked && !c.CheckOnly {
 		return fmt.Errorf("%w with the key %s", backup.ErrKeyRequired, b.KeyID)
 	}
-	b.SkipDamaged = c.SkipDamaged
+	b.SkipDamagedDocuments = c.SkipDamaged
 	if err := b.Verify(ctx); err != nil {
 		return fmt.Errorf("%s: %w", b.Path, err)
 	}
@@ -216,8 +216,8 @@ func describeBackup(b *backup.Backup, locked bool, now time.Time) string {
 	switch {
 	case locked:
 		fmt.Fprintf(&s, "%s matches its manifest. Without the recovery key (%s) it was not decrypted, and its origin is not checked.\n", b.Path, b.KeyID)
-	case len(b.Skipped) > 0:
-		fmt.Fprintf(&s, "%s is intact except for %d documents, which must be uploaded again:\n  %s\n", b.Path, len(b.Skipped), strings.Join(b.Skipped, "\n  "))
+	case len(b.SkippedDocuments) > 0:
+		fmt.Fprintf(&s, "%s is intact except for %d documents, which must be uploaded again:\n  %s\n", b.Path, len(b.SkippedDocuments), strings.Join(b.SkippedDocuments, "\n  "))
 	default:
 		fmt.Fprintf(&s, "%s is intact.\n", b.Path)
 	}

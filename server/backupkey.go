@@ -24,7 +24,7 @@ Chưa xác nhận đã cất phiếu khôi phục (the recovery sheet is not con
 // is at the terminal. Otherwise it prints only a reminder, because the output of a service is logged. A container's
 // terminal is logged too; process ID 1 identifies a container.
 func printRecoverySheetOrReminder(out io.Writer, dataDir, roomName string, isNewKey bool) {
-	key, err := backup.PendingKey(dataDir)
+	key, err := backup.LoadUnconfirmedKey(dataDir)
 	if err != nil {
 		return
 	}
@@ -79,8 +79,8 @@ func (c showKeyCommand) Run(ctx context.Context, out io.Writer) error {
 	if _, err := backup.EnsureKey(data); err != nil {
 		return err
 	}
-	key, err := backup.PendingKey(data)
-	if errors.Is(err, backup.ErrConfirmed) {
+	key, err := backup.LoadUnconfirmedKey(data)
+	if errors.Is(err, backup.ErrKeyNotOnServer) {
 		return fmt.Errorf("%w. If the sheet is lost, run phonghop-server backup-key replace", err)
 	} else if err != nil {
 		return err
@@ -103,7 +103,7 @@ func (c confirmKeyCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := backup.Confirm(data, c.Code); err != nil {
+	if err := backup.ConfirmKeyStored(data, c.Code); err != nil {
 		return err
 	}
 	_, err = io.WriteString(out, "The recovery key is deleted from the server. From now on only the recovery sheet opens the backups.\n")

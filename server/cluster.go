@@ -187,7 +187,7 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 		return err
 	}
 	defer registry.Close()
-	if err := registry.Prepare(ctx, room); err != nil {
+	if err := registry.PrepareRoom(ctx, room); err != nil {
 		return err
 	}
 	folder, err := os.MkdirTemp("", "phonghop-room-")

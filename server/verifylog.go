@@ -119,7 +119,7 @@ func (p *verifyLogPrinter) printReport(r verifylog.Report) {
 
 func (p *verifyLogPrinter) printKnownHeadHash(head string, reports codec.ChainReports) {
 	for name, c := range map[string]codec.ChainReport{"meetings": reports.Events, "sign-ins": reports.AuditLog} {
-		if n, ok := c.FoundHeads[head]; ok {
+		if n, ok := c.EntryCountByFoundHead[head]; ok {
 			p.printLine("%s: the log of the %s still begins with the %d lines that this head covers\n", head, name, n)
 			return
 		}

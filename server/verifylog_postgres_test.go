@@ -61,7 +61,7 @@ func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 	registry, err := postgres.OpenRegistry(t.Context(), database)
 	noError(t, err)
 	at, err := app.Location{Dir: t.TempDir(), DatabaseURL: database, Registry: registry}.ForRoom("a", nil)
-	noError(t, errors.Join(err, registry.Prepare(t.Context(), cluster.Room{Name: "a", Port: 9001})))
+	noError(t, errors.Join(err, registry.PrepareRoom(t.Context(), cluster.Room{Name: "a", Port: 9001})))
 	noError(t, app.MoveToPostgres(t.Context(), newRoomWithAllDataKinds(t, ""), at, slog.New(slog.DiscardHandler)))
 	f := &verifyLogFixture{t: t}
 	f.open(at)

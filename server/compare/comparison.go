@@ -69,7 +69,7 @@ func (c *comparison) compareFile(ctx context.Context, path string) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	for page := 1; page <= min(info.Pages(), c.maxPagesPerFile); page++ {
+	for page := 1; page <= min(info.PageCount(), c.maxPagesPerFile); page++ {
 		c.comparedPageCount++
 		what, err := c.comparePage(ctx, path, page)
 		if err == nil && what != "" {

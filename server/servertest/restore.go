@@ -22,7 +22,7 @@ func (r *Room) Backup() (file string) {
 }
 
 func (r *Room) restore(ctx context.Context, file, dir string) error {
-	key, err := backup.PendingKey(r.dir)
+	key, err := backup.LoadUnconfirmedKey(r.dir)
 	if err != nil {
 		return err
 	}

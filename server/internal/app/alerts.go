@@ -17,7 +17,7 @@ const ballotDamageAlertDuration = 24 * time.Hour
 
 // maintenanceAlerts returns the warnings for the room's secretaries, or nil if there are none.
 func (f *DataDir) maintenanceAlerts(backups *backup.Scheduler, now time.Time) *protocol.MaintenanceAlerts {
-	out := protocol.MaintenanceAlerts{Damaged: f.Documents.Damaged(), Ballots: f.DamagedBallotDBPath != "" && now.Sub(f.openedAt) < ballotDamageAlertDuration}
+	out := protocol.MaintenanceAlerts{Damaged: f.Documents.DamagedHashes(), Ballots: f.DamagedBallotDBPath != "" && now.Sub(f.openedAt) < ballotDamageAlertDuration}
 	if backups != nil {
 		if last, problem := backups.Status(); problem != backup.OK {
 			out.Backup, out.LastBackup = string(problem), last
@@ -36,7 +36,7 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 		reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: name, Help: help}, value))
 	}
 	gauge("phonghop_documents_damaged", "Number of damaged or missing documents. The log names them; upload the same files again.",
-		func() float64 { return float64(len(f.Documents.Damaged())) })
+		func() float64 { return float64(len(f.Documents.DamagedHashes())) })
 	if backups == nil {
 		return
 	}
@@ -58,8 +58,8 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 type recoverySheetProvider struct{ dataDir *DataDir }
 
 func (r recoverySheetProvider) Sheet() (*sheet.Sheet, error) {
-	key, err := backup.PendingKey(r.dataDir.Path)
-	if errors.Is(err, backup.ErrConfirmed) {
+	key, err := backup.LoadUnconfirmedKey(r.dataDir.Path)
+	if errors.Is(err, backup.ErrKeyNotOnServer) {
 		return nil, nil
 	} else if err != nil {
 		return nil, err
@@ -68,8 +68,8 @@ func (r recoverySheetProvider) Sheet() (*sheet.Sheet, error) {
 }
 
 func (r recoverySheetProvider) Confirm(code string) (bool, error) {
-	err := backup.Confirm(r.dataDir.Path, code)
-	if errors.Is(err, backup.ErrWrongCode) || errors.Is(err, backup.ErrConfirmed) {
+	err := backup.ConfirmKeyStored(r.dataDir.Path, code)
+	if errors.Is(err, backup.ErrWrongCode) || errors.Is(err, backup.ErrKeyNotOnServer) {
 		return false, nil
 	}
 	return err == nil, err

@@ -68,7 +68,7 @@ func openDatabase(ctx context.Context, location Location) (database, Dependencie
 	pg := &postgresDB{DB: db, unlockDir: release}
 	id, err := db.RoomID(ctx)
 	if err == nil {
-		err = postgres.WriteMarker(location.Dir, id)
+		err = postgres.WriteRoomMarkerFile(location.Dir, id)
 	}
 	if err == nil && location.Room.Schema != "" {
 		err = errors.Join(checkMoveComplete(ctx, db), pg.restoreKeys(ctx, location.Dir))
@@ -103,7 +103,7 @@ func (h *postgresDB) Close() error { return errors.Join(h.DB.Close(), h.unlockDi
 // openSQLite opens the SQLite database in folder. It refuses a directory that belongs to PostgreSQL, or that has
 // documents but no database.
 func openSQLite(ctx context.Context, folder string) (*sqlite.DB, error) {
-	if id, err := postgres.ReadMarker(folder); err != nil || id != "" {
+	if id, err := postgres.ReadRoomMarkerFile(folder); err != nil || id != "" {
 		return nil, errors.Join(err, fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch))
 	}
 	if info, err := os.Stat(filepath.Join(folder, sqlite.FileName)); errors.Is(err, fs.ErrNotExist) || err == nil && info.Size() == 0 {

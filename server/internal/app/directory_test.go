@@ -56,7 +56,7 @@ func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 	t.Cleanup(func() { _ = tools.Close() })
 	all := app.Location{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), DocumentTools: tools, Registry: registry}
 	for i, name := range names {
-		if err := registry.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
+		if err := registry.PrepareRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
 		at, err := all.ForRoom(name, nil)
@@ -270,7 +270,7 @@ func TestPersonIDConflict(t *testing.T) {
 	t.Cleanup(func() { _ = tools.Close() })
 	var b app.Location
 	for i, name := range []string{"a", "b"} {
-		if err := registry.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
+		if err := registry.PrepareRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
 		all := app.Location{Dir: filepath.Join(folder, "data"), DatabaseURL: url, DocumentStoreURL: filepath.Join(folder, "files"), DocumentTools: tools, Registry: registry}

@@ -69,7 +69,7 @@ func checkDocumentStore(ctx context.Context, db *postgres.DB, name string, files
 	if err != nil || last == name {
 		return err
 	}
-	newest, err := db.Documents().Newest(ctx, storeCheckSampleSize)
+	newest, err := db.Documents().NewestHashes(ctx, storeCheckSampleSize)
 	if err != nil {
 		return err
 	}

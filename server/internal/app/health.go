@@ -27,7 +27,7 @@ func (s *Server) doctorConfig() doctor.Config {
 	inner := &doctor.LiveState{
 		OfficeCapabilities: s.dataDir.documentTools.converter.Capabilities,
 		PingDB:             func(ctx context.Context) error { _, err := s.dataDir.db.RoomID(ctx); return err },
-		DamagedDocuments:   func() int { return len(s.dataDir.Documents.Damaged()) },
+		DamagedDocuments:   func() int { return len(s.dataDir.Documents.DamagedHashes()) },
 		HasRemoteClient:    s.hasRemoteClient.Load,
 	}
 	c := doctor.Config{

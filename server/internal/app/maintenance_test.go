@@ -39,12 +39,12 @@ func TestTheBackupFindsDamagedDocuments(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	var running sync.WaitGroup
 	running.Go(func() { k.Run(ctx) })
-	for end := time.Now().Add(time.Minute); len(f.Documents.Damaged()) == 0 && time.Now().Before(end); {
+	for end := time.Now().Add(time.Minute); len(f.Documents.DamagedHashes()) == 0 && time.Now().Before(end); {
 		time.Sleep(20 * time.Millisecond)
 	}
 	stop()
 	running.Wait()
-	if got := f.Documents.Damaged(); !slices.Equal(got, []string{hash}) {
+	if got := f.Documents.DamagedHashes(); !slices.Equal(got, []string{hash}) {
 		t.Errorf("damaged: %q", got)
 	}
 }

@@ -33,7 +33,7 @@ func checkMoveComplete(ctx context.Context, db *postgres.DB) error {
 // secret votes must be closed first. The directory keeps its data and is marked so that no server opens it by mistake.
 // Move can be repeated after an interruption, and does nothing after success.
 func MoveToPostgres(ctx context.Context, folder string, to Location, log *slog.Logger) (err error) {
-	marker, err := postgres.ReadMarker(folder)
+	marker, err := postgres.ReadRoomMarkerFile(folder)
 	if err != nil {
 		return err
 	}
@@ -100,7 +100,7 @@ func moveRemainingData(ctx context.Context, folder, id string, db *postgres.DB, 
 	if err := (&postgresDB{DB: db, keysDir: filepath.Join(folder, "tls")}).saveKeys(); err != nil {
 		return fmt.Errorf("copy TLS keys: %w", err)
 	}
-	if err := postgres.WriteMarker(folder, id); err != nil {
+	if err := postgres.WriteRoomMarkerFile(folder, id); err != nil {
 		return err
 	}
 	return db.FinishImport(ctx)
@@ -153,7 +153,7 @@ func copyDocumentFile(ctx context.Context, path string, to document.Blobs) error
 		err = fmt.Errorf("%s is damaged: restore it from a backup", path)
 	}
 	if cache, ok := to.(*blob.Cache); ok && err == nil {
-		err = cache.Uncache(got.Hash) // the temporary folder may be smaller than the documents
+		err = cache.RemoveLocalCopy(got.Hash) // the temporary folder may be smaller than the documents
 	}
 	return err
 }

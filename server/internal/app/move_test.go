@@ -56,7 +56,7 @@ func TestMove(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer registry.Close()
-	if err := errors.Join(registry.Prepare(t.Context(), cluster.Room{Name: "old", Port: 9001}), registry.Prepare(t.Context(), cluster.Room{Name: "other", Port: 9002})); err != nil {
+	if err := errors.Join(registry.PrepareRoom(t.Context(), cluster.Room{Name: "old", Port: 9001}), registry.PrepareRoom(t.Context(), cluster.Room{Name: "other", Port: 9002})); err != nil {
 		t.Fatal(err)
 	}
 	to, err := app.Location{Dir: t.TempDir(), DatabaseURL: url}.ForRoom("old", nil)

@@ -109,5 +109,5 @@ func (f documentFileStore) File(ctx context.Context, hash string) (engine.FileIn
 	for i, page := range d.Info.PageSizes {
 		sizes[i] = [2]float64{float64(page.W), float64(page.H)}
 	}
-	return engine.FileInfo{PageCount: d.Info.Pages(), SizeBytes: d.SizeBytes, PageSizes: sizes}, true, nil
+	return engine.FileInfo{PageCount: d.Info.PageCount(), SizeBytes: d.SizeBytes, PageSizes: sizes}, true, nil
 }

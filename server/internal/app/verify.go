@@ -40,7 +40,7 @@ func Verify(ctx context.Context, location Location, room string, knownHeads []st
 		if out.Report, err = verifylog.Verify(view); err != nil {
 			return err
 		}
-		return view.Query(`SELECT name, value FROM setting WHERE name IN ($1, $2)`, []any{roomIDSetting, documentStoreSetting}, func(scan codec.Scan) error {
+		return view.Query(`SELECT name, value FROM setting WHERE name IN ($1, $2)`, []any{roomIDSetting, documentStoreSetting}, func(scan codec.ScanFunc) error {
 			var name, value string
 			err := scan(&name, &value)
 			settings[name] = value

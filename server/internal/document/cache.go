@@ -41,9 +41,9 @@ type cacheEntry struct {
 	lastUsed  time.Time // the file's modification time
 }
 
-// touchInterval is how often a file's modification time is refreshed on use. It only restores the LRU order after a
-// restart, so it need not be exact.
-const touchInterval = time.Hour
+// modTimeRefreshInterval is how often the modification time of a used file is updated. That time only restores the LRU
+// order after a restart, so it need not be exact.
+const modTimeRefreshInterval = time.Hour
 
 func openImageCache(dir string, limit int64) (*imageCache, error) {
 	c := &imageCache{dir: filepath.Join(dir, fmt.Sprintf("v%d-keyed", RendererVersion)), maxBytes: limit, entries: map[string]*list.Element{}, lru: list.New()}
@@ -54,7 +54,7 @@ func openImageCache(dir string, limit int64) (*imageCache, error) {
 	if err := c.removeOldVersions(); err != nil {
 		return nil, fmt.Errorf("image cache: %w", err)
 	}
-	found, err := c.scan()
+	found, err := c.scanCacheDir()
 	if err != nil {
 		return nil, fmt.Errorf("image cache: %w", err)
 	}
@@ -79,8 +79,8 @@ func (c *imageCache) removeOldVersions() error {
 	return err
 }
 
-// scan lists the cached files and removes leftover temporary files.
-func (c *imageCache) scan() ([]*cacheEntry, error) {
+// scanCacheDir lists the cached files and removes leftover temporary files.
+func (c *imageCache) scanCacheDir() ([]*cacheEntry, error) {
 	var found []*cacheEntry
 	err := filepath.WalkDir(c.dir, func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
@@ -116,7 +116,7 @@ func (c *imageCache) get(key string) (Image, bool) {
 	if ok {
 		c.lru.MoveToFront(element)
 		e := element.Value.(*cacheEntry)
-		if touch = now.Sub(e.lastUsed) > touchInterval; touch {
+		if touch = now.Sub(e.lastUsed) > modTimeRefreshInterval; touch {
 			e.lastUsed = now
 		}
 	}
@@ -146,14 +146,14 @@ func (c *imageCache) has(key string) bool {
 	return ok
 }
 
-// lowDiskEvictions is the number of old images evicted per put while disk space is low.
-const lowDiskEvictions = 4
+// evictionsPerPutOnLowDisk is the number of old images evicted per put while disk space is low.
+const evictionsPerPutOnLowDisk = 4
 
-// put caches an image. If disk space is low, it evicts old images instead, because they can be rendered again.
+// put caches an image. If disk space is low, put stores nothing and evicts old images, which can be rendered again.
 func (c *imageCache) put(key string, img Image) error {
 	if !c.hasFreeSpace() {
 		c.mu.Lock()
-		keys := c.evictOldest(lowDiskEvictions)
+		keys := c.evictOldest(evictionsPerPutOnLowDisk)
 		c.mu.Unlock()
 		c.deleteFiles(keys)
 		return nil
@@ -168,7 +168,7 @@ func (c *imageCache) put(key string, img Image) error {
 	}
 	c.mu.Lock()
 	if element, ok := c.entries[key]; ok {
-		c.unindex(element)
+		c.removeFromIndex(element)
 	}
 	c.entries[key] = c.lru.PushFront(&cacheEntry{key: key, sizeBytes: int64(len(data)), lastUsed: time.Now()})
 	c.usedBytes += int64(len(data))
@@ -200,16 +200,16 @@ func writeFileAtomic(path string, data []byte) (err error) {
 	return os.Rename(f.Name(), path)
 }
 
-// unindex removes an entry from the index. The caller must hold c.mu.
-func (c *imageCache) unindex(element *list.Element) {
+// removeFromIndex removes an entry from the index. The caller must hold c.mu.
+func (c *imageCache) removeFromIndex(element *list.Element) {
 	e := element.Value.(*cacheEntry)
 	c.lru.Remove(element)
 	delete(c.entries, e.key)
 	c.usedBytes -= e.sizeBytes
 }
 
-// evictOverLimit unindexes images until the cache fits its limit, but never the newest, and returns their keys. The
-// caller must have exclusive access.
+// evictOverLimit removes images from the index until the cache fits its limit, and returns their keys. It never removes
+// the newest image. The caller must have exclusive access.
 func (c *imageCache) evictOverLimit() []string {
 	var keys []string
 	for c.usedBytes > c.maxBytes && c.lru.Len() > 1 {
@@ -218,18 +218,19 @@ func (c *imageCache) evictOverLimit() []string {
 	return keys
 }
 
-// evictOldest unindexes the n least recently used images and returns their keys. The caller must have exclusive
-// access.
+// evictOldest removes the n least recently used images from the index and returns their keys. The caller must have
+// exclusive access.
 func (c *imageCache) evictOldest(n int) (keys []string) {
 	for ; n > 0 && c.lru.Len() > 0; n-- {
 		last := c.lru.Back()
 		keys = append(keys, last.Value.(*cacheEntry).key)
-		c.unindex(last)
+		c.removeFromIndex(last)
 	}
 	return keys
 }
 
-// deleteFiles deletes the files of keys. The next scan finds any that could not be deleted.
+// deleteFiles deletes the cached files with the given keys. If a deletion fails, the file is indexed again at the next
+// startup.
 func (c *imageCache) deleteFiles(keys []string) {
 	for _, key := range keys {
 		_ = os.Remove(c.path(key))
@@ -240,7 +241,7 @@ func (c *imageCache) deleteFiles(keys []string) {
 func (c *imageCache) remove(key string) {
 	c.mu.Lock()
 	if element, ok := c.entries[key]; ok {
-		c.unindex(element)
+		c.removeFromIndex(element)
 	}
 	c.mu.Unlock()
 	c.deleteFiles([]string{key})
@@ -253,7 +254,7 @@ func (c *imageCache) removeDocument(hash string) {
 	for key, element := range c.entries {
 		if strings.HasPrefix(key, hash+"/") {
 			keys = append(keys, key)
-			c.unindex(element)
+			c.removeFromIndex(element)
 		}
 	}
 	c.mu.Unlock()
@@ -264,12 +265,12 @@ func (c *imageCache) removeDocument(hash string) {
 // following bytes, the format (1 PNG, 2 JPEG), and width and height in px.
 const cacheHeaderSize = 20
 
-var castagnoli = crc32.MakeTable(crc32.Castagnoli)
+var crc32cTable = crc32.MakeTable(crc32.Castagnoli)
 
-// checksum includes the key, so that a file copied or renamed to another page's path is rendered again. It does not
-// protect against deliberate tampering.
+// checksum returns the CRC of key and data. A file that was copied to another page's path therefore fails the check,
+// and the page is rendered again. The CRC does not protect against deliberate tampering.
 func checksum(key string, data []byte) uint32 {
-	return crc32.Update(crc32.Checksum([]byte(key), castagnoli), castagnoli, data)
+	return crc32.Update(crc32.Checksum([]byte(key), crc32cTable), crc32cTable, data)
 }
 
 func encodeCacheFile(key string, img Image) []byte {

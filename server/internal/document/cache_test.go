@@ -54,7 +54,7 @@ func TestCacheShrinksWhenDiskIsLow(t *testing.T) {
 			t.Fatal(err)
 		}
 		bytes, files := diskBytes(t, dir)
-		if want := max(0, 10-(i+1)*lowDiskEvictions); files != want || bytes != c.usedBytes {
+		if want := max(0, 10-(i+1)*evictionsPerPutOnLowDisk); files != want || bytes != c.usedBytes {
 			t.Errorf("%d files, %d bytes, want %d files; counted %d", files, bytes, want, c.usedBytes)
 		}
 	}

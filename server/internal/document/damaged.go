@@ -15,8 +15,8 @@ func (s *Service) blobPath(hash string) (string, error) {
 	return path, s.trackDamage(hash, err)
 }
 
-// trackDamage converts a missing or corrupt file error to a CodeDamaged refusal and records the document as damaged. A
-// nil err clears that state. Uploading the same file again repairs it.
+// trackDamage marks the document as damaged if err means a missing or corrupt file, and then returns a refusal with
+// CodeDamaged. A nil err removes the mark. Uploading the same file again repairs the document.
 func (s *Service) trackDamage(hash string, err error) error {
 	if err == nil {
 		s.clearDamaged(hash)
@@ -26,9 +26,9 @@ func (s *Service) trackDamage(hash string, err error) error {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if _, known := s.damaged[hash]; !known {
+	if _, known := s.damagedHashes[hash]; !known {
 		s.config.Log.Error("document file is corrupt or missing; upload the same file again", "document", hash, "error", err)
-		s.damaged[hash] = struct{}{}
+		s.damagedHashes[hash] = struct{}{}
 	}
 	return Refuse(CodeDamaged, "%s", hash)
 }
@@ -37,8 +37,8 @@ func (s *Service) trackDamage(hash string, err error) error {
 func (s *Service) clearDamaged(hash string) (wasDamaged bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	_, wasDamaged = s.damaged[hash]
-	delete(s.damaged, hash)
+	_, wasDamaged = s.damagedHashes[hash]
+	delete(s.damagedHashes, hash)
 	return wasDamaged
 }
 
@@ -48,9 +48,9 @@ func (s *Service) Reverify(hash string) {
 	_, _ = s.blobPath(hash) // records any damage
 }
 
-// Damaged returns the hashes of documents found corrupt or missing since startup and not uploaded again.
-func (s *Service) Damaged() []string {
+// DamagedHashes returns the hashes of documents found corrupt or missing since startup and not uploaded again.
+func (s *Service) DamagedHashes() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return slices.Sorted(maps.Keys(s.damaged))
+	return slices.Sorted(maps.Keys(s.damagedHashes))
 }

@@ -20,7 +20,7 @@ type fakeRenderer struct {
 	countByCall  map[string]int // by call
 	runningCalls int
 	maxRunning   int
-	gate         chan struct{} // when not nil, every call takes a token
+	unblockCalls chan struct{} // when not nil, every call takes a token
 	errByCall    map[string]error
 }
 
@@ -28,13 +28,13 @@ func newFakeRenderer() *fakeRenderer {
 	return &fakeRenderer{countByCall: map[string]int{}, errByCall: map[string]error{}}
 }
 
-func (f *fakeRenderer) begin(ctx context.Context, call string) error {
+func (f *fakeRenderer) recordCallAndWait(ctx context.Context, call string) error {
 	f.mu.Lock()
 	f.calls = append(f.calls, call)
 	f.countByCall[call]++
 	f.runningCalls++
 	f.maxRunning = max(f.maxRunning, f.runningCalls)
-	gate, err := f.gate, f.errByCall[call]
+	gate, err := f.unblockCalls, f.errByCall[call]
 	f.mu.Unlock()
 	defer func() {
 		f.mu.Lock()
@@ -52,7 +52,7 @@ func (f *fakeRenderer) begin(ctx context.Context, call string) error {
 }
 
 func (f *fakeRenderer) Inspect(ctx context.Context, file string) (Info, error) {
-	if err := f.begin(ctx, "inspect"); err != nil {
+	if err := f.recordCallAndWait(ctx, "inspect"); err != nil {
 		return Info{}, err
 	}
 	data, err := os.ReadFile(file)
@@ -72,7 +72,7 @@ func (f *fakeRenderer) Inspect(ctx context.Context, file string) (Info, error) {
 
 func (f *fakeRenderer) Draw(ctx context.Context, _ string, page, width int, tile Rect) (Image, error) {
 	call := fmt.Sprintf("draw %d %d %v", page, width, tile)
-	if err := f.begin(ctx, call); err != nil {
+	if err := f.recordCallAndWait(ctx, call); err != nil {
 		return Image{}, err
 	}
 	kind := "image/png"
@@ -83,7 +83,7 @@ func (f *fakeRenderer) Draw(ctx context.Context, _ string, page, width int, tile
 }
 
 func (f *fakeRenderer) Text(ctx context.Context, _ string, page int) (Text, error) {
-	if err := f.begin(ctx, fmt.Sprintf("text %d", page)); err != nil {
+	if err := f.recordCallAndWait(ctx, fmt.Sprintf("text %d", page)); err != nil {
 		return Text{}, err
 	}
 	return Text{Lines: []Line{{Words: []Word{{Text: fmt.Sprintf("page-%d", page)}}}}}, nil

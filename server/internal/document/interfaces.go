@@ -68,7 +68,8 @@ type Store interface {
 	// SearchAll returns the number of matching pages per document, across all documents. Documents without a match are
 	// omitted.
 	SearchAll(ctx context.Context, q text.Query) (pages map[string]int, err error)
-	// Coverage returns page counts per document. Unknown documents are omitted.
+	// Coverage returns, for each document, how many pages it has and how many of them have extracted text. Unknown
+	// documents are omitted.
 	Coverage(ctx context.Context, hashes []string) (map[string]TextCoverage, error)
 }
 
@@ -94,9 +95,9 @@ type Converter interface {
 type Renderer interface {
 	// Inspect returns a document's page sizes (at least one), outline and title.
 	Inspect(ctx context.Context, file string) (Info, error)
-	// Draw renders a page scaled to width pixels. If tile is not zero, it renders only that part of PixelSize(size, width).
-	// Above TileWidthXL, it returns CodeBadRequest for a tile of an image-only page at more than twice the images' own
-	// resolution.
+	// Draw renders a page scaled to width pixels. If tile is not zero, Draw renders only that rectangle of the scaled
+	// page (see PixelSize). It refuses a tile with CodeBadRequest if width is above TileWidthXL, the page has only
+	// images, and width is more than twice their resolution.
 	Draw(ctx context.Context, file string, page, width int, tile Rect) (Image, error)
 	// Text returns the text of a page.
 	Text(ctx context.Context, file string, page int) (Text, error)

@@ -10,27 +10,27 @@ import (
 // ErrClosed is returned by a Service after Close.
 var ErrClosed = errors.New("document service is closed")
 
-// jobQueue runs jobs on a fixed number of goroutines. Foreground jobs run first, and background jobs leave one
-// goroutine free if there are several. Jobs with the same key run once and share the result. A queued job is dropped
-// when its last waiter leaves.
+// jobQueue runs jobs on a fixed number of goroutines. Foreground jobs run first. If there are several goroutines,
+// background jobs never use all of them. Jobs with the same key run once and share the result. A queued job is dropped
+// when no caller waits for it any more.
 type jobQueue struct {
 	ctx    context.Context
 	cancel context.CancelFunc
 	wg     sync.WaitGroup
 
-	mu                sync.Mutex
-	changed           *sync.Cond
-	closed            bool
-	byKey             map[string]*job
-	queue             [2][]*job // foreground, background
-	runningBackground int
-	maxBackground     int
+	mu                    sync.Mutex
+	changed               *sync.Cond
+	closed                bool
+	jobsByKey             map[string]*job
+	queuesByPriority      [2][]*job // foreground, background
+	runningBackgroundJobs int
+	maxBackgroundJobs     int
 }
 
 type job struct {
 	key          string
 	isBackground bool
-	running      bool
+	isRunning    bool
 	waiterCount  int
 	run          func(context.Context) (any, error)
 	done         chan struct{} // closed when value and err are set
@@ -39,27 +39,27 @@ type job struct {
 }
 
 func newJobQueue(workers int) *jobQueue {
-	q := &jobQueue{byKey: map[string]*job{}, maxBackground: max(1, workers-1)}
+	q := &jobQueue{jobsByKey: map[string]*job{}, maxBackgroundJobs: max(1, workers-1)}
 	q.changed = sync.NewCond(&q.mu)
 	q.ctx, q.cancel = context.WithCancel(context.Background())
 	for range workers {
-		q.wg.Go(q.work)
+		q.wg.Go(q.runWorker)
 	}
 	return q
 }
 
-// runJob queues run, or joins the job with the same key, and returns the result. If ctx is done first, a job that has
-// started keeps running.
+// runJob queues the function run and returns its result. If a job with the same key exists, runJob waits for that job
+// instead. If ctx is done first, a job that has started keeps running.
 func runJob[T any](ctx context.Context, q *jobQueue, key string, background bool, run func(context.Context) (T, error)) (T, error) {
 	var zero T
-	j, err := q.join(key, background, func(ctx context.Context) (any, error) { return run(ctx) })
+	j, err := q.joinOrEnqueue(key, background, func(ctx context.Context) (any, error) { return run(ctx) })
 	if err != nil {
 		return zero, err
 	}
 	select {
 	case <-j.done:
 	case <-ctx.Done():
-		q.leave(j)
+		q.removeWaiter(j)
 		return zero, context.Cause(ctx)
 	}
 	if j.err != nil {
@@ -68,19 +68,19 @@ func runJob[T any](ctx context.Context, q *jobQueue, key string, background bool
 	return j.result.(T), nil
 }
 
-func (q *jobQueue) join(key string, background bool, run func(context.Context) (any, error)) (*job, error) {
+func (q *jobQueue) joinOrEnqueue(key string, background bool, run func(context.Context) (any, error)) (*job, error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if q.closed {
 		return nil, ErrClosed
 	}
-	j := q.byKey[key]
+	j := q.jobsByKey[key]
 	switch {
 	case j == nil:
 		j = &job{key: key, isBackground: background, run: run, done: make(chan struct{})}
-		q.byKey[key] = j
+		q.jobsByKey[key] = j
 		q.push(j)
-	case j.isBackground && !background && !j.running:
+	case j.isBackground && !background && !j.isRunning:
 		q.remove(j)
 		j.isBackground = false
 		q.push(j)
@@ -89,13 +89,13 @@ func (q *jobQueue) join(key string, background bool, run func(context.Context) (
 	return j, nil
 }
 
-// leave removes a waiter, and drops the job if it has no waiters and has not started.
-func (q *jobQueue) leave(j *job) {
+// removeWaiter removes a waiter, and drops the job if it has no waiters and has not started.
+func (q *jobQueue) removeWaiter(j *job) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if j.waiterCount--; j.waiterCount == 0 && !j.running {
+	if j.waiterCount--; j.waiterCount == 0 && !j.isRunning {
 		q.remove(j)
-		delete(q.byKey, j.key)
+		delete(q.jobsByKey, j.key)
 	}
 }
 
@@ -108,18 +108,18 @@ func (j *job) queueIndex() int {
 
 // push appends a job to its queue. The caller must hold q.mu.
 func (q *jobQueue) push(j *job) {
-	q.queue[j.queueIndex()] = append(q.queue[j.queueIndex()], j)
+	q.queuesByPriority[j.queueIndex()] = append(q.queuesByPriority[j.queueIndex()], j)
 	q.changed.Broadcast()
 }
 
 func (q *jobQueue) remove(j *job) {
-	queue := &q.queue[j.queueIndex()]
+	queue := &q.queuesByPriority[j.queueIndex()]
 	*queue = slices.DeleteFunc(*queue, func(o *job) bool { return o == j })
 }
 
-func (q *jobQueue) work() {
+func (q *jobQueue) runWorker() {
 	for {
-		j := q.next()
+		j := q.waitForNextJob()
 		if j == nil {
 			return
 		}
@@ -128,8 +128,8 @@ func (q *jobQueue) work() {
 	}
 }
 
-// next waits for a job and marks it as running. It returns nil after close.
-func (q *jobQueue) next() *job {
+// waitForNextJob waits for a job and marks it as running. It returns nil after close.
+func (q *jobQueue) waitForNextJob() *job {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for {
@@ -137,17 +137,17 @@ func (q *jobQueue) next() *job {
 		switch {
 		case q.closed:
 			return nil
-		case len(q.queue[0]) > 0:
-			j = q.queue[0][0]
-		case len(q.queue[1]) > 0 && q.runningBackground < q.maxBackground:
-			j = q.queue[1][0]
-			q.runningBackground++
+		case len(q.queuesByPriority[0]) > 0:
+			j = q.queuesByPriority[0][0]
+		case len(q.queuesByPriority[1]) > 0 && q.runningBackgroundJobs < q.maxBackgroundJobs:
+			j = q.queuesByPriority[1][0]
+			q.runningBackgroundJobs++
 		default:
 			q.changed.Wait()
 			continue
 		}
 		q.remove(j)
-		j.running = true
+		j.isRunning = true
 		return j
 	}
 }
@@ -156,10 +156,10 @@ func (q *jobQueue) finish(j *job, value any, err error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if j.isBackground {
-		q.runningBackground--
+		q.runningBackgroundJobs--
 		q.changed.Broadcast()
 	}
-	delete(q.byKey, j.key)
+	delete(q.jobsByKey, j.key)
 	if err != nil && q.closed && q.ctx.Err() != nil {
 		var refusal *Refusal
 		if !errors.As(err, &refusal) {
@@ -175,13 +175,13 @@ func (q *jobQueue) close() {
 	q.mu.Lock()
 	q.closed = true
 	q.cancel()
-	for class, waiting := range q.queue {
+	for class, waiting := range q.queuesByPriority {
 		for _, j := range waiting {
 			j.err = ErrClosed
-			delete(q.byKey, j.key)
+			delete(q.jobsByKey, j.key)
 			close(j.done)
 		}
-		q.queue[class] = nil
+		q.queuesByPriority[class] = nil
 	}
 	q.changed.Broadcast()
 	q.mu.Unlock()

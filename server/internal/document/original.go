@@ -19,7 +19,8 @@ func (s *Service) convertUpload(ctx context.Context, name string, file blob.Info
 		if err != nil {
 			return Record{}, err
 		}
-		// Saved inside the job, so that another upload either joins the job or finds this record.
+		// The original is recorded inside the job. A concurrent upload of the same file therefore either waits for this
+		// job or finds the record.
 		if err := s.config.Store.PutOriginal(ctx, record.Hash, Original{Hash: file.Hash, Name: CleanName(name), SizeBytes: file.SizeBytes}); err != nil {
 			return Record{}, fmt.Errorf("cannot save original file record: %w", err)
 		}
@@ -35,7 +36,7 @@ func (s *Service) findOrConvert(ctx context.Context, hash string) (Record, error
 	}
 	if pdfHash, err := s.config.Store.ConvertedFrom(ctx, hash); err == nil {
 		if _, err := s.blobPath(pdfHash); err == nil {
-			return s.record(ctx, pdfHash)
+			return s.loadRecord(ctx, pdfHash)
 		}
 	} else if !errors.Is(err, ErrNotFound) {
 		return Record{}, err
@@ -55,7 +56,7 @@ func (s *Service) storeConverted(ctx context.Context, pdf string, replacedFonts 
 		return Record{}, err
 	}
 	defer func() { _ = f.Close() }() // read-only
-	info, err := s.config.Blobs.Put(ctx, f, s.config.MaxBytes)
+	info, err := s.config.Blobs.Put(ctx, f, s.config.MaxUploadBytes)
 	if err != nil {
 		return Record{}, s.mapBlobError(err)
 	}
@@ -76,7 +77,7 @@ func (s *Service) OpenOriginal(ctx context.Context, hash string) (f *File, name 
 	if err != nil {
 		return nil, "", s.trackDamage(o.Hash, err)
 	}
-	return &File{File: file, Bytes: o.SizeBytes, ETag: `"` + o.Hash + `"`}, o.Name, nil
+	return &File{File: file, SizeBytes: o.SizeBytes, ETag: `"` + o.Hash + `"`}, o.Name, nil
 }
 
 // PDFName returns name with a .pdf extension.

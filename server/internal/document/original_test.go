@@ -47,7 +47,7 @@ func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 	for range 5 { // concurrent uploads of the same file
 		wg.Go(func() {
 			d, err := s.Upload(t.Context(), "Tờ trình.docx", strings.NewReader(original))
-			if err != nil || d.Hash != hashOf("3 pages") || d.SizeBytes != 7 || d.Info.Pages() != 3 || d.Name != "Tờ trình.docx" || !slices.Equal(d.Info.ReplacedFonts, []string{"Tahoma"}) {
+			if err != nil || d.Hash != hashOf("3 pages") || d.SizeBytes != 7 || d.Info.PageCount() != 3 || d.Name != "Tờ trình.docx" || !slices.Equal(d.Info.ReplacedFonts, []string{"Tahoma"}) {
 				t.Errorf("Upload() = %+v, %v", d, err)
 			}
 		})
@@ -86,14 +86,14 @@ func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 	}
 }
 
-// slowOriginals signals when an original is about to be recorded, and delays the write.
-type slowOriginals struct {
+// slowPutOriginalStore signals when an original is about to be recorded, and delays the write.
+type slowPutOriginalStore struct {
 	Store
-	saving chan struct{}
+	saveStarted chan struct{}
 }
 
-func (s slowOriginals) PutOriginal(ctx context.Context, hash string, o Original) error {
-	s.saving <- struct{}{}
+func (s slowPutOriginalStore) PutOriginal(ctx context.Context, hash string, o Original) error {
+	s.saveStarted <- struct{}{}
 	time.Sleep(100 * time.Millisecond)
 	return s.Store.PutOriginal(ctx, hash, o)
 }
@@ -101,7 +101,7 @@ func (s slowOriginals) PutOriginal(ctx context.Context, hash string, o Original)
 func TestUploadWhileOriginalIsBeingRecordedIsNotConvertedAgain(t *testing.T) {
 	t.Parallel()
 	converter, saving := &fakeConverter{dir: t.TempDir()}, make(chan struct{}, 2)
-	s := newService(t, func(c *Config) { c.Converter, c.Store = converter, slowOriginals{c.Store, saving} })
+	s := newService(t, func(c *Config) { c.Converter, c.Store = converter, slowPutOriginalStore{c.Store, saving} })
 	upload := func() {
 		if _, err := s.Upload(t.Context(), "a.docx", strings.NewReader("office 3 pages")); err != nil {
 			t.Error(err)

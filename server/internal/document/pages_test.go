@@ -263,7 +263,7 @@ func TestTextIsReturnedWhenSaveFails(t *testing.T) {
 	if err != nil || text.String() != "page-2\n" {
 		t.Errorf("text.String() = %q, err = %v", text.String(), err)
 	}
-	if _, err := s.text(t.Context(), d.Hash, 1, true); err == nil {
+	if _, err := s.getOrExtractText(t.Context(), d.Hash, 1, true); err == nil {
 		t.Error("background extraction ignored the save error")
 	}
 }

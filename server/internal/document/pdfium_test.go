@@ -80,8 +80,8 @@ func TestUploadAndRenderWithPdfium(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if doc.Info.Pages() != 12 {
-		t.Fatalf("%d pages", doc.Info.Pages())
+	if doc.Info.PageCount() != 12 {
+		t.Fatalf("%d pages", doc.Info.PageCount())
 	}
 	for _, width := range document.Widths {
 		page, err := s.Page(t.Context(), doc.Hash, 12, width)

@@ -17,17 +17,17 @@ const (
 	stageText                            // extract the text of all pages
 	stageOtherPages                      // render the remaining pages
 	stageDone
-	stageReextract // extract again text stored by an older renderer version
+	stageRefreshOutdatedText // extract again text stored by an older renderer version
 )
 
 const (
-	firstPageCount = 10
+	priorityPageCount = 10
 	// After a failure that is not caused by the document, work is retried after retryDelay. After maxAttempts failures
 	// in a row, the document waits for the next server start.
 	retryDelay  = 10 * time.Second
 	maxAttempts = 5
-	// reextractInterval is the pause between pages when text is extracted again. That work is not urgent.
-	reextractInterval = 100 * time.Millisecond
+	// textRefreshInterval is the pause between pages when text is extracted again. That work is not urgent.
+	textRefreshInterval = 100 * time.Millisecond
 )
 
 type prefetchTask struct {
@@ -44,14 +44,14 @@ type prefetcher struct {
 	stop    context.CancelFunc
 	wg      sync.WaitGroup
 
-	mu    sync.Mutex
-	tasks []*prefetchTask
-	added chan struct{} // signalled when tasks are added
-	idle  chan struct{} // closed while there are no tasks
+	mu        sync.Mutex
+	tasks     []*prefetchTask
+	taskAdded chan struct{} // signalled when tasks are added
+	idle      chan struct{} // closed while there are no tasks
 }
 
 func newPrefetcher(s *Service) *prefetcher {
-	p := &prefetcher{service: s, added: make(chan struct{}, 1), idle: make(chan struct{})}
+	p := &prefetcher{service: s, taskAdded: make(chan struct{}, 1), idle: make(chan struct{})}
 	p.ctx, p.stop = context.WithCancel(context.Background())
 	p.wg.Go(p.run)
 	return p
@@ -73,7 +73,7 @@ func (p *prefetcher) push(t *prefetchTask) {
 	default:
 	}
 	select {
-	case p.added <- struct{}{}:
+	case p.taskAdded <- struct{}{}:
 	default:
 	}
 }
@@ -84,8 +84,8 @@ func (p *prefetcher) remove(hash string) {
 	p.tasks = slices.DeleteFunc(p.tasks, func(t *prefetchTask) bool { return t.hash == hash })
 }
 
-// next returns the task with the earliest stage, or nil.
-func (p *prefetcher) next() *prefetchTask {
+// nextTask returns the task with the earliest stage, or nil.
+func (p *prefetcher) nextTask() *prefetchTask {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	var best *prefetchTask
@@ -121,23 +121,23 @@ func (s *Service) WaitIdle(ctx context.Context) error {
 }
 
 func (p *prefetcher) run() {
-	p.resume()
+	p.queueUnfinishedDocuments()
 	for p.ctx.Err() == nil {
-		t := p.next()
+		t := p.nextTask()
 		if t == nil {
 			select {
-			case <-p.added:
+			case <-p.taskAdded:
 			case <-p.ctx.Done():
 			}
 			continue
 		}
-		p.step(t)
+		p.runTaskStep(t)
 	}
 }
 
-// resume queues the text extraction that an earlier run did not finish, then the text stored by older renderer
-// versions.
-func (p *prefetcher) resume() {
+// queueUnfinishedDocuments queues two kinds of work: first the text extraction that the previous server run did not
+// finish, then a new extraction of text that an older renderer version stored.
+func (p *prefetcher) queueUnfinishedDocuments() {
 	pending, err := p.service.config.Store.ListPendingText(p.ctx)
 	if err != nil && p.ctx.Err() == nil {
 		p.service.config.Log.Error("cannot list documents with pending text extraction", "error", err)
@@ -150,12 +150,12 @@ func (p *prefetcher) resume() {
 		p.service.config.Log.Error("cannot list documents with outdated text", "error", err)
 	}
 	for _, u := range outdated {
-		p.push(&prefetchTask{hash: u.Hash, stage: stageReextract, nextPage: u.NextPage})
+		p.push(&prefetchTask{hash: u.Hash, stage: stageRefreshOutdatedText, nextPage: u.NextPage})
 	}
 }
 
-// step processes one page and handles errors.
-func (p *prefetcher) step(t *prefetchTask) {
+// runTaskStep processes one page and handles errors.
+func (p *prefetcher) runTaskStep(t *prefetchTask) {
 	err := p.processNextPage(t)
 	var refusal *Refusal
 	switch {
@@ -188,23 +188,23 @@ func (p *prefetcher) sleep(d time.Duration) {
 // processNextPage processes the task's next page, or starts its next stage.
 func (p *prefetcher) processNextPage(t *prefetchTask) error {
 	s := p.service
-	record, err := s.record(p.ctx, t.hash)
+	record, err := s.loadRecord(p.ctx, t.hash)
 	if err != nil {
 		return err
 	}
-	pages := record.Info.Pages()
+	pages := record.Info.PageCount()
 	prerendered := min(pages, s.config.PrerenderPages)
 	switch {
-	case t.stage == stageFirstPages && t.nextPage <= min(firstPageCount, prerendered), t.stage == stageOtherPages && t.nextPage <= prerendered:
+	case t.stage == stageFirstPages && t.nextPage <= min(priorityPageCount, prerendered), t.stage == stageOtherPages && t.nextPage <= prerendered:
 		err = p.render(imageRequest{hash: t.hash, page: t.nextPage, width: WidthSmall})
 	case t.stage == stageText && t.nextPage <= pages:
-		_, err = s.text(p.ctx, t.hash, t.nextPage, true)
-	case t.stage == stageReextract && t.nextPage <= pages:
-		if _, err = s.text(p.ctx, t.hash, t.nextPage, true); err == nil {
-			p.sleep(reextractInterval)
+		_, err = s.getOrExtractText(p.ctx, t.hash, t.nextPage, true)
+	case t.stage == stageRefreshOutdatedText && t.nextPage <= pages:
+		if _, err = s.getOrExtractText(p.ctx, t.hash, t.nextPage, true); err == nil {
+			p.sleep(textRefreshInterval)
 		}
 	default:
-		p.nextStage(t)
+		p.advanceStage(t)
 		return nil
 	}
 	if err == nil {
@@ -213,7 +213,7 @@ func (p *prefetcher) processNextPage(t *prefetchTask) error {
 	return err
 }
 
-func (p *prefetcher) nextStage(t *prefetchTask) {
+func (p *prefetcher) advanceStage(t *prefetchTask) {
 	p.mu.Lock()
 	t.stage++
 	t.nextPage = 1
@@ -224,7 +224,7 @@ func (p *prefetcher) nextStage(t *prefetchTask) {
 }
 
 func (p *prefetcher) render(req imageRequest) error {
-	if p.service.images.has(req.key()) {
+	if p.service.imageCache.has(req.key()) {
 		return nil
 	}
 	_, err := p.service.getOrRender(p.ctx, req, true)

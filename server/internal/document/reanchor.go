@@ -20,31 +20,31 @@ const maxCachedPageMaps = 100
 type pageMapCache struct {
 	sem chan struct{}
 
-	mu       sync.Mutex
-	byHashes map[[2]string]reanchor.Map
+	mu             sync.Mutex
+	mapsByHashPair map[[2]string]reanchor.Map
 }
 
 func newPageMapCache() *pageMapCache {
-	return &pageMapCache{sem: make(chan struct{}, 1), byHashes: map[[2]string]reanchor.Map{}}
+	return &pageMapCache{sem: make(chan struct{}, 1), mapsByHashPair: map[[2]string]reanchor.Map{}}
 }
 
 func (c *pageMapCache) get(key [2]string) (reanchor.Map, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	m, ok := c.byHashes[key]
+	m, ok := c.mapsByHashPair[key]
 	return m, ok
 }
 
 func (c *pageMapCache) put(key [2]string, m reanchor.Map) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for other := range c.byHashes {
-		if len(c.byHashes) < maxCachedPageMaps {
+	for other := range c.mapsByHashPair {
+		if len(c.mapsByHashPair) < maxCachedPageMaps {
 			break
 		}
-		delete(c.byHashes, other)
+		delete(c.mapsByHashPair, other)
 	}
-	c.byHashes[key] = m
+	c.mapsByHashPair[key] = m
 }
 
 // ReanchorMap maps positions in the document with oldHash to positions in the document with newHash. It extracts
@@ -81,13 +81,13 @@ func (s *Service) ReanchorMap(ctx context.Context, oldHash, newHash string) (rea
 
 // pageLayouts returns the pages of a document with their text lines.
 func (s *Service) pageLayouts(ctx context.Context, hash string) ([]reanchor.Page, error) {
-	record, err := s.record(ctx, hash)
+	record, err := s.loadRecord(ctx, hash)
 	if err != nil {
 		return nil, err
 	}
-	out := make([]reanchor.Page, record.Info.Pages())
+	out := make([]reanchor.Page, record.Info.PageCount())
 	for i, size := range record.Info.PageSizes {
-		pageText, err := s.text(ctx, hash, i+1, true)
+		pageText, err := s.getOrExtractText(ctx, hash, i+1, true)
 		if err != nil {
 			return nil, err
 		}

@@ -25,8 +25,8 @@ const (
 	CodeNoExport     Code = "document_no_export" // cannot be exported with annotations
 )
 
-// Refusal is a permanent error: the document or request cannot succeed as it is. All other errors (full queue, dead
-// worker, closed service) may be retried.
+// Refusal is a permanent error: a retry with the same document or request fails again. After any other error (full
+// queue, dead worker, closed service), the caller may retry.
 type Refusal struct {
 	Code   Code
 	Detail string // English text for logs; may be empty

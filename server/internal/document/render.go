@@ -68,19 +68,19 @@ func (s *Service) Tile(ctx context.Context, hash string, page, width, x, y int) 
 }
 
 func (s *Service) getOrRender(ctx context.Context, req imageRequest, background bool) (RenderedImage, error) {
-	record, err := s.record(ctx, req.hash)
+	record, err := s.loadRecord(ctx, req.hash)
 	if err != nil {
 		return RenderedImage{}, err
 	}
-	if req.page < 1 || req.page > record.Info.Pages() {
-		return RenderedImage{}, Refuse(CodeNoSuchPage, "page %d of %d", req.page, record.Info.Pages())
+	if req.page < 1 || req.page > record.Info.PageCount() {
+		return RenderedImage{}, Refuse(CodeNoSuchPage, "page %d of %d", req.page, record.Info.PageCount())
 	}
 	tileRect, err := req.tileRect(record.Info.PageSizes[req.page-1])
 	if err != nil {
 		return RenderedImage{}, err
 	}
 	key := req.key()
-	if img, ok := s.images.get(key); ok {
+	if img, ok := s.imageCache.get(key); ok {
 		return withETag(img), nil
 	}
 	img, err := runJob(ctx, s.jobs, key, background, func(ctx context.Context) (Image, error) {
@@ -111,7 +111,7 @@ func (req imageRequest) tileRect(size Size) (Rect, error) {
 // renderAndCache renders an image and caches it. A cache write failure is only logged.
 func (s *Service) renderAndCache(ctx context.Context, req imageRequest, tileRect Rect) (Image, error) {
 	key := req.key()
-	if img, ok := s.images.get(key); ok { // rendered while this job waited
+	if img, ok := s.imageCache.get(key); ok { // rendered while this job waited
 		return img, nil
 	}
 	path, err := s.blobPath(req.hash)
@@ -122,7 +122,7 @@ func (s *Service) renderAndCache(ctx context.Context, req imageRequest, tileRect
 	if err != nil {
 		return Image{}, err
 	}
-	if err := s.images.put(key, img); err != nil {
+	if err := s.imageCache.put(key, img); err != nil {
 		s.config.Log.Warn("cannot cache page image", "error", err)
 	}
 	return img, nil
@@ -136,16 +136,16 @@ func withETag(img Image) RenderedImage {
 // Text returns the text of a page (1-based), extracting it first if it is missing or from an older RendererVersion. An
 // unreadable page has no words and Truncated set.
 func (s *Service) Text(ctx context.Context, hash string, page int) (Text, error) {
-	return s.text(ctx, hash, page, false)
+	return s.getOrExtractText(ctx, hash, page, false)
 }
 
-func (s *Service) text(ctx context.Context, hash string, page int, background bool) (Text, error) {
-	record, err := s.record(ctx, hash)
+func (s *Service) getOrExtractText(ctx context.Context, hash string, page int, background bool) (Text, error) {
+	record, err := s.loadRecord(ctx, hash)
 	if err != nil {
 		return Text{}, err
 	}
-	if page < 1 || page > record.Info.Pages() {
-		return Text{}, Refuse(CodeNoSuchPage, "page %d of %d", page, record.Info.Pages())
+	if page < 1 || page > record.Info.PageCount() {
+		return Text{}, Refuse(CodeNoSuchPage, "page %d of %d", page, record.Info.PageCount())
 	}
 	previous, err := s.config.Store.Text(ctx, hash, page)
 	stored := err == nil

@@ -14,17 +14,17 @@ type UploadProgress struct {
 	Hash          string // SHA-256 of these bytes
 }
 
-// ErrOffset is returned when an upload resumes at an offset that does not match the bytes received.
-var ErrOffset = errors.New("upload offset does not match the bytes received")
+// ErrUploadOffsetMismatch is returned when an upload resumes at an offset that does not match the bytes received.
+var ErrUploadOffsetMismatch = errors.New("upload offset does not match the bytes received")
 
-// ResumeUpload is the resumable form of Upload. r holds the bytes from offset from onwards, and size is the total
-// length, or -1 if unknown. Partial data is kept for a day under key, which must be private to the uploader. After
-// ErrOffset, call UploadProgress. A new attempt aborts one that still waits for bytes, and calls that attempt's
-// interrupt to unblock its reader.
+// ResumeUpload is the resumable form of Upload. r holds the bytes that start at offset from. size is the total length,
+// or -1 if unknown. Partial data is kept for a day under key, which only the uploader may know. After
+// ErrUploadOffsetMismatch, call UploadProgress. If an earlier attempt still waits for bytes, ResumeUpload aborts it by
+// calling its interrupt function.
 func (s *Service) ResumeUpload(ctx context.Context, key, name string, from, size int64, r io.Reader, interrupt func()) (Document, error) {
-	info, err := s.config.Blobs.ResumeUpload(ctx, key, from, size, r, s.config.MaxBytes, interrupt)
-	if errors.Is(err, blob.ErrOffset) {
-		return Document{}, ErrOffset
+	info, err := s.config.Blobs.ResumeUpload(ctx, key, from, size, r, s.config.MaxUploadBytes, interrupt)
+	if errors.Is(err, blob.ErrWrongResumeOffset) {
+		return Document{}, ErrUploadOffsetMismatch
 	}
 	return s.finishUpload(ctx, name, info, err)
 }

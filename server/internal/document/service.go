@@ -26,7 +26,7 @@ type Config struct {
 
 	CacheDir       string // directory for rendered images
 	MaxCacheBytes  int64  // image cache size; default 2 GiB
-	MaxBytes       int64  // per upload; default 500 MiB
+	MaxUploadBytes int64  // per upload; default 500 MiB
 	MaxPages       int    // per document; default 5,000
 	Workers        int    // concurrent Renderer calls; default 2
 	PrerenderPages int    // per document; default 400, negative disables
@@ -36,8 +36,8 @@ func (c Config) withDefaults() Config {
 	if c.MaxCacheBytes <= 0 {
 		c.MaxCacheBytes = 2 << 30
 	}
-	if c.MaxBytes <= 0 {
-		c.MaxBytes = 500 << 20
+	if c.MaxUploadBytes <= 0 {
+		c.MaxUploadBytes = 500 << 20
 	}
 	if c.MaxPages <= 0 {
 		c.MaxPages = 5_000
@@ -65,17 +65,17 @@ type Document struct {
 // Service stores and renders documents. It is safe for concurrent use. The caller must check access rights.
 type Service struct {
 	config      Config
-	images      *imageCache
+	imageCache  *imageCache
 	jobs        *jobQueue
 	conversions *jobQueue // runs one conversion at a time
 	prefetcher  *prefetcher
 	pageMaps    *pageMapCache
 
-	mu            sync.Mutex
-	records       map[string]Record        // cache; records are immutable
-	activeUploads map[string]int           // received uploads being inspected, by hash
-	discarding    map[string]chan struct{} // closed once a refused upload's file is deleted
-	damaged       map[string]struct{}      // hashes of corrupt or missing files
+	mu                sync.Mutex
+	records           map[string]Record        // cache; records are immutable
+	uploadCountByHash map[string]int           // received uploads being inspected, by hash
+	discardDoneByHash map[string]chan struct{} // closed once a refused upload's file is deleted
+	damagedHashes     map[string]struct{}      // hashes of corrupt or missing files
 }
 
 // New creates a Service and resumes unfinished background work.
@@ -85,8 +85,8 @@ func New(config Config) (*Service, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Service{config: config, images: cache, jobs: newJobQueue(config.Workers), conversions: newJobQueue(1), pageMaps: newPageMapCache(), records: map[string]Record{},
-		activeUploads: map[string]int{}, discarding: map[string]chan struct{}{}, damaged: map[string]struct{}{}}
+	s := &Service{config: config, imageCache: cache, jobs: newJobQueue(config.Workers), conversions: newJobQueue(1), pageMaps: newPageMapCache(), records: map[string]Record{},
+		uploadCountByHash: map[string]int{}, discardDoneByHash: map[string]chan struct{}{}, damagedHashes: map[string]struct{}{}}
 	s.prefetcher = newPrefetcher(s)
 	return s, nil
 }
@@ -103,7 +103,7 @@ func (s *Service) Close() error {
 // Upload stores and inspects a file. If the file is rejected, it returns a *Refusal and stores nothing. Errors from r
 // and ctx are returned unchanged. Known content is not stored or inspected again.
 func (s *Service) Upload(ctx context.Context, name string, r io.Reader) (Document, error) {
-	info, err := s.config.Blobs.Put(ctx, r, s.config.MaxBytes)
+	info, err := s.config.Blobs.Put(ctx, r, s.config.MaxUploadBytes)
 	return s.finishUpload(ctx, name, info, err)
 }
 
@@ -112,7 +112,7 @@ func (s *Service) finishUpload(ctx context.Context, name string, info blob.Info,
 	if err != nil {
 		return Document{}, s.mapBlobError(err)
 	}
-	// The file is complete, so a client disconnect must not cancel the rest.
+	// The whole file has arrived, so processing continues even if the client disconnects.
 	ctx = context.WithoutCancel(ctx)
 	record, err := s.keepIfValid(ctx, info, func() (Record, error) {
 		record, err := s.inspectOnce(ctx, info, nil)
@@ -131,14 +131,14 @@ func (s *Service) finishUpload(ctx context.Context, name string, info blob.Info,
 func (s *Service) mapBlobError(err error) error {
 	switch {
 	case errors.Is(err, blob.ErrTooLarge):
-		return Refuse(CodeTooLarge, "more than %d bytes", s.config.MaxBytes)
+		return Refuse(CodeTooLarge, "more than %d bytes", s.config.MaxUploadBytes)
 	case errors.Is(err, blob.ErrNoSpace):
 		return Refuse(CodeNoSpace, "%v", err)
 	}
 	return err
 }
 
-// keepIfValid runs inspect on a newly stored file and deletes the file if it fails.
+// keepIfValid runs inspect on a newly stored file, and deletes the file if inspect fails.
 func (s *Service) keepIfValid(ctx context.Context, info blob.Info, inspect func() (Record, error)) (Record, error) {
 	s.beginUpload(info.Hash)
 	record, err := inspect()
@@ -154,7 +154,7 @@ func (s *Service) inspectOnce(ctx context.Context, info blob.Info, replacedFonts
 
 // inspectAndSave inspects a stored file and saves its record.
 func (s *Service) inspectAndSave(ctx context.Context, file blob.Info, replacedFonts []string) (Record, error) {
-	if record, err := s.record(ctx, file.Hash); err == nil {
+	if record, err := s.loadRecord(ctx, file.Hash); err == nil {
 		if s.clearDamaged(file.Hash) {
 			s.prefetcher.add(file.Hash) // redo work that failed while the file was damaged
 		}
@@ -173,8 +173,8 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.Info, replacedFo
 	if err != nil {
 		return Record{}, err
 	}
-	if info.Pages() > s.config.MaxPages {
-		return Record{}, Refuse(CodeTooManyPages, "%d pages; at most %d are allowed", info.Pages(), s.config.MaxPages)
+	if info.PageCount() > s.config.MaxPages {
+		return Record{}, Refuse(CodeTooManyPages, "%d pages; at most %d are allowed", info.PageCount(), s.config.MaxPages)
 	}
 	info.ReplacedFonts = replacedFonts
 	record := Record{Hash: file.Hash, SizeBytes: file.SizeBytes, Info: info}
@@ -190,34 +190,35 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.Info, replacedFo
 func (s *Service) beginUpload(hash string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for s.discarding[hash] != nil {
-		cleanup := s.discarding[hash]
+	for s.discardDoneByHash[hash] != nil {
+		cleanup := s.discardDoneByHash[hash]
 		s.mu.Unlock()
 		<-cleanup
 		s.mu.Lock()
 	}
-	s.activeUploads[hash]++
+	s.uploadCountByHash[hash]++
 }
 
-// endUpload undoes beginUpload. The last concurrent upload of a file deletes it if it was refused.
+// endUpload unregisters an upload. If the file was refused and no other upload of it is in progress, endUpload deletes
+// the file.
 func (s *Service) endUpload(ctx context.Context, hash string, refused bool) error {
 	s.mu.Lock()
-	if s.activeUploads[hash]--; s.activeUploads[hash] > 0 {
+	if s.uploadCountByHash[hash]--; s.uploadCountByHash[hash] > 0 {
 		s.mu.Unlock()
 		return nil
 	}
-	delete(s.activeUploads, hash)
+	delete(s.uploadCountByHash, hash)
 	if !refused {
 		s.mu.Unlock()
 		return nil
 	}
 	cleanup := make(chan struct{})
-	s.discarding[hash] = cleanup
+	s.discardDoneByHash[hash] = cleanup
 	s.mu.Unlock()
 	err := s.discard(ctx, hash)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	delete(s.discarding, hash)
+	delete(s.discardDoneByHash, hash)
 	close(cleanup)
 	return err
 }
@@ -238,8 +239,8 @@ func (s *Service) discard(ctx context.Context, hash string) error {
 // maxCachedRecords limits the records held in memory. A record takes at most 100 kB.
 const maxCachedRecords = 200
 
-// record returns a document's record, or a refusal with CodeNotFound.
-func (s *Service) record(ctx context.Context, hash string) (Record, error) {
+// loadRecord returns a document's record, or a refusal with CodeNotFound.
+func (s *Service) loadRecord(ctx context.Context, hash string) (Record, error) {
 	s.mu.Lock()
 	r, ok := s.records[hash]
 	s.mu.Unlock()
@@ -270,7 +271,7 @@ func (s *Service) record(ctx context.Context, hash string) (Record, error) {
 
 // Document returns a document's record, or a *Refusal with CodeNotFound. The caller must not modify its Info.
 func (s *Service) Document(ctx context.Context, hash string) (Record, error) {
-	return s.record(ctx, hash)
+	return s.loadRecord(ctx, hash)
 }
 
 // RecordUploader durably records that a person uploaded the document.
@@ -286,13 +287,13 @@ func (s *Service) UploadedBy(ctx context.Context, hash, person string) (bool, er
 // File is an open document file. The caller must close it.
 type File struct {
 	*os.File
-	Bytes int64
-	ETag  string // strong ETag, including quotes
+	SizeBytes int64
+	ETag      string // strong ETag, including quotes
 }
 
 // Open opens a document for random access. It returns a *Refusal with CodeNotFound if there is none.
 func (s *Service) Open(ctx context.Context, hash string) (*File, error) {
-	record, err := s.record(ctx, hash)
+	record, err := s.loadRecord(ctx, hash)
 	if err != nil {
 		return nil, err
 	}
@@ -300,7 +301,7 @@ func (s *Service) Open(ctx context.Context, hash string) (*File, error) {
 	if err != nil {
 		return nil, s.trackDamage(hash, err)
 	}
-	return &File{File: f, Bytes: record.SizeBytes, ETag: `"` + hash + `"`}, nil
+	return &File{File: f, SizeBytes: record.SizeBytes, ETag: `"` + hash + `"`}, nil
 }
 
 // Delete removes a document with its texts and cached images. A missing document is not an error.
@@ -319,7 +320,7 @@ func (s *Service) Delete(ctx context.Context, hash string) error {
 	s.mu.Lock()
 	delete(s.records, hash)
 	s.mu.Unlock()
-	s.images.removeDocument(hash)
+	s.imageCache.removeDocument(hash)
 	if err := s.config.Blobs.Delete(hash); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("cannot delete document: %w", err)
 	}

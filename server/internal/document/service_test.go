@@ -30,7 +30,7 @@ func TestUpload(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if doc.Hash != hashOf(content) || doc.SizeBytes != int64(len(content)) || doc.Info.Pages() != 3 || doc.Name != "Tờ trình 12-TTr.pdf" {
+	if doc.Hash != hashOf(content) || doc.SizeBytes != int64(len(content)) || doc.Info.PageCount() != 3 || doc.Name != "Tờ trình 12-TTr.pdf" {
 		t.Errorf("doc = %+v", doc)
 	}
 	f, err := s.Open(t.Context(), doc.Hash)
@@ -80,7 +80,7 @@ func TestUploadRefusals(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			s := newService(t, func(c *Config) { c.MaxBytes, c.MaxPages = 100, 10 })
+			s := newService(t, func(c *Config) { c.MaxUploadBytes, c.MaxPages = 100, 10 })
 			_, err := s.Upload(t.Context(), "a.pdf", c.content)
 			if c.err != nil {
 				if !errors.Is(err, c.err) {
@@ -132,8 +132,8 @@ func TestDelete(t *testing.T) {
 	wantCode(t, err, CodeNotFound)
 	_, err = s.Text(t.Context(), doc.Hash, 1)
 	wantCode(t, err, CodeNotFound)
-	if s.images.usedBytes != 0 {
-		t.Errorf("%d bytes of pictures are left", s.images.usedBytes)
+	if s.imageCache.usedBytes != 0 {
+		t.Errorf("%d bytes of pictures are left", s.imageCache.usedBytes)
 	}
 	s.upload(t, "2 pages")
 }
@@ -253,7 +253,7 @@ func TestClose(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.fake.mu.Lock()
-	s.fake.gate = make(chan struct{})
+	s.fake.unblockCalls = make(chan struct{})
 	s.fake.mu.Unlock()
 	errs := make(chan error, 6)
 	for page := range cap(errs) {
@@ -350,14 +350,14 @@ func TestDamagedDocument(t *testing.T) {
 	wantCode(t, err, CodeDamaged)
 	_, err = s.Open(t.Context(), doc.Hash)
 	wantCode(t, err, CodeDamaged)
-	if all := s.Damaged(); len(all) != 1 || all[0] != doc.Hash {
+	if all := s.DamagedHashes(); len(all) != 1 || all[0] != doc.Hash {
 		t.Errorf("damaged: %v", all)
 	}
 	if _, err := s.Upload(t.Context(), "a.pdf", strings.NewReader(content)); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.Page(t.Context(), doc.Hash, 1, WidthLarge); err != nil || len(s.Damaged()) > 0 {
-		t.Errorf("uploaded again: %v, damaged: %v", err, s.Damaged())
+	if _, err := s.Page(t.Context(), doc.Hash, 1, WidthLarge); err != nil || len(s.DamagedHashes()) > 0 {
+		t.Errorf("uploaded again: %v, damaged: %v", err, s.DamagedHashes())
 	}
 }
 

@@ -46,8 +46,8 @@ type Info struct {
 	Signatures []Signature `json:"signatures,omitempty"`
 }
 
-// Pages returns the number of pages.
-func (i Info) Pages() int { return len(i.PageSizes) }
+// PageCount returns the number of pages.
+func (i Info) PageCount() int { return len(i.PageSizes) }
 
 // Box is a rectangle on a page in points as displayed; the origin is the
 // page's top left corner.
@@ -124,8 +124,8 @@ func (t Text) String() string {
 	return string(out)
 }
 
-// Strings returns the words in reading order.
-func (t Text) Strings() []string {
+// WordTexts returns the words in reading order.
+func (t Text) WordTexts() []string {
 	var out []string
 	for _, line := range t.Lines {
 		for _, w := range line.Words {
@@ -154,11 +154,11 @@ type Image struct {
 	Data        []byte
 }
 
-// maxGridSide limits the height in px of a page that is split into tiles.
-const maxGridSide = 4_000_000
+// maxTiledPageHeight limits the height in px of a page that is split into tiles.
+const maxTiledPageHeight = 4_000_000
 
 // PixelSize returns the pixel size of a whole page rendered at width, for splitting into tiles.
 func PixelSize(size Size, width int) (w, h int) {
 	height := math.Round(float64(width) * float64(size.H) / float64(size.W))
-	return width, int(min(max(height, 1), maxGridSide))
+	return width, int(min(max(height, 1), maxTiledPageHeight))
 }

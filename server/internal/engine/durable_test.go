@@ -116,7 +116,7 @@ func TestBatchFailsAtomically(t *testing.T) { // [C6]
 		for _, c := range []meeting.Command{showPageCommand(3), meeting.Close{}, showPageCommand(4)} {
 			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", c))
 		}
-		before := fx.log.Appends()
+		before := fx.log.AppendCount()
 		fx.log.FailNext(errors.New("broken"))
 		fx.log.FailNext(errors.New("broken"))
 		release()
@@ -124,7 +124,7 @@ func TestBatchFailsAtomically(t *testing.T) { // [C6]
 			// Nobody gets a "meeting closed" error, because the close was not committed.
 			assertEqual(t, "answer", <-a, engine.Result{Code: protocol.CodeUnavailable})
 		}
-		if n := fx.log.Appends() - before; n != 0 {
+		if n := fx.log.AppendCount() - before; n != 0 {
 			t.Errorf("%d batches were written", n)
 		}
 		fx.mustSubmit("head", "m1", showPageCommand(4))
@@ -205,10 +205,10 @@ func TestTheSameKeyTwiceInOneBatch(t *testing.T) { // [C4]
 		synctest.Wait()
 		key := fx.nextCommandKey("head")
 		one, two := fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
-		before := fx.log.Appends()
+		before := fx.log.AppendCount()
 		release()
 		assertEqual(t, "the second", <-two, <-one)
-		if n := fx.log.Appends() - before; n != 2 {
+		if n := fx.log.AppendCount() - before; n != 2 {
 			t.Errorf("%d batches were written", n)
 		}
 	})

@@ -80,7 +80,7 @@ func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 		release := fx.log.blockAppends()
 		first := fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
 		synctest.Wait() // the first batch is being written; later commands form the next batch
-		before := fx.log.Appends()
+		before := fx.log.AppendCount()
 		var results []<-chan engine.Result
 		var all []*fakeSubscriber
 		for i := range 50 {
@@ -95,7 +95,7 @@ func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 				t.Errorf("%+v", r)
 			}
 		}
-		if n := fx.log.Appends() - before; n != 2 {
+		if n := fx.log.AppendCount() - before; n != 2 {
 			t.Errorf("got %d writes for the queued commands, want 2", n)
 		}
 		last := fx.view("member", "m1")["item/m1/i1"]

@@ -60,21 +60,21 @@ func TestNoOpCommandsCauseNoWrite(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		fx.mustSubmit("head", "m1", showPageCommand(1))
-		before := fx.log.Appends()
+		before := fx.log.AppendCount()
 		for range 50 {
 			fx.mustSubmit("head", "m1", showPageCommand(1))
 		}
-		if n := fx.log.Appends() - before; n != 0 {
+		if n := fx.log.AppendCount() - before; n != 0 {
 			t.Errorf("got %d writes for no-op commands, want 0", n)
 		}
 		fx.mustSubmit("head", "m1", showPageCommand(2))
-		if n := fx.log.Appends() - before; n != 1 {
+		if n := fx.log.AppendCount() - before; n != 1 {
 			t.Errorf("%d writes for one change", n)
 		}
 		for range 2000 {
 			fx.mustSubmit("head", "m1", showPageCommand(2))
 		}
-		if n := fx.log.Appends() - before; n < 2 || n > 5 {
+		if n := fx.log.AppendCount() - before; n < 2 || n > 5 {
 			t.Errorf("got %d writes for 2,000 no-op commands, want 2 to 5", n)
 		}
 	})

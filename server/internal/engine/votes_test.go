@@ -154,12 +154,12 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 				fx.castBallot("head", 0)
 				fx.registry.Close()
 				time.Sleep(away)
-				before := fx.log.Appends() // expired votes end while the registry opens
+				before := fx.log.AppendCount() // expired votes end while the registry opens
 				fx.open()
 				if away < time.Minute {
 					time.Sleep(time.Minute - away - time.Second)
 					synctest.Wait()
-					if fx.log.Appends() != before {
+					if fx.log.AppendCount() != before {
 						t.Fatal("vote ended early")
 					}
 				}
@@ -170,7 +170,7 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 				}
 				time.Sleep(5 * time.Second)
 				synctest.Wait()
-				if fx.log.Appends() == before {
+				if fx.log.AppendCount() == before {
 					t.Fatal("vote did not end")
 				}
 				if s := fx.voteView("head"); s.Voting.Cause != meeting.ClosedByDeadline || s.Result == nil {

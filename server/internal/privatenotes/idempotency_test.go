@@ -9,7 +9,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// An empty page is cleared and then drawn on. Both replies are lost and both commands are repeated: the stroke stays.
+// A client clears an empty page and then draws a stroke. Both replies are lost, so it repeats both commands. The stroke
+// must remain.
 func TestRepeatedNoOpClearKeepsLaterStroke(t *testing.T) {
 	for name, restart := range map[string]bool{"at once": false, "after a restart": true} {
 		t.Run(name, func(t *testing.T) {
@@ -45,16 +46,17 @@ func TestRepeatedNoOpClearKeepsLaterStroke(t *testing.T) {
 	}
 }
 
-// Two positions are saved and the earlier one is compacted. When both commands are repeated, the later position stays.
+// Two reading positions are saved, and compaction deletes the earlier one. When the client repeats both commands, the
+// later position must remain.
 func TestRepeatedPositionDoesNotOverwriteLaterOne(t *testing.T) {
 	store := memstore.NewNotes()
 	s := newService(store)
-	savePosition(t, s, "k1", "d", 5)
-	savePosition(t, s, "k2", "d", 9)
+	saveReadingPosition(t, s, "k1", "d", 5)
+	saveReadingPosition(t, s, "k2", "d", 9)
 	s.Close()
 	s = newService(store)
-	savePosition(t, s, "k1", "d", 5)
-	savePosition(t, s, "k2", "d", 9)
+	saveReadingPosition(t, s, "k1", "d", 5)
+	saveReadingPosition(t, s, "k2", "d", 9)
 	if got := lastPage(t, s, "d"); got != 9 {
 		t.Errorf("last read at %d, want 9", got)
 	}

@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func savePosition(t testing.TB, s *privatenotes.Service, id, document string, page int) {
+func saveReadingPosition(t testing.TB, s *privatenotes.Service, id, document string, page int) {
 	t.Helper()
 	_, err := s.Submit(t.Context(), privatenotes.Command{
 		NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"}, Client: "c", Command: id,
@@ -34,12 +34,12 @@ func lastPage(t testing.TB, s *privatenotes.Service, document string) int {
 }
 
 // Compaction keeps the log small without changing the state. Clients cannot resume across compacted entries.
-func TestPositionsAreCompacted(t *testing.T) {
+func TestReadingPositionsAreCompacted(t *testing.T) {
 	store := memstore.NewNotes()
 	s := newService(store)
 	const turns = 2600
 	for n := range turns {
-		savePosition(t, s, fmt.Sprint("p", n), fmt.Sprint("d", n%3), n%500+1)
+		saveReadingPosition(t, s, fmt.Sprint("p", n), fmt.Sprint("d", n%3), n%500+1)
 		if n%100 == 0 {
 			if err := addStroke(t, s, "an", fmt.Sprint("s", n)); err != nil {
 				t.Fatal(err)
@@ -68,7 +68,7 @@ func TestPositionsAreCompacted(t *testing.T) {
 	s = newService(store)
 	r := &fakeSubscriber{person: "an"}
 	subscribe(t, s, r, protocol.Position{})
-	savePosition(t, s, "one more", "d0", 499)
+	saveReadingPosition(t, s, "one more", "d0", 499)
 	if received := r.takeMessages(); len(received) != 1 || received[0].Seq != turns+26+1 {
 		t.Errorf("messages = %+v, want one event with the next seq", received)
 	}

@@ -20,17 +20,17 @@ const (
 	eventsPerSnapshot  = 500              // entries between snapshots
 	maxCachedNotebooks = 300              // above this, notebooks without subscribers are evicted
 	evictionSampleSize = 32               // notebooks examined per eviction
-	maxPendingResults  = 200              // no-op results per notebook that may wait for the next write
+	maxUnsavedResults  = 200              // no-op results per notebook that may wait for the next write
 )
 
-// Meetings provides what a notebook's owner may know about a meeting.
+// Meetings provides the meeting data that is needed to validate a person's private notes.
 type Meetings interface {
 	// PageBounds reports whether the person takes part in the meeting, and returns the page bounds of a document only
 	// if they may see it.
 	PageBounds(ctx context.Context, person, meeting, item, document string) (bounds ink.PageBounds, isParticipant bool, err error)
 }
 
-// Epoch identifies the tenant's current event history.
+// Epoch identifies the current version of the tenant's event history. A restore from a backup starts a new epoch.
 type Epoch interface {
 	Name() string
 	// HandleClientAheadOfLog is called when a subscriber's position is beyond the end of the stream.
@@ -76,13 +76,13 @@ type notebook struct {
 	recentEvents        []protocol.Event
 	eventsSinceSnapshot int
 	subscribers         map[Subscriber]struct{}
-	// lastPositionSeq holds, per document, the newest reading position entry since loading. obsoleteSeqs lists the
-	// position entries that newer ones replaced.
-	lastPositionSeq map[meeting.LayerID]uint64
-	obsoleteSeqs    []uint64
-	// pendingResults holds the results of commands that changed nothing. They are stored with the next entry; until
+	// lastReadingPositionSeq maps each document to the sequence number of its newest reading position entry since the
+	// notebook was loaded. obsoleteSeqs lists the reading position entries that newer ones replaced.
+	lastReadingPositionSeq map[meeting.LayerID]uint64
+	obsoleteSeqs           []uint64
+	// unsavedResults holds the results of commands that changed nothing. They are stored with the next entry; until
 	// then, repeating those commands gives the same result.
-	pendingResults []Result
+	unsavedResults []Result
 }
 
 // New creates a Service.
@@ -98,8 +98,8 @@ func (s *Service) withNotebook(ctx context.Context, id NotebookID, f func(*noteb
 	s.mu.Lock()
 	b, ok := s.notebooks[id]
 	if !ok {
-		s.evict()
-		b = &notebook{id: id, subscribers: map[Subscriber]struct{}{}, lastPositionSeq: map[meeting.LayerID]uint64{}}
+		s.evictUnusedNotebooks()
+		b = &notebook{id: id, subscribers: map[Subscriber]struct{}{}, lastReadingPositionSeq: map[meeting.LayerID]uint64{}}
 		s.notebooks[id] = b
 	}
 	b.refCount++
@@ -119,9 +119,9 @@ func (s *Service) withNotebook(ctx context.Context, id NotebookID, f func(*noteb
 	return f(b)
 }
 
-// evict removes unused notebooks from a full cache. It examines only a random sample: in a large meeting all notebooks are in
-// use, and full scans would take quadratic time.
-func (s *Service) evict() {
+// evictUnusedNotebooks removes unused notebooks from a full cache. It examines only a random sample: in a large
+// meeting all notebooks are in use, and full scans would take quadratic time.
+func (s *Service) evictUnusedNotebooks() {
 	if len(s.notebooks) < maxCachedNotebooks {
 		return
 	}
@@ -156,7 +156,7 @@ func (s *Service) load(ctx context.Context, book *notebook) error {
 		}
 		seq = saved.Snapshot.Seq
 	}
-	book.recentEvents, book.lastPositionSeq, book.obsoleteSeqs = nil, map[meeting.LayerID]uint64{}, nil
+	book.recentEvents, book.lastReadingPositionSeq, book.obsoleteSeqs = nil, map[meeting.LayerID]uint64{}, nil
 	for _, e := range saved.Entries {
 		event, err := notes.Decode(e.Body, e.At)
 		if err != nil {
@@ -170,26 +170,27 @@ func (s *Service) load(ctx context.Context, book *notebook) error {
 		}
 		seq = e.Seq
 		state = notes.Apply(state, event)
-		book.addRecent(e)
-		book.trackPosition(event, e.Seq)
+		book.addRecentEvent(e)
+		book.trackReadingPosition(event, e.Seq)
 	}
 	book.state, book.seq, book.eventsSinceSnapshot, book.loaded = state, seq, len(saved.Entries), true
 	return nil
 }
 
-// trackPosition marks a document's previous reading position entry as obsolete if e is a new one.
-func (b *notebook) trackPosition(e notes.Event, seq uint64) {
+// trackReadingPosition checks whether e saves a reading position. If so, it marks the previous reading position entry
+// of that document as obsolete.
+func (b *notebook) trackReadingPosition(e notes.Event, seq uint64) {
 	if _, ok := e.Body.(notes.PositionSaved); !ok {
 		return
 	}
-	if before, ok := b.lastPositionSeq[e.Layer]; ok {
+	if before, ok := b.lastReadingPositionSeq[e.Layer]; ok {
 		b.obsoleteSeqs = append(b.obsoleteSeqs, before)
 	}
-	b.lastPositionSeq[e.Layer] = seq
+	b.lastReadingPositionSeq[e.Layer] = seq
 }
 
-// addRecent buffers an entry for clients that resume.
-func (b *notebook) addRecent(e Entry) protocol.Event {
+// addRecentEvent buffers an entry for clients that resume.
+func (b *notebook) addRecentEvent(e Entry) protocol.Event {
 	if len(b.recentEvents) >= 2*protocol.MaxResume {
 		b.recentEvents = append(b.recentEvents[:0:0], b.recentEvents[len(b.recentEvents)-protocol.MaxResume:]...)
 	}
@@ -295,8 +296,8 @@ type Command struct {
 // ErrOutOfOrder means that the preceding command must be submitted again first.
 var ErrOutOfOrder = errors.New("privatenotes: preceding command has no result")
 
-// Submit executes a command. When it returns positions, the change is durable and was sent to the owner's devices. The
-// error is a *meeting.Refusal, wraps engine.ErrStorageFull, or is another error after which nothing has changed. The
+// Submit executes a command. If it returns stream positions, the change is durable and has been sent to the person's
+// devices. After an error nothing has changed; the error may be a *meeting.Refusal or wrap engine.ErrStorageFull. The
 // same command may be submitted again.
 func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, error) {
 	layer := meeting.TargetLayer(c.Payload)
@@ -326,7 +327,7 @@ func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, e
 
 // findResult returns the earlier result of a command, if any.
 func (s *Service) findResult(ctx context.Context, book *notebook, client, command string) (result Result, done bool, err error) {
-	for _, result := range book.pendingResults {
+	for _, result := range book.unsavedResults {
 		if result.Client == client && result.Command == command {
 			return result, true, nil
 		}
@@ -355,27 +356,27 @@ func (s *Service) executeOnce(ctx context.Context, book *notebook, c Command, bo
 		result.Code, result.What, err = string(refusal.Code), refusal.What, nil
 	}
 	if err == nil && result.Seq == 0 {
-		if book.pendingResults = append(book.pendingResults, result); len(book.pendingResults) > maxPendingResults {
+		if book.unsavedResults = append(book.unsavedResults, result); len(book.unsavedResults) > maxUnsavedResults {
 			s.flushResults(book)
 		}
 	}
 	return result, err
 }
 
-// flushResults stores the pending results without an entry.
+// flushResults stores the unsaved command results without appending a log entry.
 func (s *Service) flushResults(book *notebook) {
-	if len(book.pendingResults) == 0 {
+	if len(book.unsavedResults) == 0 {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 	defer cancel()
-	if err := s.config.Store.SaveResults(ctx, book.id, book.pendingResults...); err != nil {
+	if err := s.config.Store.SaveResults(ctx, book.id, book.unsavedResults...); err != nil {
 		s.config.Log.Warn("cannot save command results", "err", err) // those commands changed nothing
 	}
-	book.pendingResults = nil
+	book.unsavedResults = nil
 }
 
-// execute decides a command, stores its event and notifies the subscribers.
+// execute validates a command, stores the resulting event and notifies the subscribers.
 func (s *Service) execute(ctx context.Context, book *notebook, c Command, bounds ink.PageBounds) (uint64, error) {
 	at := s.config.Now().UTC().Truncate(time.Millisecond)
 	if at.Before(book.lastEventAt) {
@@ -392,15 +393,15 @@ func (s *Service) execute(ctx context.Context, book *notebook, c Command, bounds
 	e := Entry{Seq: book.seq + 1, Client: c.Client, Command: c.Command, At: at, Body: body}
 	writeCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
 	defer cancel()
-	if err := s.config.Store.Append(writeCtx, book.id, e, book.pendingResults...); err != nil {
+	if err := s.config.Store.Append(writeCtx, book.id, e, book.unsavedResults...); err != nil {
 		// After a conflict the cached state is stale, so reload it next time.
 		book.loaded = !errors.Is(err, ErrConflict)
 		return 0, fmt.Errorf("save note: %w", err)
 	}
-	book.pendingResults = nil
+	book.unsavedResults = nil
 	book.state, book.seq = notes.Apply(book.state, *event), e.Seq
-	recent := book.addRecent(e)
-	book.trackPosition(*event, e.Seq)
+	recent := book.addRecentEvent(e)
+	book.trackReadingPosition(*event, e.Seq)
 	for sub := range book.subscribers {
 		sub.Send(protocol.Message{
 			Type: protocol.TypeEvent, Stream: protocol.PrivateStream(book.id.Meeting), Seq: recent.Seq,

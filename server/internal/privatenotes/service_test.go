@@ -139,7 +139,8 @@ func TestResume(t *testing.T) {
 	}
 }
 
-// A few events can exceed the message size limit. Sending them would disconnect the client on every reconnect.
+// Even a few missed events can exceed the message size limit. Sending them in one message would disconnect the client
+// on every reconnect.
 func TestMissedNotesFitIntoAMessage(t *testing.T) {
 	s := newService(memstore.NewNotes())
 	var points []ink.Point

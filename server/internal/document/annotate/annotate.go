@@ -25,7 +25,8 @@ var ErrCannotAnnotate = errors.New("annotate: cannot write file with annotations
 // MaxStrokes limits the strokes in one export.
 const MaxStrokes = 20_000
 
-// noDeadline is passed to pdfcpu. Timeouts are enforced by killing the worker process.
+// noDeadline is the context that pdfcpu gets. It needs no deadline, because the server kills a worker process that
+// takes too long.
 var noDeadline = context.Background()
 
 // Stroke is an ink stroke with its author.
@@ -37,10 +38,10 @@ type Stroke struct {
 	Subject string `json:"subject,omitempty"`
 }
 
-// strokeKey is the private annotation entry that holds the original stroke.
-const strokeKey = "PhonghopStroke"
+// strokeDictKey is the key of a custom entry in the annotation dictionary. The entry holds the original stroke.
+const strokeDictKey = "PhonghopStroke"
 
-// parsePDF parses a file with relaxed validation, so that anything viewers show can be exported.
+// parsePDF parses a file with relaxed validation, so that every file that a PDF viewer can show can also be exported.
 func parsePDF(src io.ReadSeeker) (ctx *model.Context, err error) {
 	defer func() {
 		if v := recover(); v != nil {
@@ -74,7 +75,7 @@ func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	if err != nil {
 		return err
 	}
-	w := &writer{ctx: ctx, firstNewObject: *ctx.Size}
+	w := &annotationWriter{ctx: ctx, firstNewObjectNumber: *ctx.Size}
 	byPage := map[int][]Stroke{}
 	if w.font, err = newFontSubset(strokes); err != nil {
 		return err
@@ -102,18 +103,18 @@ func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	return nil
 }
 
-// writer adds objects to a PDF file.
-type writer struct {
+// annotationWriter adds objects to a PDF file.
+type annotationWriter struct {
 	ctx  *model.Context
 	font *fontSubset
-	// Created on first use and shared.
+	// fontRef and multiplyRef are created on first use. All annotations share them.
 	fontRef, multiplyRef *types.IndirectRef
-	firstNewObject       int
+	firstNewObjectNumber int
 	changedPages         []int // object numbers
 }
 
 // annotatePage appends annotations to one page.
-func (w *writer) annotatePage(number int, strokes []Stroke) error {
+func (w *annotationWriter) annotatePage(number int, strokes []Stroke) error {
 	dict, ref, inherited, err := w.ctx.PageDict(noDeadline, number, false)
 	if err != nil {
 		return err
@@ -127,7 +128,7 @@ func (w *writer) annotatePage(number int, strokes []Stroke) error {
 	}
 	annots = slices.Clone(annots)
 	for _, s := range strokes {
-		a, err := w.annotation(s, view, *ref)
+		a, err := w.buildAnnotation(s, view, *ref)
 		if err != nil {
 			return err
 		}
@@ -145,13 +146,13 @@ func (w *writer) annotatePage(number int, strokes []Stroke) error {
 	return nil
 }
 
-// annotation returns the annotation dictionary of a stroke, or nil if nothing is visible.
-func (w *writer) annotation(s Stroke, view pageTransform, page types.IndirectRef) (types.Dict, error) {
+// buildAnnotation returns the annotation dictionary of a stroke, or nil if nothing is visible.
+func (w *annotationWriter) buildAnnotation(s Stroke, view pageTransform, page types.IndirectRef) (types.Dict, error) {
 	points, err := ink.Unpack(s.Ink)
 	if err != nil {
 		return nil, nil //nolint:nilerr // invalid strokes are skipped
 	}
-	form, box, err := w.appearance(s, points, view)
+	form, box, err := w.buildAppearanceStream(s, points, view)
 	if err != nil || form == nil {
 		return nil, err
 	}
@@ -162,10 +163,10 @@ func (w *writer) annotation(s Stroke, view pageTransform, page types.IndirectRef
 	c := s.RGB()
 	at := types.StringLiteral(types.DateString(s.Time()))
 	d := types.Dict{
-		"Type": types.Name("Annot"), "P": page, "Rect": view.rect(box), "NM": pdfString(s.ID), "T": pdfString(s.AuthorName),
+		"Type": types.Name("Annot"), "P": page, "Rect": view.toPDFRect(box), "NM": pdfString(s.ID), "T": pdfString(s.AuthorName),
 		"M": at, "CreationDate": at, "F": types.Integer(4), // Print flag
 		"C":  types.Array{pdfNumber(float64(c.R) / 255), pdfNumber(float64(c.G) / 255), pdfNumber(float64(c.B) / 255)},
-		"AP": types.Dict{"N": *form}, strokeKey: pdfString(string(strokeJSON)),
+		"AP": types.Dict{"N": *form}, strokeDictKey: pdfString(string(strokeJSON)),
 	}
 	if s.Text != "" {
 		d["Contents"] = pdfString(s.Text)
@@ -178,7 +179,7 @@ func (w *writer) annotation(s Stroke, view pageTransform, page types.IndirectRef
 }
 
 // setSubtype sets the annotation subtype and its geometry entries.
-func (w *writer) setSubtype(d types.Dict, s Stroke, points []ink.Point, view pageTransform) {
+func (w *annotationWriter) setSubtype(d types.Dict, s Stroke, points []ink.Point, view pageTransform) {
 	border := types.Dict{"W": pdfNumber(s.Thickness()), "S": types.Name("S")}
 	switch s.Tool {
 	case ink.TextHighlight:
@@ -195,7 +196,7 @@ func (w *writer) setSubtype(d types.Dict, s Stroke, points []ink.Point, view pag
 	case ink.Note:
 		c := s.RGB()
 		d["Subtype"] = types.Name("FreeText")
-		d["DA"] = pdfString(fmt.Sprintf("/Helv %s Tf %s rg", formatNumber(s.Thickness()), rgb(c)))
+		d["DA"] = pdfString(fmt.Sprintf("/Helv %s Tf %s rg", formatNumber(s.Thickness()), formatRGB(c)))
 		d["IT"] = types.Name("FreeTextTypewriter")
 	default:
 		d["Subtype"], d["BS"] = types.Name("Ink"), border
@@ -243,7 +244,7 @@ func readStroke(ctx *model.Context, o types.Object) (Stroke, bool) {
 	if err != nil || d == nil {
 		return s, false
 	}
-	strokeJSON, ok := d.Find(strokeKey)
+	strokeJSON, ok := d.Find(strokeDictKey)
 	if !ok {
 		return s, false
 	}

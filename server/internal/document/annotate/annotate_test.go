@@ -83,7 +83,7 @@ func TestSubsetHasUsedGlyphs(t *testing.T) {
 			t.Errorf("the outline of %c has changed", r)
 		}
 	}
-	if a, b := glyphRange(tables["loca"], int(f.glyphs['Đ'])+40); b > a && b-a > 4000 {
+	if a, b := glyphRange(tables["loca"], int(f.glyphIDByRune['Đ'])+40); b > a && b-a > 4000 {
 		t.Errorf("another glyph has an outline of %d bytes", b-a)
 	}
 	for _, bad := range [][]byte{nil, []byte("OTTO"), fonts.NotoSansRegular[:400]} {
@@ -93,8 +93,8 @@ func TestSubsetHasUsedGlyphs(t *testing.T) {
 	}
 }
 
-// Corrupt files give an error, not a panic. Some make pdfcpu loop forever, which is why a worker with a time limit
-// runs this code.
+// A corrupt file causes an error, not a panic. Some corrupt files make pdfcpu loop forever, so the server runs this
+// code in a worker with a time limit.
 func TestDamagedFilesAreRefused(t *testing.T) {
 	for name, data := range map[string]string{
 		"no pages": "%PDF-1.7\n1 0 obj\n<< /Type /Catalog /Pages 2 0 R >>\nendobj\ntrailer\n<< /Root 1 0 R >>\n%%EOF",

@@ -10,14 +10,14 @@ import (
 	"phonghop/shared/domain/ink"
 )
 
-// appearance draws a stroke as a form XObject and returns its bounds on the displayed page. form is nil if nothing is
-// visible.
-func (w *writer) appearance(s Stroke, points []ink.Point, v pageTransform) (form *types.IndirectRef, box ink.Box, err error) {
+// buildAppearanceStream draws a stroke as a form XObject and returns its bounds on the displayed page. form is nil if
+// nothing is visible.
+func (w *annotationWriter) buildAppearanceStream(s Stroke, points []ink.Point, v pageTransform) (form *types.IndirectRef, box ink.Box, err error) {
 	var b bytes.Buffer
 	resources := types.Dict{}
-	fmt.Fprintf(&b, "q %s cm %s RG %s rg\n", v.matrix(), rgb(s.RGB()), rgb(s.RGB()))
+	fmt.Fprintf(&b, "q %s cm %s RG %s rg\n", v.formatMatrix(), formatRGB(s.RGB()), formatRGB(s.RGB()))
 	if s.Tool.UsesMultiplyBlend() {
-		ref, err := w.multiplyState()
+		ref, err := w.multiplyBlendStateRef()
 		if err != nil {
 			return nil, box, err
 		}
@@ -43,7 +43,7 @@ func (w *writer) appearance(s Stroke, points []ink.Point, v pageTransform) (form
 		box = s.Bounds().Grow(1) // room for anti-aliasing
 	}
 	b.WriteString("Q\n")
-	form, err = w.newFormXObject(b.Bytes(), v.rect(box), resources, s.Tool.UsesMultiplyBlend())
+	form, err = w.newFormXObject(b.Bytes(), v.toPDFRect(box), resources, s.Tool.UsesMultiplyBlend())
 	return form, box, err
 }
 
@@ -97,8 +97,9 @@ func drawPolygon(b *bytes.Buffer, edge ink.Polygon) {
 	b.WriteString("h\n")
 }
 
-// drawNote draws text from its top left corner. The text matrix undoes the y flip of the page transform.
-func (w *writer) drawNote(b *bytes.Buffer, s Stroke, at ink.Point) ink.Box {
+// drawNote draws a text note whose top left corner is the given point. The page transform flips the y axis, so the text
+// matrix flips it back.
+func (w *annotationWriter) drawNote(b *bytes.Buffer, s Stroke, at ink.Point) ink.Box {
 	size := s.Thickness()
 	widest, y := 0.0, at.Y
 	for _, line := range strings.Split(s.Text, "\n") {
@@ -111,7 +112,7 @@ func (w *writer) drawNote(b *bytes.Buffer, s Stroke, at ink.Point) ink.Box {
 }
 
 // newFormXObject creates a form XObject from a content stream.
-func (w *writer) newFormXObject(content []byte, box types.Array, resources types.Dict, group bool) (*types.IndirectRef, error) {
+func (w *annotationWriter) newFormXObject(content []byte, box types.Array, resources types.Dict, group bool) (*types.IndirectRef, error) {
 	sd, err := w.ctx.NewStreamDictForBuf(content)
 	if err != nil {
 		return nil, err
@@ -127,8 +128,9 @@ func (w *writer) newFormXObject(content []byte, box types.Array, resources types
 	return w.ctx.IndRefForNewObject(*sd)
 }
 
-// multiplyState returns the Multiply graphics state for highlighters, which keeps dark text dark.
-func (w *writer) multiplyState() (*types.IndirectRef, error) {
+// multiplyBlendStateRef returns the graphics state with the Multiply blend mode. Highlighter strokes use it so that
+// the text under them stays dark.
+func (w *annotationWriter) multiplyBlendStateRef() (*types.IndirectRef, error) {
 	if w.multiplyRef == nil {
 		var err error
 		w.multiplyRef, err = w.ctx.IndRefForNewObject(types.Dict{"Type": types.Name("ExtGState"), "BM": types.Name("Multiply")})

@@ -20,15 +20,15 @@ import (
 // fontSubset is the part of the font that a file's text notes need. Glyphs keep their IDs, which the content streams
 // use.
 type fontSubset struct {
-	glyphs map[rune]uint16
-	widths map[uint16]float64 // in em
-	data   []byte             // font file with only these glyph outlines
+	glyphIDByRune  map[rune]uint16
+	widthByGlyphID map[uint16]float64 // in em
+	data           []byte             // font file with only these glyph outlines
 }
 
 // newFontSubset builds the subset for the text notes among the strokes. Characters missing from the font use its
 // .notdef glyph.
 func newFontSubset(strokes []Stroke) (*fontSubset, error) {
-	f := &fontSubset{glyphs: map[rune]uint16{}, widths: map[uint16]float64{}}
+	f := &fontSubset{glyphIDByRune: map[rune]uint16{}, widthByGlyphID: map[uint16]float64{}}
 	fullFont, err := sfnt.Parse(fonts.NotoSansRegular)
 	if err != nil {
 		return nil, fmt.Errorf("annotate: font: %w", err)
@@ -40,7 +40,7 @@ func newFontSubset(strokes []Stroke) (*fontSubset, error) {
 			continue
 		}
 		for _, r := range s.Text {
-			if _, ok := f.glyphs[r]; ok {
+			if _, ok := f.glyphIDByRune[r]; ok {
 				continue
 			}
 			g, err := fullFont.GlyphIndex(&buf, r)
@@ -51,12 +51,12 @@ func newFontSubset(strokes []Stroke) (*fontSubset, error) {
 			if err != nil {
 				return nil, fmt.Errorf("annotate: font: %w", err)
 			}
-			f.glyphs[r] = uint16(g)
-			f.widths[uint16(g)] = float64(width) / 64 / 1000
+			f.glyphIDByRune[r] = uint16(g)
+			f.widthByGlyphID[uint16(g)] = float64(width) / 64 / 1000
 			used[uint16(g)] = true
 		}
 	}
-	if len(f.glyphs) > 0 {
+	if len(f.glyphIDByRune) > 0 {
 		f.data, err = subsetFont(fonts.NotoSansRegular, used)
 	}
 	return f, err
@@ -66,23 +66,23 @@ func newFontSubset(strokes []Stroke) (*fontSubset, error) {
 func (f *fontSubset) encode(line string) (hex string, width float64) {
 	var b strings.Builder
 	for _, r := range line {
-		g := f.glyphs[r]
+		g := f.glyphIDByRune[r]
 		fmt.Fprintf(&b, "%04x", g)
-		width += f.widths[g]
+		width += f.widthByGlyphID[g]
 	}
 	return b.String(), width
 }
 
 // embedFont embeds the font on first use and returns its reference.
-func (w *writer) embedFont() (*types.IndirectRef, error) {
+func (w *annotationWriter) embedFont() (*types.IndirectRef, error) {
 	if w.fontRef != nil {
 		return w.fontRef, nil
 	}
-	file, err := w.stream(w.font.data, types.Dict{"Length1": types.Integer(len(w.font.data))})
+	file, err := w.addStreamObject(w.font.data, types.Dict{"Length1": types.Integer(len(w.font.data))})
 	if err != nil {
 		return nil, err
 	}
-	unicode, err := w.stream(w.font.toUnicode(), types.Dict{})
+	unicode, err := w.addStreamObject(w.font.buildToUnicodeCMap(), types.Dict{})
 	if err != nil {
 		return nil, err
 	}
@@ -97,13 +97,13 @@ func (w *writer) embedFont() (*types.IndirectRef, error) {
 		return nil, err
 	}
 	var widths types.Array
-	glyphs := make([]uint16, 0, len(w.font.widths))
-	for g := range w.font.widths {
+	glyphs := make([]uint16, 0, len(w.font.widthByGlyphID))
+	for g := range w.font.widthByGlyphID {
 		glyphs = append(glyphs, g)
 	}
 	slices.Sort(glyphs)
 	for _, g := range glyphs {
-		widths = append(widths, types.Integer(g), types.Array{pdfNumber(w.font.widths[g] * 1000)})
+		widths = append(widths, types.Integer(g), types.Array{pdfNumber(w.font.widthByGlyphID[g] * 1000)})
 	}
 	cid, err := w.ctx.IndRefForNewObject(types.Dict{
 		"Type": types.Name("Font"), "Subtype": types.Name("CIDFontType2"), "BaseFont": name, "CIDToGIDMap": types.Name("Identity"),
@@ -120,7 +120,7 @@ func (w *writer) embedFont() (*types.IndirectRef, error) {
 	return w.fontRef, err
 }
 
-func (w *writer) stream(data []byte, entries types.Dict) (*types.IndirectRef, error) {
+func (w *annotationWriter) addStreamObject(data []byte, entries types.Dict) (*types.IndirectRef, error) {
 	sd, err := w.ctx.NewStreamDictForBuf(data)
 	if err != nil {
 		return nil, err
@@ -134,10 +134,10 @@ func (w *writer) stream(data []byte, entries types.Dict) (*types.IndirectRef, er
 	return w.ctx.IndRefForNewObject(*sd)
 }
 
-// toUnicode returns the CMap that lets viewers search and copy note text.
-func (f *fontSubset) toUnicode() []byte {
-	runes := make([]rune, 0, len(f.glyphs))
-	for r, g := range f.glyphs {
+// buildToUnicodeCMap returns the CMap that lets viewers search and copy note text.
+func (f *fontSubset) buildToUnicodeCMap() []byte {
+	runes := make([]rune, 0, len(f.glyphIDByRune))
+	for r, g := range f.glyphIDByRune {
 		if g != 0 && r < 0x10000 {
 			runes = append(runes, r)
 		}
@@ -150,7 +150,7 @@ func (f *fontSubset) toUnicode() []byte {
 	for chunk := range slices.Chunk(runes, 100) {
 		fmt.Fprintf(&b, "%d beginbfchar\n", len(chunk))
 		for _, r := range chunk {
-			fmt.Fprintf(&b, "<%04x> <%04x>\n", f.glyphs[r], r)
+			fmt.Fprintf(&b, "<%04x> <%04x>\n", f.glyphIDByRune[r], r)
 		}
 		b.WriteString("endbfchar\n")
 	}

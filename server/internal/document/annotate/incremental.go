@@ -9,9 +9,9 @@ import (
 	"github.com/pdfcpu/pdfcpu/pkg/api"
 )
 
-// byteRange is the key for the bytes that a digital signature covers (ISO 32000-1, 12.8.1). It is never compressed or
-// encrypted.
-var byteRange = []byte("/ByteRange")
+// byteRangeKey is the PDF key that lists the bytes covered by a digital signature (ISO 32000-1, 12.8.1). The key is
+// never compressed or encrypted.
+var byteRangeKey = []byte("/ByteRange")
 
 // IsSigned reports whether a file has a digital signature.
 func IsSigned(src io.ReadSeeker) (bool, error) {
@@ -22,7 +22,7 @@ func IsSigned(src io.ReadSeeker) (bool, error) {
 	for {
 		n, err := io.ReadFull(src, window[len(window):cap(window)])
 		window = window[:len(window)+n]
-		if bytes.Contains(window, byteRange) {
+		if bytes.Contains(window, byteRangeKey) {
 			return true, nil
 		}
 		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
@@ -31,14 +31,14 @@ func IsSigned(src io.ReadSeeker) (bool, error) {
 		if err != nil {
 			return false, fmt.Errorf("reread file: %w", err)
 		}
-		kept := copy(window, window[len(window)-len(byteRange)+1:])
+		kept := copy(window, window[len(window)-len(byteRangeKey)+1:])
 		window = window[:kept]
 	}
 }
 
 // writeIncremental copies the file unchanged and appends an incremental update, so that signatures stay valid for the
 // signed revision (ISO 32000-1, 7.5.6).
-func (w *writer) writeIncremental(src io.ReadSeeker, out io.Writer) error {
+func (w *annotationWriter) writeIncremental(src io.ReadSeeker, out io.Writer) error {
 	if _, err := src.Seek(0, io.SeekStart); err != nil {
 		return fmt.Errorf("reread file: %w", err)
 	}
@@ -60,7 +60,7 @@ func (w *writer) writeIncremental(src io.ReadSeeker, out io.Writer) error {
 	for _, objectNumber := range w.changedPages {
 		writeCtx.IncrementWithObjNr(objectNumber)
 	}
-	for objectNumber := w.firstNewObject; objectNumber < *w.ctx.Size; objectNumber++ {
+	for objectNumber := w.firstNewObjectNumber; objectNumber < *w.ctx.Size; objectNumber++ {
 		writeCtx.IncrementWithObjNr(objectNumber)
 	}
 	if err := api.WriteIncrement(noDeadline, w.ctx, out); err != nil {

@@ -8,8 +8,8 @@ import (
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
 )
 
-// LineStyle is the style of a line or polygon annotation, for drawing one that has no appearance stream (ISO 32000-1,
-// 12.5.6.7).
+// LineStyle is the style of a line or polygon annotation. It is needed to draw an annotation that has no appearance
+// stream (ISO 32000-1, 12.5.6.7).
 type LineStyle struct {
 	Width       float64
 	LineEndings [2]string // e.g. "OpenArrow"; "" or "None" for none
@@ -51,10 +51,10 @@ func ReadLineStyles(src io.ReadSeeker, page int) (out map[int]LineStyle, err err
 func parseLineStyle(ctx *model.Context, d types.Dict) LineStyle {
 	l := LineStyle{Width: 1} // PDF default
 	if border, err := ctx.DereferenceArray(d["Border"]); err == nil && len(border) > 2 {
-		l.Width = numberOr(ctx, border[2], l.Width)
+		l.Width = numberOrDefault(ctx, border[2], l.Width)
 	}
 	if style, err := ctx.DereferenceDict(d["BS"]); err == nil && style != nil {
-		l.Width = numberOr(ctx, style["W"], 1)
+		l.Width = numberOrDefault(ctx, style["W"], 1)
 	}
 	if ends, err := ctx.DereferenceArray(d["LE"]); err == nil && len(ends) == len(l.LineEndings) {
 		for i, o := range ends {
@@ -65,7 +65,7 @@ func parseLineStyle(ctx *model.Context, d types.Dict) LineStyle {
 	return l
 }
 
-func numberOr(ctx *model.Context, o types.Object, fallback float64) float64 {
+func numberOrDefault(ctx *model.Context, o types.Object, fallback float64) float64 {
 	if n, err := ctx.DereferenceNumber(o); err == nil && o != nil {
 		return n
 	}

@@ -47,20 +47,20 @@ func (v pageTransform) apply(x, y float64) (px, py float64) {
 	return v.a*x + v.c*y + v.e, v.b*x + v.d*y + v.f
 }
 
-// matrix returns the transform as operands of the cm operator.
-func (v pageTransform) matrix() string {
+// formatMatrix returns the transform as operands of the cm operator.
+func (v pageTransform) formatMatrix() string {
 	return fmt.Sprintf("%s %s %s %s %s %s", formatNumber(v.a), formatNumber(v.b), formatNumber(v.c), formatNumber(v.d), formatNumber(v.e), formatNumber(v.f))
 }
 
-// box maps a box to PDF user space.
-func (v pageTransform) box(b ink.Box) ink.Box {
+// transformBox maps a box to PDF user space.
+func (v pageTransform) transformBox(b ink.Box) ink.Box {
 	ax, ay := v.apply(b.MinX, b.MinY)
 	bx, by := v.apply(b.MaxX, b.MaxY)
 	return ink.Box{MinX: min(ax, bx), MinY: min(ay, by), MaxX: max(ax, bx), MaxY: max(ay, by)}
 }
 
-func (v pageTransform) rect(b ink.Box) types.Array {
-	b = v.box(b)
+func (v pageTransform) toPDFRect(b ink.Box) types.Array {
+	b = v.transformBox(b)
 	return types.Array{pdfNumber(b.MinX), pdfNumber(b.MinY), pdfNumber(b.MaxX), pdfNumber(b.MaxY)}
 }
 
@@ -113,6 +113,6 @@ func pdfString(s string) types.HexLiteral {
 	return types.HexLiteral(hex.EncodeToString(out))
 }
 
-func rgb(c ink.RGB) string {
+func formatRGB(c ink.RGB) string {
 	return formatNumber(float64(c.R)/255) + " " + formatNumber(float64(c.G)/255) + " " + formatNumber(float64(c.B)/255)
 }

@@ -38,7 +38,7 @@ func (e *engine) annotateFile(req request) error {
 	}
 	rebuilt := req.OutputFile + ".pages"
 	defer func() { _ = os.Remove(rebuilt) }() // the directory is removed later anyway
-	if flags, readErr := saveFlags(req.File); readErr == nil && flags != requests.SaveFlagIncremental && e.rebuild(req.File, rebuilt) == nil {
+	if flags, readErr := saveFlags(req.File); readErr == nil && flags != requests.SaveFlagIncremental && e.rebuildFile(req.File, rebuilt) == nil {
 		err = writeAnnotations(rebuilt, req.OutputFile, req.Strokes)
 	}
 	if errors.Is(err, annotate.ErrCannotAnnotate) {
@@ -72,9 +72,9 @@ func writeFile(path string, fill func(io.Writer) error) (err error) {
 	return nil
 }
 
-// rebuild copies the pages of file into a new document at outFile.
-func (e *engine) rebuild(file, outFile string) error {
-	return e.call(file, func(o *openFile) error {
+// rebuildFile copies the pages of file into a new document at outFile.
+func (e *engine) rebuildFile(file, outFile string) error {
+	return e.withOpenFile(file, func(o *openFile) error {
 		created, err := o.pdfium.FPDF_CreateNewDocument(&requests.FPDF_CreateNewDocument{})
 		if err != nil {
 			return err

@@ -114,8 +114,8 @@ func readStrokes(t testing.TB, path string) []annotate.Stroke {
 	return got
 }
 
-// pages lists page geometries that test the coordinate mapping, with their displayed sizes.
-var pages = map[string]struct {
+// pageGeometries lists page geometries that test the coordinate mapping, with their displayed sizes.
+var pageGeometries = map[string]struct {
 	entries string
 	w, h    float64
 }{
@@ -137,7 +137,7 @@ func TestExportReadsBack(t *testing.T) {
 	p := newPool(t, nil)
 	want := append(strokesForEveryTool(t), textNote(t))
 	want[0].Subject = "phiên bản 1"
-	for name, page := range pages {
+	for name, page := range pageGeometries {
 		t.Run(name, func(t *testing.T) {
 			out := exportStrokes(t, p, emptyPagePDF(t, page.entries), want)
 			if got := readStrokes(t, out); !reflect.DeepEqual(got, want) {
@@ -165,18 +165,18 @@ func checkWithQPDF(t testing.TB, path string) {
 	}
 }
 
-const scale = 3 // pixels per point
+const pixelsPerPoint = 3 // pixels per point
 
 // renderLikeClient draws strokes as a client does, on white.
 func renderLikeClient(w, h float64, strokes []annotate.Stroke) *image.RGBA {
-	out := image.NewRGBA(image.Rect(0, 0, int(w*scale), int(h*scale)))
+	out := image.NewRGBA(image.Rect(0, 0, int(w*pixelsPerPoint), int(h*pixelsPerPoint)))
 	draw.Draw(out, out.Bounds(), image.White, image.Point{}, draw.Src)
 	for _, s := range strokes {
 		for _, path := range s.Paths(ink.DrawTolerance) {
 			r := vector.NewRasterizer(out.Rect.Dx(), out.Rect.Dy())
 			for _, edge := range path.Outline(ink.DrawTolerance) {
 				for i, c := range edge {
-					if x, y := float32(c[0]*scale), float32(c[1]*scale); i == 0 {
+					if x, y := float32(c[0]*pixelsPerPoint), float32(c[1]*pixelsPerPoint); i == 0 {
 						r.MoveTo(x, y)
 					} else {
 						r.LineTo(x, y)
@@ -193,7 +193,7 @@ func renderLikeClient(w, h float64, strokes []annotate.Stroke) *image.RGBA {
 
 func renderWithPdfium(t testing.TB, p *Pool, path string, w float64) image.Image {
 	t.Helper()
-	got, err := p.Draw(testContext(t), path, 1, int(w*scale), document.Rect{})
+	got, err := p.Draw(testContext(t), path, 1, int(w*pixelsPerPoint), document.Rect{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -208,7 +208,7 @@ func renderWithPoppler(t testing.TB, path string) image.Image {
 	t.Helper()
 	prereq.Programs(t, "pdftoppm")
 	to := filepath.Join(t.TempDir(), "page")
-	if out, err := exec.CommandContext(t.Context(), "pdftoppm", "-png", "-cropbox", "-singlefile", "-r", fmt.Sprint(72*scale), path, to).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(t.Context(), "pdftoppm", "-png", "-cropbox", "-singlefile", "-r", fmt.Sprint(72*pixelsPerPoint), path, to).CombinedOutput(); err != nil {
 		t.Fatalf("pdftoppm: %v\n%s", err, out)
 	}
 	f, err := os.Open(to + ".png")
@@ -277,7 +277,7 @@ func matchesNeighbour(m image.Image, bounds image.Rectangle, x, y int, c [3]int)
 func TestExportLooksTheSameEverywhere(t *testing.T) {
 	p := newPool(t, nil)
 	const tolerance = 0.005
-	for name, page := range pages {
+	for name, page := range pageGeometries {
 		t.Run(name, func(t *testing.T) {
 			strokes := strokesForEveryTool(t)
 			out := exportStrokes(t, p, emptyPagePDF(t, page.entries), strokes)
@@ -298,7 +298,7 @@ func TestExportLooksTheSameEverywhere(t *testing.T) {
 					}
 				}
 			}
-			// Text rendering varies more between viewers.
+			// Viewers differ more in how they draw text than in how they draw lines.
 			words := exportStrokes(t, p, emptyPagePDF(t, page.entries), []annotate.Stroke{textNote(t)})
 			if name != "user units" {
 				if share := mismatchRatio(renderWithPdfium(t, p, words, page.w), renderWithPoppler(t, words)); share > 0.02 {
@@ -312,7 +312,7 @@ func TestExportLooksTheSameEverywhere(t *testing.T) {
 // Other programs can extract the text of Vietnamese notes.
 func TestExportedNoteIsText(t *testing.T) {
 	p := newPool(t, nil)
-	out := exportStrokes(t, p, emptyPagePDF(t, pages["rotated 90"].entries), []annotate.Stroke{textNote(t)})
+	out := exportStrokes(t, p, emptyPagePDF(t, pageGeometries["rotated 90"].entries), []annotate.Stroke{textNote(t)})
 	info, err := os.Stat(out)
 	if err != nil || info.Size() > 40_000 {
 		t.Errorf("%d bytes, %v: the font is not cut down", info.Size(), err)
@@ -354,7 +354,7 @@ func TestExportOfADocument(t *testing.T) {
 	checkWithQPDF(t, out)
 }
 
-// pdfium repairs a damaged page tree on loading, so export must work too.
+// pdfium can show a file with a damaged page tree, so the export of that file must work too.
 func TestExportOfADamagedFile(t *testing.T) {
 	p := newPool(t, nil)
 	data, err := os.ReadFile(emptyPagePDF(t, "/MediaBox [0 0 300 220]"))

@@ -44,7 +44,7 @@ func BenchmarkTextPage1600(b *testing.B) {
 	}
 }
 
-// pdftoppm returns the time per page, with start-up spread over all pages.
+// pdftoppm runs the pdftoppm tool and returns its total time, including startup, divided by the number of pages.
 func pdftoppm(b *testing.B, tool, file string, args ...string) (time.Duration, error) {
 	args = append(args, "-scale-to-x", "1600", "-scale-to-y", "-1", "-f", "1", "-l", strconv.Itoa(benchPages), file, b.TempDir()+"/page")
 	started := time.Now()

@@ -8,8 +8,8 @@ import (
 // pdfium reads about 512 bytes at a time, jumping between the cross-reference table and the objects. A cache of larger
 // blocks bounds both memory and system calls.
 const (
-	blockSize  = 128 << 10
-	blockCount = 32
+	blockSize       = 128 << 10
+	maxCachedBlocks = 32
 )
 
 type block struct {
@@ -27,7 +27,7 @@ type blockReader struct {
 }
 
 func newBlockReader(src io.ReaderAt, size int64) *blockReader {
-	return &blockReader{src: src, size: size, blocks: make(map[int64]*block, blockCount)}
+	return &blockReader{src: src, size: size, blocks: make(map[int64]*block, maxCachedBlocks)}
 }
 
 // Seek implements io.Seeker.
@@ -54,7 +54,7 @@ func (b *blockReader) Read(p []byte) (int, error) {
 		return 0, io.EOF
 	}
 	index := b.pos / blockSize
-	data, err := b.block(index)
+	data, err := b.loadBlock(index)
 	if err != nil {
 		return 0, err
 	}
@@ -67,7 +67,7 @@ func (b *blockReader) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-func (b *blockReader) block(index int64) ([]byte, error) {
+func (b *blockReader) loadBlock(index int64) ([]byte, error) {
 	b.accessCounter++
 	if got, ok := b.blocks[index]; ok {
 		got.lastUsed = b.accessCounter
@@ -85,7 +85,7 @@ func (b *blockReader) block(index int64) ([]byte, error) {
 
 // evictOrAllocate returns the buffer of the least recently used block, or a new one if the cache is not full.
 func (b *blockReader) evictOrAllocate() []byte {
-	if len(b.blocks) < blockCount {
+	if len(b.blocks) < maxCachedBlocks {
 		return make([]byte, blockSize)
 	}
 	oldest := int64(-1)

@@ -14,20 +14,20 @@ import (
 // Limits on rendered images. An A4 page 1,600 px wide has 3.6 million pixels. Pages over the pixel limit are scaled
 // down and keep their aspect ratio.
 const (
-	MinWidth    = 16     // px of the whole page
-	MaxWidth    = 25_600 // px of the whole page
-	MaxTileSide = 2_048  // px
-	maxPixels   = 24_000_000
-	maxSide     = 32_000 // px per side of a whole page; JPEG allows 65,535
+	MinWidth      = 16     // px of the whole page
+	MaxWidth      = 25_600 // px of the whole page
+	MaxTileSide   = 2_048  // px
+	maxPixels     = 24_000_000
+	maxSidePixels = 32_000 // px per side of a whole page; JPEG allows 65,535
 	// pdfium shifts a glyph by one pixel if it starts left of or above the bitmap. Tiles are rendered with a margin
 	// and then cropped, so that glyphs match at tile edges.
 	tileMargin = 64 // px
 )
 
-// fitPixelLimit returns the pixel size of a whole page, scaled down if it would exceed maxPixels or maxSide.
+// fitPixelLimit returns the pixel size of a whole page, scaled down if it would exceed maxPixels or maxSidePixels.
 func fitPixelLimit(size document.Size, width int) (w, h int) {
 	w, h = document.PixelSize(size, width)
-	shrink := min(1, math.Sqrt(maxPixels/(float64(w)*float64(h))), maxSide/float64(h))
+	shrink := min(1, math.Sqrt(maxPixels/(float64(w)*float64(h))), maxSidePixels/float64(h))
 	if shrink < 1 {
 		w = max(1, int(float64(w)*shrink))
 		h = max(1, int(float64(h)*shrink))
@@ -38,8 +38,8 @@ func fitPixelLimit(size document.Size, width int) (w, h int) {
 // draw renders a page, or one tile of it, on a white background.
 func (e *engine) draw(path string, page, width int, tile document.Rect) (document.Image, error) {
 	var picture document.Image
-	err := e.call(path, func(o *openFile) error {
-		view, err := o.view(page, width, tile)
+	err := e.withOpenFile(path, func(o *openFile) error {
+		view, err := o.newRenderView(page, width, tile)
 		if err != nil {
 			return err
 		}
@@ -56,15 +56,15 @@ type renderView struct {
 	rect         document.Rect
 }
 
-func (o *openFile) view(number, width int, tile document.Rect) (renderView, error) {
-	page, err := o.page(number)
+func (o *openFile) newRenderView(number, width int, tile document.Rect) (renderView, error) {
+	page, err := o.pageRef(number)
 	if err != nil {
 		return renderView{}, err
 	}
 	if width < MinWidth || width > MaxWidth {
 		return renderView{}, document.Refuse(document.CodeBadRequest, "width %d is not within %d..%d", width, MinWidth, MaxWidth)
 	}
-	size, err := o.size(number)
+	size, err := o.pageSize(number)
 	if err != nil {
 		return renderView{}, err
 	}
@@ -93,13 +93,13 @@ func (o *openFile) render(v renderView) (document.Image, error) {
 		return document.Image{}, err
 	}
 	var picture document.Image
-	pix, err := o.paint(v, created.Bitmap, left, top)
+	pix, err := o.renderToBitmap(v, created.Bitmap, left, top)
 	if err == nil && len(pix) < 4*w*h {
 		err = fmt.Errorf("%d bytes of pixels for %dx%d", len(pix), w, h)
 	}
 	if err == nil {
 		// pix points into pdfium's memory and is freed with the bitmap.
-		picture, err = encode(pixels{pix: pix[4*(top*w+left):], stride: 4 * w, w: v.rect.W, h: v.rect.H})
+		picture, err = encode(rgbxBitmap{pix: pix[4*(top*w+left):], stride: 4 * w, w: v.rect.W, h: v.rect.H})
 	}
 	if _, closeErr := o.pdfium.FPDFBitmap_Destroy(&requests.FPDFBitmap_Destroy{Bitmap: created.Bitmap}); err == nil {
 		err = closeErr
@@ -107,8 +107,8 @@ func (o *openFile) render(v renderView) (document.Image, error) {
 	return picture, err
 }
 
-// paint renders v with the given left and top margins and returns pdfium's pixel buffer.
-func (o *openFile) paint(v renderView, bitmap references.FPDF_BITMAP, left, top int) ([]byte, error) {
+// renderToBitmap renders v with the given left and top margins and returns pdfium's pixel buffer.
+func (o *openFile) renderToBitmap(v renderView, bitmap references.FPDF_BITMAP, left, top int) ([]byte, error) {
 	_, err := o.pdfium.FPDFBitmap_FillRect(&requests.FPDFBitmap_FillRect{
 		Bitmap: bitmap, Width: v.rect.W + left, Height: v.rect.H + top, Color: 0xFFFFFFFF,
 	})

@@ -12,13 +12,14 @@ import (
 )
 
 const (
-	// grayTolerance is the largest channel difference that counts as gray. It covers a scan's colour fringes, but not
-	// a seal or signature.
+	// grayTolerance is the largest difference between the RGB channels of a pixel that counts as gray. Colour noise in
+	// a scan is below this value; a seal or signature is above it.
 	grayTolerance = 20
-	// maxMidTones is the fraction of mid-gray pixels above which a page counts as a photo, where 16 levels would show
-	// banding.
-	maxMidTones = 0.25
-	// maxBytesPerPixel is the PNG size above which JPEG is also tried. Text needs 0.03, a noisy scan 0.3.
+	// maxMidToneRatio is the fraction of mid-gray pixels above which a page counts as a photo. A photo looks bad with
+	// only 16 gray levels.
+	maxMidToneRatio = 0.25
+	// maxBytesPerPixel is the PNG size, in bytes per pixel, above which JPEG is also tried. A text page needs 0.03 and
+	// a noisy scan needs 0.3.
 	maxBytesPerPixel = 0.08
 	jpegQuality      = 80
 )
@@ -31,16 +32,16 @@ var nearestLevel = func() (t [256]uint16) {
 	return t
 }()
 
-// pixels is an RGBX bitmap with 4 bytes per pixel.
-type pixels struct {
+// rgbxBitmap is an RGBX bitmap with 4 bytes per pixel.
+type rgbxBitmap struct {
 	pix          []byte
 	stride, w, h int
 }
 
-func (p pixels) row(y int) []byte { return p.pix[y*p.stride : y*p.stride+4*p.w] }
+func (p rgbxBitmap) row(y int) []byte { return p.pix[y*p.stride : y*p.stride+4*p.w] }
 
 // encode compresses a bitmap. Text pages become a PNG with 16 grays and up to 240 colours; other pages become a JPEG.
-func encode(p pixels) (document.Image, error) {
+func encode(p rgbxBitmap) (document.Image, error) {
 	picture := document.Image{Width: p.w, Height: p.h}
 	q := quantise(p)
 	if q.page != nil {
@@ -63,8 +64,8 @@ func encode(p pixels) (document.Image, error) {
 	return picture, nil
 }
 
-// quantised is the result of quantise. page is nil if the bitmap has too many colours.
-type quantised struct {
+// quantisedBitmap is the result of quantise. page is nil if the bitmap has too many colours.
+type quantisedBitmap struct {
 	page     *image.Paletted
 	hasColor bool // not only grays
 }
@@ -85,7 +86,8 @@ func newPalette() *palette {
 	return p
 }
 
-// index returns the palette index of the nearest colour. It sets full if a 257th entry would be needed.
+// index returns the palette index of the nearest colour. It sets isFull if the palette would need more than 256
+// entries.
 func (p *palette) index(r, g, b uint8) uint8 {
 	if max(r, g, b)-min(r, g, b) <= grayTolerance {
 		return uint8(nearestLevel[luma(r, g, b)])
@@ -103,9 +105,9 @@ func (p *palette) index(r, g, b uint8) uint8 {
 	return p.indexByColor[key]
 }
 
-// quantise maps every pixel to one of 16 grays or of 4,096 colours, and gives
-// up when more than 256 of them occur or when there are too many mid-tones.
-func quantise(p pixels) quantised {
+// quantise maps every pixel to one of 16 grays or one of 4,096 colours. It fails if the page needs more than 256
+// palette entries or has too many mid-gray pixels.
+func quantise(p rgbxBitmap) quantisedBitmap {
 	img := &image.Paletted{Pix: make([]byte, p.w*p.h), Stride: p.w, Rect: image.Rect(0, 0, p.w, p.h)}
 	colors := newPalette()
 	mid := 0
@@ -117,7 +119,7 @@ func quantise(p pixels) quantised {
 			if now := [3]byte(row[4*x:]); now != last {
 				last = now
 				if index = colors.index(now[0], now[1], now[2]); colors.isFull {
-					return quantised{hasColor: true}
+					return quantisedBitmap{hasColor: true}
 				}
 			}
 			out[x] = index
@@ -126,11 +128,11 @@ func quantise(p pixels) quantised {
 			}
 		}
 	}
-	if float64(mid) > maxMidTones*float64(p.w)*float64(p.h) {
-		return quantised{hasColor: colors.hasColor}
+	if float64(mid) > maxMidToneRatio*float64(p.w)*float64(p.h) {
+		return quantisedBitmap{hasColor: colors.hasColor}
 	}
 	img.Palette = colors.colors
-	return quantised{page: img, hasColor: colors.hasColor}
+	return quantisedBitmap{page: img, hasColor: colors.hasColor}
 }
 
 func luma(r, g, b byte) byte {
@@ -146,7 +148,7 @@ func encodePNG(img image.Image) ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-func encodeJPEG(p pixels, colours bool) ([]byte, error) {
+func encodeJPEG(p rgbxBitmap, colours bool) ([]byte, error) {
 	var img image.Image = &image.RGBA{Pix: p.pix, Stride: p.stride, Rect: image.Rect(0, 0, p.w, p.h)}
 	if !colours {
 		gray := image.NewGray(image.Rect(0, 0, p.w, p.h))

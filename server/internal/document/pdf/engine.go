@@ -25,32 +25,33 @@ import (
 
 // engine wraps pdfium inside a worker process. It has at most one file open and is not safe for concurrent use.
 type engine struct {
-	settings settings
-	arena    memoryBudget
-	pdfium   pdfium.Pool
-	open     *openFile
+	settings     workerSettings
+	memoryBudget memoryBudget
+	pdfium       pdfium.Pool
+	currentFile  *openFile
 }
 
 // openFile is an open document with its own pdfium instance. An instance never releases memory, so it is not reused
 // for another file.
 type openFile struct {
-	path        string
-	stat        os.FileInfo
-	file        *os.File
-	pdfium      pdfium.Pdfium
-	doc         references.FPDF_DOCUMENT
-	pageCount   int
-	maxWidths   map[int]int                // by page number; see maxUsefulWidth
-	form        references.FPDF_FORMHANDLE // see initForm; empty until a page needs it
-	shapesAdded map[int]bool               // by page index; see addShapeAppearances
+	path                 string
+	stat                 os.FileInfo
+	file                 *os.File
+	pdfium               pdfium.Pdfium
+	doc                  references.FPDF_DOCUMENT
+	pageCount            int
+	maxWidthByPage       map[int]int                // by page number; see maxUsefulWidth
+	form                 references.FPDF_FORMHANDLE // see initForm; empty until a page needs it
+	pagesWithShapesAdded map[int]bool               // by page index; see addShapeAppearances
 }
 
 // newEngine compiles pdfium (2 s) or loads it from the compilation cache (60 ms).
-func newEngine(ctx context.Context, set settings) (*engine, error) {
-	e := &engine{settings: set, arena: memoryBudget{limitBytes: uint64(set.MemoryLimitBytes)}}
+func newEngine(ctx context.Context, set workerSettings) (*engine, error) {
+	e := &engine{settings: set, memoryBudget: memoryBudget{limitBytes: uint64(set.MemoryLimitBytes)}}
 	config := wazero.NewRuntimeConfig().
 		WithCoreFeatures(api.CoreFeaturesV2 | experimental.CoreFeaturesExceptionHandling)
-	// The arena enforces the memory limit. WithMemoryLimitPages would refuse before the arena could record it.
+	// memoryBudget enforces the memory limit. With wazero's WithMemoryLimitPages, an allocation would fail before
+	// memoryBudget could record that the limit was reached.
 	if set.CacheDir != "" {
 		cache, err := wazero.NewCompilationCacheWithDir(set.CacheDir)
 		if err != nil {
@@ -59,7 +60,7 @@ func newEngine(ctx context.Context, set settings) (*engine, error) {
 		config = config.WithCompilationCache(cache)
 	}
 	pool, err := webassembly.Init(webassembly.Config{
-		Context:       e.arena.context(ctx),
+		Context:       e.memoryBudget.withAllocator(ctx),
 		MaxTotal:      1,
 		FSConfig:      wazero.NewFSConfig().WithFSMount(fallbackFonts(), "/"), // no host files
 		RuntimeConfig: config,
@@ -79,7 +80,7 @@ func (e *engine) ensureOpen(path string) (*openFile, error) {
 	if err != nil {
 		return nil, err
 	}
-	if o := e.open; o != nil {
+	if o := e.currentFile; o != nil {
 		if o.path == path && o.stat.Size() == stat.Size() && o.stat.ModTime().Equal(stat.ModTime()) {
 			return o, nil
 		}
@@ -89,7 +90,7 @@ func (e *engine) ensureOpen(path string) (*openFile, error) {
 	if err != nil {
 		return nil, e.classifyError(err)
 	}
-	e.open = o
+	e.currentFile = o
 	if o.pageCount, err = o.countPages(); err != nil {
 		return nil, e.classifyError(err)
 	}
@@ -122,7 +123,7 @@ func (e *engine) load(path string, stat os.FileInfo) (_ *openFile, err error) {
 	if err != nil {
 		return nil, err
 	}
-	e.arena.limitHit = false
+	e.memoryBudget.limitHit = false
 	if o.pdfium, err = e.pdfium.GetInstance(30 * time.Second); err != nil {
 		return nil, fmt.Errorf("pdfium instance: %w", err)
 	}
@@ -153,33 +154,34 @@ func (o *openFile) close() {
 }
 
 func (e *engine) close() {
-	if e.open == nil {
+	if e.currentFile == nil {
 		return
 	}
-	e.open.close()
-	e.open = nil
+	e.currentFile.close()
+	e.currentFile = nil
 	debug.FreeOSMemory()
 }
 
-// call runs one operation on a file. An instance that trapped or ran out of memory is discarded.
-func (e *engine) call(path string, do func(*openFile) error) error {
+// withOpenFile opens the file at path and runs do on it. If the pdfium instance crashes or runs out of memory, it is
+// discarded.
+func (e *engine) withOpenFile(path string, do func(*openFile) error) error {
 	o, err := e.ensureOpen(path)
 	if err != nil {
 		return err
 	}
-	e.arena.limitHit = false
+	e.memoryBudget.limitHit = false
 	err = do(o)
-	if err == nil && !e.arena.limitHit {
+	if err == nil && !e.memoryBudget.limitHit {
 		return nil
 	}
 	return e.classifyError(err)
 }
 
-// classifyError converts a pdfium error to a *document.Refusal. It closes the instance after a trap, which leaves its
-// state unknown.
+// classifyError converts a pdfium error to a *document.Refusal. After a WebAssembly trap (a crash), it closes the
+// pdfium instance, whose state is then unknown.
 func (e *engine) classifyError(err error) error {
-	refused := e.arena.limitHit
-	if refused || isTrap(err) {
+	refused := e.memoryBudget.limitHit
+	if refused || isWasmTrap(err) {
 		e.close()
 	}
 	var refusal *document.Refusal
@@ -195,9 +197,9 @@ func (e *engine) classifyError(err error) error {
 	}
 }
 
-// isTrap reports whether err left the WebAssembly instance unusable. wazero has no error type for traps, so it matches
-// the text.
-func isTrap(err error) bool {
+// isWasmTrap reports whether err is a trap: a crash that leaves the WebAssembly instance unusable. wazero has no error
+// type for traps, so the function checks the error text.
+func isWasmTrap(err error) bool {
 	if err == nil {
 		return false
 	}
@@ -210,24 +212,24 @@ func firstLine(err error) string {
 	return line
 }
 
-// page validates a 1-based page number and returns pdfium's reference to the page.
-func (o *openFile) page(number int) (requests.Page, error) {
+// pageRef validates a 1-based page number and returns pdfium's reference to the page.
+func (o *openFile) pageRef(number int) (requests.Page, error) {
 	if number < 1 || number > o.pageCount {
 		return requests.Page{}, document.Refuse(document.CodeNoSuchPage, "page %d of %d", number, o.pageCount)
 	}
 	return requests.Page{ByIndex: &requests.PageByIndex{Document: o.doc, Index: number - 1}}, nil
 }
 
-// size returns the displayed size of a page in points, clamped to the document limits.
-func (o *openFile) size(number int) (document.Size, error) {
+// pageSize returns the displayed size of a page in points, clamped to the document limits.
+func (o *openFile) pageSize(number int) (document.Size, error) {
 	got, err := o.pdfium.FPDF_GetPageSizeByIndex(&requests.FPDF_GetPageSizeByIndex{Document: o.doc, Index: number - 1})
 	if err != nil {
 		return document.Size{}, err
 	}
-	return document.Size{W: clampSide(got.Width), H: clampSide(got.Height)}, nil
+	return document.Size{W: clampPageSide(got.Width), H: clampPageSide(got.Height)}, nil
 }
 
-func clampSide(v float64) float32 {
+func clampPageSide(v float64) float32 {
 	if !(v > document.MinSidePoints) { // also catches NaN
 		return document.MinSidePoints
 	}

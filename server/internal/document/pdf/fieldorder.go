@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// maxReorderedFields limits how many field lines are reordered. On a page with more, they stay at the end.
+// maxReorderedFields limits how many lines of form field text are moved into reading order. If a page has more, they
+// stay at the end of the page text.
 const maxReorderedFields = 1_000
 
 // reorderFields moves the text of form fields from the end of the page into reading order.
@@ -22,14 +23,14 @@ func reorderFields(runs []*textRun) []*textRun {
 		return runs
 	}
 	for _, p := range fields {
-		out = slices.Insert(out, p.readingIndex(out), p)
+		out = slices.Insert(out, p.readingOrderIndex(out), p)
 	}
 	return out
 }
 
-// readingIndex returns where p belongs among others: after the nearest run to its left, else after the nearest above
-// it, else at the end.
-func (p *textRun) readingIndex(others []*textRun) int {
+// readingOrderIndex returns the index in others at which p is inserted. That is after the nearest text run to the left
+// of p, or else after the nearest run above p, or else at the end.
+func (p *textRun) readingOrderIndex(others []*textRun) int {
 	left, above := -1, -1
 	farthest, lowest := math.Inf(-1), math.Inf(-1)
 	for i, o := range others {

@@ -14,14 +14,14 @@ import (
 func (o *openFile) initForm(page requests.Page) (references.FPDF_FORMHANDLE, error) {
 	annots, err := o.pdfium.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
 	if err != nil || annots.Count == 0 {
-		return "", ignoreUnlessTrap(err)
+		return "", ignoreUnlessWasmTrap(err)
 	}
 	if o.form == "" {
 		created, err := o.pdfium.FPDFDOC_InitFormFillEnvironment(&requests.FPDFDOC_InitFormFillEnvironment{
 			Document: o.doc, FormFillInfo: noopFormCallbacks(),
 		})
 		if err != nil {
-			return "", ignoreUnlessTrap(err)
+			return "", ignoreUnlessWasmTrap(err)
 		}
 		o.form = created.FormHandle
 	}
@@ -63,7 +63,7 @@ func (o *openFile) flattenAnnotationText(page requests.Page) (contentChars int, 
 	}
 	annots, err := o.pdfium.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
 	if err != nil || annots.Count == 0 || annots.Count > maxAnnotations {
-		return contentChars, false, ignoreUnlessTrap(err)
+		return contentChars, false, ignoreUnlessWasmTrap(err)
 	}
 	var other []int
 	for i := range annots.Count {
@@ -83,12 +83,12 @@ func (o *openFile) flattenAnnotationText(page requests.Page) (contentChars int, 
 	}
 	for i := len(other) - 1; i >= 0; i-- {
 		_, err := o.pdfium.FPDFPage_RemoveAnnot(&requests.FPDFPage_RemoveAnnot{Page: page, Index: other[i]})
-		if isTrap(err) {
+		if isWasmTrap(err) {
 			return contentChars, true, err
 		}
 	}
 	_, err = o.pdfium.FPDFPage_Flatten(&requests.FPDFPage_Flatten{Page: page, Usage: requests.FPDFPage_FlattenUsageNormalDisplay})
-	return contentChars, true, ignoreUnlessTrap(err)
+	return contentChars, true, ignoreUnlessWasmTrap(err)
 }
 
 // countChars returns the number of characters in the page content.
@@ -111,14 +111,14 @@ func (o *openFile) countChars(page requests.Page) (int, error) {
 func (o *openFile) hasVisibleText(page requests.Page, at int) (bool, error) {
 	got, err := o.pdfium.FPDFPage_GetAnnot(&requests.FPDFPage_GetAnnot{Page: page, Index: at})
 	if err != nil {
-		return false, ignoreUnlessTrap(err)
+		return false, ignoreUnlessWasmTrap(err)
 	}
 	defer func() {
 		_, _ = o.pdfium.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation}) // freed with the document at the latest
 	}()
 	kind, err := o.pdfium.FPDFAnnot_GetSubtype(&requests.FPDFAnnot_GetSubtype{Annotation: got.Annotation})
 	if err != nil {
-		return false, ignoreUnlessTrap(err)
+		return false, ignoreUnlessWasmTrap(err)
 	}
 	switch kind.Subtype {
 	case enums.FPDF_ANNOT_SUBTYPE_WIDGET, enums.FPDF_ANNOT_SUBTYPE_FREETEXT, enums.FPDF_ANNOT_SUBTYPE_STAMP:
@@ -126,5 +126,5 @@ func (o *openFile) hasVisibleText(page requests.Page, at int) (bool, error) {
 		return false, nil
 	}
 	flags, err := o.pdfium.FPDFAnnot_GetFlags(&requests.FPDFAnnot_GetFlags{Annotation: got.Annotation})
-	return err == nil && flags.Flags&hiddenFlags == 0, ignoreUnlessTrap(err)
+	return err == nil && flags.Flags&hiddenFlags == 0, ignoreUnlessWasmTrap(err)
 }

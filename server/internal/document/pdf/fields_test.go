@@ -33,7 +33,7 @@ func signedPDF(t testing.TB, page, catalog string) string {
 	))
 }
 
-// This must also work when the AcroForm dictionary is missing.
+// Form fields must be rendered and extracted even if the AcroForm dictionary is missing.
 func TestFormFieldsAreRenderedAndExtracted(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, func(c *Config) { c.Workers = 1 })
@@ -47,7 +47,7 @@ func TestFormFieldsAreRenderedAndExtracted(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			file := signedPDF(t, c.page, c.catalog)
 			text := readText(t, p, file, 1)
-			if got := slices.Sorted(slices.Values(text.Strings())); !slices.Equal(got, []string{"/UBND", "482", "No"}) {
+			if got := slices.Sorted(slices.Values(text.WordTexts())); !slices.Equal(got, []string{"/UBND", "482", "No"}) {
 				t.Errorf("read %q", got)
 			}
 			picture, img := drawPage(t, p, file, 1, 800)

@@ -29,9 +29,9 @@ func stream(dict, data string) string {
 	return fmt.Sprintf("<<%s/Length %d>>\nstream\n%s\nendstream", dict, len(data), data)
 }
 
-// onePage builds a one-page PDF from page dictionary entries and content. Font /F is Helvetica, with codes A, B, C...
-// mapped to the given runes.
-func onePage(page, content string, runes ...rune) []byte {
+// onePagePDF builds a one-page PDF from page dictionary entries and content. Font /F is Helvetica, with codes A, B,
+// C... mapped to the given runes.
+func onePagePDF(page, content string, runes ...rune) []byte {
 	var cmap strings.Builder
 	fmt.Fprintf(&cmap, "/CIDInit /ProcSet findresource begin 12 dict begin begincmap /CMapName /X def /CMapType 2 def 1 begincodespacerange <00> <FF> endcodespacerange %d beginbfchar\n", len(runes))
 	for i, r := range runes {
@@ -54,5 +54,5 @@ func onePage(page, content string, runes ...rune) []byte {
 
 func onePageFile(t testing.TB, page, content string, runes ...rune) string {
 	t.Helper()
-	return writeTempFile(t, "page.pdf", onePage(page, content, runes...))
+	return writeTempFile(t, "page.pdf", onePagePDF(page, content, runes...))
 }

@@ -16,7 +16,7 @@ func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []docume
 		bold, legacy := true, false
 		for _, at := range samples[i] {
 			info, err := o.pdfium.FPDFText_GetFontInfo(&requests.FPDFText_GetFontInfo{TextPage: page, Index: at})
-			if isTrap(err) {
+			if isWasmTrap(err) {
 				return err
 			}
 			if err != nil { // a font without a name
@@ -38,7 +38,7 @@ func isBoldFont(name string, flags int) bool {
 	if flags&forceBoldFlag != 0 {
 		return true
 	}
-	name = strings.ToLower(baseName(name))
+	name = strings.ToLower(stripFontSubsetTag(name))
 	for _, sign := range []string{"bold", "black", "heavy"} {
 		if strings.Contains(name, sign) {
 			return true
@@ -50,12 +50,12 @@ func isBoldFont(name string, flags int) bool {
 // isLegacyEncodedFont reports whether name is a TCVN 3 or VNI font, which put Vietnamese letters at the codes of other
 // characters.
 func isLegacyEncodedFont(name string) bool {
-	name = strings.ToUpper(baseName(name))
+	name = strings.ToUpper(stripFontSubsetTag(name))
 	return strings.HasPrefix(name, ".VN") || strings.HasPrefix(name, "VNI-")
 }
 
-// baseName strips the subset tag ("ABCDEF+") from a font name.
-func baseName(name string) string {
+// stripFontSubsetTag strips the subset tag ("ABCDEF+") from a font name.
+func stripFontSubsetTag(name string) string {
 	const tag = 6
 	if len(name) > tag && name[tag] == '+' {
 		return name[tag+1:]

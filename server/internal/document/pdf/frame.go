@@ -18,8 +18,8 @@ const (
 	maxBodyBytes   = 64 << 20
 )
 
-// settings is the first frame a worker reads.
-type settings struct {
+// workerSettings is the first frame a worker reads.
+type workerSettings struct {
 	CacheDir         string `json:"cacheDir,omitempty"`
 	MemoryLimitBytes int64  `json:"memory"`
 	MaxPages         int    `json:"maxPages"`

@@ -13,20 +13,20 @@ import (
 // maxChars limits how many characters of a page are read.
 const maxChars = 2 * document.MaxRunesPerPage
 
-// text extracts the words of a page with their bounding boxes.
-func (e *engine) text(path string, number int) (*document.Text, error) {
+// extractText extracts the words of a page with their bounding boxes.
+func (e *engine) extractText(path string, number int) (*document.Text, error) {
 	var text document.Text
 	merged := false
-	err := e.call(path, func(o *openFile) error {
-		page, err := o.page(number)
+	err := e.withOpenFile(path, func(o *openFile) error {
+		page, err := o.pageRef(number)
 		if err != nil {
 			return err
 		}
-		frame, err := o.transform(page)
+		frame, err := o.readPageTransform(page)
 		if err != nil {
 			return err
 		}
-		links, err := o.links(page, frame)
+		links, err := o.readLinks(page, frame)
 		if err != nil {
 			return err
 		}
@@ -39,7 +39,7 @@ func (e *engine) text(path string, number int) (*document.Text, error) {
 			return err
 		}
 		var truncated bool
-		text, truncated, err = o.lines(loaded.TextPage, frame, contentChars)
+		text, truncated, err = o.extractLines(loaded.TextPage, frame, contentChars)
 		text.Truncated = text.Truncated || truncated
 		if _, closeErr := o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
 			err = closeErr
@@ -56,17 +56,17 @@ func (e *engine) text(path string, number int) (*document.Text, error) {
 	return &text, nil
 }
 
-// lines extracts the lines of a page. A page whose characters are mostly meaningless is treated as a scan and has no
-// lines.
-func (o *openFile) lines(page references.FPDF_TEXTPAGE, transform pageTransform, contentChars int) (document.Text, bool, error) {
-	glyphs, truncated, err := o.glyphs(page, transform)
+// extractLines extracts the lines of a page. A page whose characters are mostly meaningless is treated as a scan and
+// has no lines.
+func (o *openFile) extractLines(page references.FPDF_TEXTPAGE, transform pageTransform, contentChars int) (document.Text, bool, error) {
+	glyphs, truncated, err := o.readGlyphs(page, transform)
 	if err != nil {
 		return document.Text{}, false, err
 	}
 	for i := range glyphs {
 		glyphs[i].fromAnnotation = glyphs[i].index >= contentChars
 	}
-	text, samples := layOut(glyphs)
+	text, samples := groupGlyphsIntoLines(glyphs)
 	if !forms.IsLegible(text.String()) {
 		return document.Text{}, truncated, nil
 	}
@@ -79,7 +79,7 @@ type pageTransform struct {
 	quarterTurns             int // the page's rotation in quarter turns, clockwise
 }
 
-func (o *openFile) transform(page requests.Page) (pageTransform, error) {
+func (o *openFile) readPageTransform(page requests.Page) (pageTransform, error) {
 	box, err := o.pdfium.FPDF_GetPageBoundingBox(&requests.FPDF_GetPageBoundingBox{Page: page})
 	if err != nil {
 		return pageTransform{}, err
@@ -98,7 +98,7 @@ func (o *openFile) transform(page requests.Page) (pageTransform, error) {
 // rect is a rectangle by its edges; y grows downwards.
 type rect struct{ x0, y0, x1, y1 float64 }
 
-func (f pageTransform) point(x, y float64) (float64, float64) {
+func (f pageTransform) transformPoint(x, y float64) (float64, float64) {
 	switch f.quarterTurns {
 	case 1:
 		return y - f.bottom, x - f.left
@@ -110,13 +110,14 @@ func (f pageTransform) point(x, y float64) (float64, float64) {
 	return x - f.left, f.top - y
 }
 
-func (f pageTransform) rect(left, bottom, right, top float64) rect {
-	x0, y0 := f.point(left, bottom)
-	x1, y1 := f.point(right, top)
+func (f pageTransform) transformRect(left, bottom, right, top float64) rect {
+	x0, y0 := f.transformPoint(left, bottom)
+	x1, y1 := f.transformPoint(right, top)
 	return rect{min(x0, x1), min(y0, y1), max(x0, x1), max(y0, y1)}
 }
 
-// contains reports whether the centre of r is on the page. Cropped content can still be in the file.
+// contains reports whether the centre of r is on the visible page. A cropped page can have content outside its visible
+// area.
 func (f pageTransform) contains(r rect) bool {
 	w, h := f.right-f.left, f.top-f.bottom
 	if f.quarterTurns%2 == 1 {
@@ -126,9 +127,9 @@ func (f pageTransform) contains(r rect) bool {
 	return x >= 0 && x <= w && y >= 0 && y <= h
 }
 
-// direction converts a text angle in radians to the displayed reading direction, in clockwise quarter turns from
-// left-to-right.
-func (f pageTransform) direction(angle float64) int {
+// readingDirection converts a text angle in radians to the displayed reading direction, in clockwise quarter turns
+// from left-to-right.
+func (f pageTransform) readingDirection(angle float64) int {
 	quarters := int(math.Round(angle / (math.Pi / 2)))
 	return ((quarters+f.quarterTurns)%4 + 4) % 4
 }
@@ -139,17 +140,17 @@ type glyph struct {
 	box       rect
 	direction int
 	index     int // pdfium's character index
-	// spaceBefore is set if the file has a space before the glyph, centred on spaceX, spaceY. hinted is set if pdfium
-	// inferred one.
+	// spaceBefore is true if the file has a space before the glyph; spaceX and spaceY are the centre of that space.
+	// inferredSpace is true if pdfium only guessed a space.
 	spaceBefore, inferredSpace bool
 	spaceX, spaceY             float64
 	fromAnnotation             bool        // comes from an annotation, not from the page content
 	slant                      *slantedBox // nil for horizontal or vertical text
 }
 
-// glyphs reads the characters of a page. The spaces and line breaks that pdfium generates are only hints, because it
-// breaks words in files that position each character separately.
-func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, transform pageTransform) (glyphs []glyph, truncated bool, err error) {
+// readGlyphs reads the characters of a page. It treats the spaces and line breaks that pdfium generates only as hints,
+// because pdfium splits words wrongly in files that position each character separately.
+func (o *openFile) readGlyphs(page references.FPDF_TEXTPAGE, transform pageTransform) (glyphs []glyph, truncated bool, err error) {
 	count, err := o.pdfium.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: page})
 	if err != nil {
 		return nil, false, err
@@ -172,13 +173,13 @@ func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, transform pageTransform
 		case kind == classSpace && generated.IsGenerated:
 			pending.inferredSpace = true
 		case kind == classSpace:
-			blank, err := o.box(page, i, transform)
+			blank, err := o.readCharBox(page, i, transform)
 			if err != nil {
 				return nil, false, err
 			}
 			pending.spaceBefore, pending.spaceX, pending.spaceY = true, (blank.x0+blank.x1)/2, (blank.y0+blank.y1)/2
 		case kind == classGlyph && !generated.IsGenerated:
-			g, err := o.glyph(page, i, transform)
+			g, err := o.readGlyph(page, i, transform)
 			if err != nil {
 				return nil, false, err
 			}
@@ -193,43 +194,43 @@ func (o *openFile) glyphs(page references.FPDF_TEXTPAGE, transform pageTransform
 	return glyphs, count.Count > n, nil
 }
 
-func (o *openFile) glyph(page references.FPDF_TEXTPAGE, i int, transform pageTransform) (g glyph, err error) {
+func (o *openFile) readGlyph(page references.FPDF_TEXTPAGE, i int, transform pageTransform) (g glyph, err error) {
 	angle, err := o.pdfium.FPDFText_GetCharAngle(&requests.FPDFText_GetCharAngle{TextPage: page, Index: i})
-	if isTrap(err) {
+	if isWasmTrap(err) {
 		return glyph{}, err
 	}
 	if err == nil {
-		g.direction = transform.direction(float64(angle.CharAngle))
+		g.direction = transform.readingDirection(float64(angle.CharAngle))
 		if isDiagonal(float64(angle.CharAngle)) {
-			if g.slant, err = o.slant(page, i, transform); err != nil {
+			if g.slant, err = o.readSlantedBox(page, i, transform); err != nil {
 				return glyph{}, err
 			}
 		}
 	}
-	g.box, err = o.box(page, i, transform)
+	g.box, err = o.readCharBox(page, i, transform)
 	return g, err
 }
 
-// box returns the bounding box of character i.
-func (o *openFile) box(page references.FPDF_TEXTPAGE, i int, transform pageTransform) (box rect, err error) {
+// readCharBox returns the bounding box of character i.
+func (o *openFile) readCharBox(page references.FPDF_TEXTPAGE, i int, transform pageTransform) (box rect, err error) {
 	loose, err := o.pdfium.FPDFText_GetLooseCharBox(&requests.FPDFText_GetLooseCharBox{TextPage: page, Index: i})
-	if isTrap(err) {
+	if isWasmTrap(err) {
 		return rect{}, err
 	}
 	if err == nil {
 		r := loose.Rect
-		box = transform.rect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top))
+		box = transform.transformRect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top))
 		if box.x1 > box.x0 && box.y1 > box.y0 {
 			return box, nil
 		}
 	}
 	// The font has no metrics, so use the outline's bounds.
 	ink, err := o.pdfium.FPDFText_GetCharBox(&requests.FPDFText_GetCharBox{TextPage: page, Index: i})
-	if isTrap(err) {
+	if isWasmTrap(err) {
 		return rect{}, err
 	}
 	if err == nil {
-		box = transform.rect(ink.Left, ink.Bottom, ink.Right, ink.Top)
+		box = transform.transformRect(ink.Left, ink.Bottom, ink.Right, ink.Top)
 	}
 	return box, nil
 }

@@ -26,7 +26,7 @@ func TestInspect(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if info.Title != "Bao cao kinh te" || info.Pages() != 3 || len(info.Outline) != 6 {
+	if info.Title != "Bao cao kinh te" || info.PageCount() != 3 || len(info.Outline) != 6 {
 		t.Fatalf("info = %+v", info)
 	}
 	if s := info.PageSizes[0]; s.W < 595 || s.W > 596 || s.H < 841 || s.H > 842 {
@@ -63,21 +63,21 @@ func TestInspectRefusals(t *testing.T) {
 		{"no pages", buildPDF("<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[]/Count 0>>"), document.CodeBroken},
 		{"nothing but blanks", bytes.Repeat([]byte(" \n"), 1000), document.CodeNotPDF},
 		{"a program behind a comment", []byte("%!PS-Adobe-3.0\n%%BoundingBox: 0 0 1 1\nshowpage\n"), document.CodeNotPDF},
-		{"a million pages", millionPages(), document.CodeTooManyPages},
-		{"5,001 pages", manyPages(5001), document.CodeTooManyPages},
+		{"a million pages", millionPagePDF(), document.CodeTooManyPages},
+		{"5,001 pages", pdfWithPageCount(5001), document.CodeTooManyPages},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := p.Inspect(testContext(t), writeTempFile(t, "file.pdf", c.data))
 			wantCode(t, err, c.code)
 		})
 	}
-	if info, err := p.Inspect(testContext(t), writeTempFile(t, "file.pdf", manyPages(5000))); err != nil || info.Pages() != 5000 {
-		t.Errorf("5,000 pages: %d, %v", info.Pages(), err)
+	if info, err := p.Inspect(testContext(t), writeTempFile(t, "file.pdf", pdfWithPageCount(5000))); err != nil || info.PageCount() != 5000 {
+		t.Errorf("5,000 pages: %d, %v", info.PageCount(), err)
 	}
 }
 
 // Other viewers open files whose header is missing or follows white space.
-func TestHeaders(t *testing.T) {
+func TestMissingOrIndentedHeaderIsAccepted(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
 	whole, err := os.ReadFile(textPDF(t, 2))
@@ -92,8 +92,8 @@ func TestHeaders(t *testing.T) {
 		"missing, some lines": slices.Concat([]byte("%\xe2\xe3\xcf\xd3\r\n\r\n"), body),
 	} {
 		info, err := p.Inspect(testContext(t), writeTempFile(t, "file.pdf", data))
-		if err != nil || info.Pages() != 2 {
-			t.Errorf("%s: %d pages, %v", name, info.Pages(), err)
+		if err != nil || info.PageCount() != 2 {
+			t.Errorf("%s: %d pages, %v", name, info.PageCount(), err)
 		}
 	}
 }
@@ -110,8 +110,8 @@ func protectedPDF(t testing.TB) []byte {
 	return out.Bytes()
 }
 
-// millionPages builds a six-level page tree with ten children per node.
-func millionPages() []byte {
+// millionPagePDF builds a six-level page tree with ten children per node.
+func millionPagePDF() []byte {
 	objects := []string{"<</Type/Catalog/Pages 2 0 R>>"}
 	count := 1_000_000
 	for level := range 6 {
@@ -122,7 +122,7 @@ func millionPages() []byte {
 	return buildPDF(append(objects, "<</Type/Page>>")...)
 }
 
-func manyPages(n int) []byte {
+func pdfWithPageCount(n int) []byte {
 	var kids strings.Builder
 	objects := []string{"<</Type/Catalog/Pages 2 0 R>>", ""}
 	for i := range n {
@@ -142,8 +142,8 @@ func TestWrongPageCountIsIgnored(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if info.Pages() != 1 {
-		t.Errorf("%d pages", info.Pages())
+	if info.PageCount() != 1 {
+		t.Errorf("%d pages", info.PageCount())
 	}
 }
 
@@ -165,7 +165,7 @@ func TestCyclicOutlineTerminates(t *testing.T) {
 }
 
 // A truncated file is refused or read, and the worker survives.
-func TestTruncated(t *testing.T) {
+func TestTruncatedFileDoesNotKillWorker(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
 	whole, err := os.ReadFile(textPDF(t, 3))
@@ -210,7 +210,7 @@ func TestMemoryLimit(t *testing.T) {
 }
 
 // A page that takes too long to render times out.
-func TestDeadline(t *testing.T) {
+func TestSlowPageTimesOut(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, func(c *Config) { c.Timeout = 5 * time.Second; c.Workers = 1 })
 	drawPage(t, p, textPDF(t, 1), 1, 800) // must succeed on a busy machine too
@@ -245,8 +245,8 @@ func wantRefusal(t testing.TB, file string, err error) {
 }
 
 // Every file in the corpus is either rendered or refused.
-func TestCorpus(t *testing.T) {
-	files := corpus(t)
+func TestCorpusFilesAreRenderedOrRefused(t *testing.T) {
+	files := corpusFiles(t)
 	p := newPool(t, func(c *Config) { c.Timeout = 60 * time.Second })
 	var mu sync.Mutex
 	count := map[string]int{}
@@ -292,7 +292,7 @@ func renderOrRefuse(t *testing.T, p *Pool, file string) string {
 	if err != nil {
 		return verdict(err)
 	}
-	for _, page := range []int{1, info.Pages()} {
+	for _, page := range []int{1, info.PageCount()} {
 		picture, err := p.Draw(testContext(t), file, page, 800, document.Rect{})
 		if err != nil {
 			return verdict(err)

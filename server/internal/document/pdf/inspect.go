@@ -11,30 +11,30 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// a4 is the placeholder size of an unreadable page that precedes readable ones.
-var a4 = document.Size{W: 595.28, H: 841.89}
+// a4Size is the placeholder size of an unreadable page that precedes readable ones.
+var a4Size = document.Size{W: 595.28, H: 841.89}
 
 // inspect reads page sizes, title, permissions and outline. It skips damaged metadata, and refuses a document with no
 // readable page.
 func (e *engine) inspect(path string) (*document.Info, error) {
 	var info document.Info
-	err := e.call(path, func(o *openFile) error {
+	err := e.withOpenFile(path, func(o *openFile) error {
 		var err error
-		if info.PageSizes, err = o.sizes(); err != nil {
+		if info.PageSizes, err = o.readPageSizes(); err != nil {
 			return err
 		}
 		if title, err := o.pdfium.FPDF_GetMetaText(&requests.FPDF_GetMetaText{Document: o.doc, Tag: "Title"}); err == nil {
 			info.Title = cleanTitle(title.Value)
-		} else if isTrap(err) {
+		} else if isWasmTrap(err) {
 			return err
 		}
 		rights, err := o.pdfium.FPDF_GetDocPermissions(&requests.FPDF_GetDocPermissions{Document: o.doc})
-		if isTrap(err) {
+		if isWasmTrap(err) {
 			return err
 		}
 		info.NoCopy = err == nil && !rights.CopyOrExtractText
 		walk := outlineWalk{file: o, pageCount: len(info.PageSizes)}
-		if err := walk.children(nil, 0); isTrap(err) {
+		if err := walk.addChildren(nil, 0); isWasmTrap(err) {
 			return err
 		}
 		info.Outline = walk.entries
@@ -47,20 +47,20 @@ func (e *engine) inspect(path string) (*document.Info, error) {
 	return &info, nil
 }
 
-// sizes returns the size of every page. Pages missing at the end of the page tree are not counted.
-func (o *openFile) sizes() ([]document.Size, error) {
+// readPageSizes returns the size of every page. Pages missing at the end of the page tree are not counted.
+func (o *openFile) readPageSizes() ([]document.Size, error) {
 	sizes := make([]document.Size, 0, o.pageCount)
 	readable := 0
 	var first error
 	for n := 1; n <= o.pageCount; n++ {
-		size, err := o.size(n)
+		size, err := o.pageSize(n)
 		switch {
 		case err == nil:
 			readable = n
-		case isTrap(err):
+		case isWasmTrap(err):
 			return nil, err
 		default:
-			size = a4
+			size = a4Size
 			if first == nil {
 				first = err
 			}
@@ -79,8 +79,8 @@ type outlineWalk struct {
 	entries   []document.OutlineEntry
 }
 
-// children adds the entries below parent. The entry and depth limits stop cycles in damaged outlines.
-func (w *outlineWalk) children(parent *references.FPDF_BOOKMARK, level int) error {
+// addChildren adds the entries below parent. The entry and depth limits stop cycles in damaged outlines.
+func (w *outlineWalk) addChildren(parent *references.FPDF_BOOKMARK, level int) error {
 	if level >= document.MaxOutlineLevel {
 		return nil
 	}
@@ -93,7 +93,7 @@ func (w *outlineWalk) children(parent *references.FPDF_BOOKMARK, level int) erro
 		if err := w.add(*bookmark, level); err != nil {
 			return err
 		}
-		if err := w.children(bookmark, level+1); err != nil {
+		if err := w.addChildren(bookmark, level+1); err != nil {
 			return err
 		}
 		next, err := lib.FPDFBookmark_GetNextSibling(&requests.FPDFBookmark_GetNextSibling{Document: doc, Bookmark: *bookmark})

@@ -7,14 +7,14 @@ import (
 )
 
 const (
-	joinLookback         = 32    // how many earlier runs are candidates
-	maxJoinPasses        = 3     // a joined run can touch further runs
-	sideGap              = 1.0   // line heights that interleaved glyphs may extend beyond a run
-	maxInterleavedGlyphs = 2_000 // longest run that others are interleaved with
+	maxRunsSearchedForJoin         = 32    // how many earlier runs are candidates
+	maxJoinPasses                  = 3     // a joined run can touch further runs
+	maxOverhangOfInterleavedGlyphs = 1.0   // line heights that interleaved glyphs may extend beyond a run
+	maxInterleavedGlyphs           = 2_000 // longest run that others are interleaved with
 )
 
-// joinRuns merges runs that form one visual line. Some programs write a table cell's characters out of order; others
-// write a line with gaps and add the accented letters afterwards in a fallback font.
+// joinRuns merges text runs that appear on one line. Some programs write the characters of a table cell out of order.
+// Others write a line with gaps and add the accented letters later in a fallback font.
 func joinRuns(runs []*textRun) []*textRun {
 	for range maxJoinPasses {
 		before := len(runs)
@@ -41,7 +41,7 @@ func joinRunsOnce(runs []*textRun) []*textRun {
 // findJoinTarget returns the earlier run that p belongs to, or nil.
 func findJoinTarget(earlier []*textRun, p *textRun) *textRun {
 	best, bestGap := (*textRun)(nil), math.Inf(1)
-	for i := len(earlier) - 1; i >= 0 && i >= len(earlier)-joinLookback; i-- {
+	for i := len(earlier) - 1; i >= 0 && i >= len(earlier)-maxRunsSearchedForJoin; i-- {
 		e := earlier[i]
 		if !isParallel(e.glyphs[0], p.glyphs[0]) || !sameBaseline(e.v0, e.v1, p.v0, p.v1) {
 			continue
@@ -51,7 +51,7 @@ func findJoinTarget(earlier []*textRun, p *textRun) *textRun {
 		}
 		height := max(e.v1-e.v0, p.v1-p.v0)
 		for _, gap := range []float64{p.u0 - e.u1, e.u0 - p.u1} { // after it, before it
-			if gap >= -wordGap*height && gap <= joinGap*height && math.Abs(gap) < bestGap {
+			if gap >= -minWordGap*height && gap <= maxGapForJoin*height && math.Abs(gap) < bestGap {
 				best, bestGap = e, math.Abs(gap)
 			}
 		}
@@ -59,34 +59,35 @@ func findJoinTarget(earlier []*textRun, p *textRun) *textRun {
 	return best
 }
 
-// fitsInGaps reports whether other fits into the gaps of p. Its ends may extend beyond p.
+// fitsInGaps reports whether the glyphs of other fit into the gaps between the glyphs of p. other may start before p or
+// end after p.
 func (p *textRun) fitsInGaps(other *textRun) bool {
 	if other.u0 > p.u1 || other.u1 < p.u0 || len(p.glyphs) > maxInterleavedGlyphs || !p.isSorted() || !other.isSorted() {
 		return false
 	}
 	height := min(p.v1-p.v0, other.v1-other.v0)
-	reach, slack := sideGap*height, wordGap*height
+	reach, slack := maxOverhangOfInterleavedGlyphs*height, minWordGap*height
 	for _, g := range other.glyphs {
-		next, _ := slices.BinarySearchFunc(p.glyphs, g.middle(), func(e placedGlyph, at float64) int { return cmp.Compare(e.middle(), at) })
+		next, _ := slices.BinarySearchFunc(p.glyphs, g.middle(), func(e lineGlyph, at float64) int { return cmp.Compare(e.middle(), at) })
 		if next > 0 && p.glyphs[next-1].u1 > g.u0+slack || next < len(p.glyphs) && p.glyphs[next].u0 < g.u1-slack {
 			return false
 		}
 	}
-	first, _ := slices.BinarySearchFunc(other.glyphs, p.u1, func(g placedGlyph, end float64) int { return cmp.Compare(g.middle(), end) })
-	last, _ := slices.BinarySearchFunc(other.glyphs, p.u0, func(g placedGlyph, start float64) int { return cmp.Compare(g.middle(), start) })
+	first, _ := slices.BinarySearchFunc(other.glyphs, p.u1, func(g lineGlyph, end float64) int { return cmp.Compare(g.middle(), end) })
+	last, _ := slices.BinarySearchFunc(other.glyphs, p.u0, func(g lineGlyph, start float64) int { return cmp.Compare(g.middle(), start) })
 	return (first == len(other.glyphs) || other.glyphs[first].u0 <= p.u1+reach) && (last == 0 || other.glyphs[last-1].u1 >= p.u0-reach)
 }
 
-func (g placedGlyph) middle() float64 { return (g.u0 + g.u1) / 2 }
+func (g lineGlyph) middle() float64 { return (g.u0 + g.u1) / 2 }
 
-func byMiddle(a, b placedGlyph) int { return cmp.Compare(a.middle(), b.middle()) }
+func compareByMiddle(a, b lineGlyph) int { return cmp.Compare(a.middle(), b.middle()) }
 
 // isSorted reports whether the file order of the glyphs matches their position.
-func (p *textRun) isSorted() bool { return slices.IsSortedFunc(p.glyphs, byMiddle) }
+func (p *textRun) isSorted() bool { return slices.IsSortedFunc(p.glyphs, compareByMiddle) }
 
 // merge adds the glyphs of other in position order.
 func (p *textRun) merge(other *textRun) {
-	behind := other.u0 >= p.last().middle()
+	behind := other.u0 >= p.lastGlyph().middle()
 	sorted := p.isSorted() && other.isSorted()
 	for _, g := range other.glyphs {
 		p.add(g)
@@ -94,12 +95,12 @@ func (p *textRun) merge(other *textRun) {
 	if behind || !sorted {
 		return
 	}
-	slices.SortStableFunc(p.glyphs, byMiddle)
+	slices.SortStableFunc(p.glyphs, compareByMiddle)
 	p.reassignSpaces()
 }
 
-// reassignSpaces attaches each space to the glyph that now follows it, and clears pdfium's hints, which refer to the
-// old order.
+// reassignSpaces attaches each space to the glyph that follows it after a merge. It also clears the spaces that pdfium
+// inferred, which were based on the old glyph order.
 func (p *textRun) reassignSpaces() {
 	for i := range p.glyphs {
 		g := &p.glyphs[i]
@@ -121,17 +122,17 @@ func (p *textRun) reassignSpaces() {
 }
 
 // spacePosition returns the position of the space before the glyph, in line coordinates.
-func (g placedGlyph) spacePosition() (u, v float64) {
+func (g lineGlyph) spacePosition() (u, v float64) {
 	if g.slant != nil {
-		return g.slant.toLine(g.spaceX, g.spaceY)
+		return g.slant.toLineCoordinates(g.spaceX, g.spaceY)
 	}
 	g.box = rect{g.spaceX, g.spaceY, g.spaceX, g.spaceY}
-	at := g.place()
+	at := g.toLineCoordinates()
 	return at.u0, at.v0
 }
 
-// follows reports whether the glyph comes directly after the point. A space at the end of a line precedes the next
-// line only in file order.
-func (g placedGlyph) follows(u, v float64) bool {
-	return u < g.u0 && g.u0-u < lineGap*(g.v1-g.v0) && v > g.v0 && v < g.v1
+// isRightAfterPoint reports whether the glyph is directly after the point (u, v) on the page. File order is not
+// enough: in the file, a space at the end of a line comes directly before the next line.
+func (g lineGlyph) isRightAfterPoint(u, v float64) bool {
+	return u < g.u0 && g.u0-u < maxGapWithinLine*(g.v1-g.v0) && v > g.v0 && v < g.v1
 }

@@ -12,16 +12,16 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// Distances in line heights (about 1.15 times the font size).
+// These distances are measured in line heights. A line height is about 1.15 times the font size.
 const (
-	wordGap          = 0.18 // a wider gap separates words
-	hintedGap        = 0.06 // word gap where pdfium infers a space
-	trackedGap       = 0.13 // word gap beyond the usual spacing in a condensed line
-	condensedOverlap = 0.04 // letters overlapping by more make a line condensed
-	lineGap          = 2.0  // a wider gap separates lines, such as columns and cells
-	joinGap          = 0.5  // runs this close on one baseline are one line
-	overlap          = 0.6  // fraction of the smaller height that glyphs on one baseline share
-	kerning          = 0.5  // how far a glyph may overlap the previous one
+	minWordGap              = 0.18 // a wider gap separates words
+	minGapWithInferredSpace = 0.06 // word gap where pdfium infers a space
+	minCondensedWordGap     = 0.13 // word gap beyond the usual spacing in a condensed line
+	condensedOverlap        = 0.04 // letters overlapping by more make a line condensed
+	maxGapWithinLine        = 2.0  // a wider gap separates lines, such as columns and cells
+	maxGapForJoin           = 0.5  // runs this close on one baseline are one line
+	minBaselineOverlap      = 0.6  // fraction of the smaller height that glyphs on one baseline share
+	maxKerningOverlap       = 0.5  // how far a glyph may overlap the previous one
 )
 
 type charClass int
@@ -32,7 +32,8 @@ const (
 	classGlyph
 )
 
-// classify classifies a UTF-16 or UTF-32 code unit. high holds the first half of a surrogate pair between calls.
+// classify returns the character class of a UTF-16 or UTF-32 code unit. high holds the first half of a surrogate pair
+// between calls.
 func classify(r rune, high *rune) (charClass, rune) {
 	before := *high
 	*high = 0
@@ -55,35 +56,35 @@ func classify(r rune, high *rune) (charClass, rune) {
 	return classGlyph, r
 }
 
-// placedGlyph is a glyph in line coordinates: u runs along the line and v across it, both in reading direction.
-type placedGlyph struct {
+// lineGlyph is a glyph in line coordinates: u runs along the line and v across it, both in reading direction.
+type lineGlyph struct {
 	glyph
 	u0, v0, u1, v1 float64
 }
 
-func (g glyph) place() placedGlyph {
+func (g glyph) toLineCoordinates() lineGlyph {
 	b := g.box
 	if s := g.slant; s != nil {
-		return placedGlyph{g, s.u0, s.v0, s.u1, s.v1}
+		return lineGlyph{g, s.u0, s.v0, s.u1, s.v1}
 	}
 	switch g.direction {
 	case 1:
-		return placedGlyph{g, b.y0, -b.x1, b.y1, -b.x0}
+		return lineGlyph{g, b.y0, -b.x1, b.y1, -b.x0}
 	case 2:
-		return placedGlyph{g, -b.x1, -b.y1, -b.x0, -b.y0}
+		return lineGlyph{g, -b.x1, -b.y1, -b.x0, -b.y0}
 	case 3:
-		return placedGlyph{g, -b.y1, b.x0, -b.y0, b.x1}
+		return lineGlyph{g, -b.y1, b.x0, -b.y0, b.x1}
 	}
-	return placedGlyph{g, b.x0, b.y0, b.x1, b.y1}
+	return lineGlyph{g, b.x0, b.y0, b.x1, b.y1}
 }
 
 // textRun is a sequence of adjacent glyphs on one baseline.
 type textRun struct {
-	glyphs         []placedGlyph
+	glyphs         []lineGlyph
 	u0, v0, u1, v1 float64
 }
 
-func (p *textRun) add(g placedGlyph) {
+func (p *textRun) add(g lineGlyph) {
 	if len(p.glyphs) == 0 {
 		p.u0, p.v0, p.u1, p.v1 = g.u0, g.v0, g.u1, g.v1
 	} else {
@@ -92,15 +93,15 @@ func (p *textRun) add(g placedGlyph) {
 	p.glyphs = append(p.glyphs, g)
 }
 
-func (p *textRun) last() placedGlyph { return p.glyphs[len(p.glyphs)-1] }
+func (p *textRun) lastGlyph() lineGlyph { return p.glyphs[len(p.glyphs)-1] }
 
-// layOut groups glyphs into lines and words. Lines keep the file's order, except that field values follow their
-// labels. samples holds, per line, the glyph indexes used to detect its font.
-func layOut(glyphs []glyph) (text document.Text, samples [][]int) {
+// groupGlyphsIntoLines groups glyphs into lines and words. Lines keep their order in the file, but the value of a form
+// field is moved after its label. For each line, samples lists the glyphs that are used to detect its font.
+func groupGlyphsIntoLines(glyphs []glyph) (text document.Text, samples [][]int) {
 	runs := reorderFields(withoutWatermarks(joinRuns(splitRuns(glyphs))))
 	words, runes := 0, 0
 	for _, p := range runs {
-		line := p.line()
+		line := p.toLine()
 		for i, w := range line.Words {
 			words++
 			runes += utf8.RuneCountInString(w.Text)
@@ -132,9 +133,9 @@ func splitRuns(glyphs []glyph) []*textRun {
 	var runs []*textRun
 	var current *textRun
 	for _, g := range glyphs {
-		p := g.place()
-		if current == nil || !continuesRun(current.last(), p) {
-			p.spaceBefore = p.spaceBefore && p.follows(p.spacePosition())
+		p := g.toLineCoordinates()
+		if current == nil || !continuesRun(current.lastGlyph(), p) {
+			p.spaceBefore = p.spaceBefore && p.isRightAfterPoint(p.spacePosition())
 			current = &textRun{}
 			runs = append(runs, current)
 		}
@@ -143,7 +144,7 @@ func splitRuns(glyphs []glyph) []*textRun {
 	return runs
 }
 
-func continuesRun(last, next placedGlyph) bool {
+func continuesRun(last, next lineGlyph) bool {
 	if !isParallel(last, next) {
 		return false
 	}
@@ -153,18 +154,18 @@ func continuesRun(last, next placedGlyph) bool {
 	if !sameBaseline(last.v0, last.v1, next.v0, next.v1) {
 		return false
 	}
-	gap, height := distance(last, next), max(last.v1-last.v0, next.v1-next.v0)
-	return gap >= -kerning*height && gap <= lineGap*height
+	gap, height := gapBetweenGlyphs(last, next), max(last.v1-last.v0, next.v1-next.v0)
+	return gap >= -maxKerningOverlap*height && gap <= maxGapWithinLine*height
 }
 
 // isLigature reports whether two characters are drawn as one.
-func isLigature(last, next placedGlyph) bool {
+func isLigature(last, next lineGlyph) bool {
 	return last.box == next.box && last.index+1 == next.index
 }
 
-// distance is the gap between two glyphs in reading direction, which is
-// mirrored for scripts written from right to left.
-func distance(last, next placedGlyph) float64 {
+// gapBetweenGlyphs is the gap between two glyphs in reading direction, which is mirrored for scripts written from
+// right to left.
+func gapBetweenGlyphs(last, next lineGlyph) float64 {
 	if unicode.In(next.char, unicode.Hebrew, unicode.Arabic) && unicode.In(last.char, unicode.Hebrew, unicode.Arabic) {
 		return last.u0 - next.u1
 	}
@@ -173,14 +174,14 @@ func distance(last, next placedGlyph) float64 {
 
 func sameBaseline(a0, a1, b0, b1 float64) bool {
 	shared := min(a1, b1) - max(a0, b0)
-	return shared >= overlap*min(a1-a0, b1-b0)
+	return shared >= minBaselineOverlap*min(a1-a0, b1-b0)
 }
 
-// line splits a run into words.
-func (p *textRun) line() document.Line {
+// toLine splits a run into words.
+func (p *textRun) toLine() document.Line {
 	var line document.Line
-	var word []placedGlyph
-	height, tracking := p.v1-p.v0, p.tracking()
+	var word []lineGlyph
+	height, tracking := p.v1-p.v0, p.condensedLetterSpacing()
 	for i, g := range p.glyphs {
 		if i > 0 && startsNewWord(p.glyphs[i-1], g, height, tracking) {
 			line.Words = appendWord(line.Words, word)
@@ -192,21 +193,21 @@ func (p *textRun) line() document.Line {
 	return line
 }
 
-func startsNewWord(last, next placedGlyph, height, tracking float64) bool {
+func startsNewWord(last, next lineGlyph, height, tracking float64) bool {
 	if unicode.Is(unicode.Mn, next.char) || isLigature(last, next) {
 		return false
 	}
 	height = min(height, max(last.v1-last.v0, next.v1-next.v0))
-	gap := distance(last, next)
+	gap := gapBetweenGlyphs(last, next)
 	if tracking != 0 && !next.spaceBefore && !next.inferredSpace {
-		return gap-tracking > trackedGap*height
+		return gap-tracking > minCondensedWordGap*height
 	}
-	return next.spaceBefore || gap > wordGap*height || next.inferredSpace && gap > hintedGap*height
+	return next.spaceBefore || gap > minWordGap*height || next.inferredSpace && gap > minGapWithInferredSpace*height
 }
 
-// tracking returns the negative letter spacing of a condensed line. It returns 0 for normal lines and for lines with
-// explicit spaces.
-func (p *textRun) tracking() float64 {
+// condensedLetterSpacing returns the negative letter spacing of a condensed line. It returns 0 for normal lines and
+// for lines with explicit spaces.
+func (p *textRun) condensedLetterSpacing() float64 {
 	const minGaps = 4
 	var gaps []float64
 	for i, g := range p.glyphs[1:] {
@@ -214,7 +215,7 @@ func (p *textRun) tracking() float64 {
 			return 0
 		}
 		if last := p.glyphs[i]; !unicode.Is(unicode.Mn, g.char) && !isLigature(last, g) {
-			gaps = append(gaps, distance(last, g))
+			gaps = append(gaps, gapBetweenGlyphs(last, g))
 		}
 	}
 	if len(gaps) < minGaps {
@@ -227,7 +228,7 @@ func (p *textRun) tracking() float64 {
 	return 0
 }
 
-func appendWord(words []document.Word, glyphs []placedGlyph) []document.Word {
+func appendWord(words []document.Word, glyphs []lineGlyph) []document.Word {
 	if len(glyphs) == 0 {
 		return words
 	}

@@ -29,8 +29,8 @@ func (l linePath) arrowSize() float64 { return 4 + 5*l.width() }
 // padding returns how far the drawing can extend beyond its points.
 func (l linePath) padding() float32 { return float32(l.arrowSize() + 2*l.width()) }
 
-// operators returns the content stream operators that draw the path.
-func (l linePath) operators() string {
+// drawingOperators returns the content stream operators that draw the path.
+func (l linePath) drawingOperators() string {
 	var out strings.Builder
 	fmt.Fprintf(&out, "%.2f w 1 j 1 J ", l.width())
 	path := make([]vec, len(l.points))
@@ -38,7 +38,7 @@ func (l linePath) operators() string {
 		path[i] = vec{float64(p.X), float64(p.Y)}
 	}
 	if l.closed {
-		out.WriteString(l.closedPath(path))
+		out.WriteString(l.closedPathOperators(path))
 		return out.String()
 	}
 	last := len(path) - 1
@@ -77,19 +77,19 @@ func (l linePath) lineEnding(endingName string, at, from vec) (drawn string, bac
 	case "ROpenArrow":
 		return pathOperators(arms(at, out)) + "S ", at
 	case "ClosedArrow":
-		return l.closedPath(arms(at, inwards)), at.addScaled(min(size*math.Cos(math.Pi/6), long), inwards)
+		return l.closedPathOperators(arms(at, inwards)), at.addScaled(min(size*math.Cos(math.Pi/6), long), inwards)
 	case "RClosedArrow":
-		return l.closedPath(arms(at, out)), at
+		return l.closedPathOperators(arms(at, out)), at
 	case "Butt":
 		return pathOperators([]vec{at.addScaled(half, out.rotated(90)), at.addScaled(half, out.rotated(-90))}) + "S ", at
 	case "Slash":
 		return pathOperators([]vec{at.addScaled(half, out.rotated(60)), at.addScaled(half, out.rotated(-120))}) + "S ", at
 	case "Square":
-		return l.closedPath(regularPolygon(at, out.rotated(45), half*math.Sqrt2, 4)), at.addScaled(min(half, long), inwards)
+		return l.closedPathOperators(regularPolygon(at, out.rotated(45), half*math.Sqrt2, 4)), at.addScaled(min(half, long), inwards)
 	case "Diamond":
-		return l.closedPath(regularPolygon(at, out, half, 4)), at.addScaled(min(half, long), inwards)
+		return l.closedPathOperators(regularPolygon(at, out, half, 4)), at.addScaled(min(half, long), inwards)
 	case "Circle":
-		return l.closedPath(regularPolygon(at, out, half, 24)), at.addScaled(min(half, long), inwards)
+		return l.closedPathOperators(regularPolygon(at, out, half, 24)), at.addScaled(min(half, long), inwards)
 	}
 	return "", at
 }
@@ -103,8 +103,8 @@ func regularPolygon(at, first vec, radius float64, corners int) []vec {
 	return out
 }
 
-// closedPath returns the operators for a closed outline, filled if there is an interior colour.
-func (l linePath) closedPath(corners []vec) string {
+// closedPathOperators returns the operators for a closed outline, filled if there is an interior colour.
+func (l linePath) closedPathOperators(corners []vec) string {
 	if l.filled {
 		return pathOperators(corners) + "b "
 	}

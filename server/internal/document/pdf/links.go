@@ -16,18 +16,18 @@ import (
 // maxAnnotations limits how many annotations of a page are read.
 const maxAnnotations = 4 * document.MaxLinks
 
-// links returns the links of a page, skipping damaged ones.
-func (o *openFile) links(page requests.Page, transform pageTransform) (out []document.Link, err error) {
+// readLinks returns the links of a page, skipping damaged ones.
+func (o *openFile) readLinks(page requests.Page, transform pageTransform) (out []document.Link, err error) {
 	for at, visited := 0, 0; visited < maxAnnotations && len(out) < document.MaxLinks; visited++ {
 		next, err := o.pdfium.FPDFLink_Enumerate(&requests.FPDFLink_Enumerate{Page: page, StartPos: at})
 		if err != nil {
-			return out, ignoreUnlessTrap(err)
+			return out, ignoreUnlessWasmTrap(err)
 		}
 		if next.Link == nil || next.NextStartPos == nil || *next.NextStartPos <= at {
 			return out, nil
 		}
 		at = *next.NextStartPos
-		link, ok, err := o.link(*next.Link, transform)
+		link, ok, err := o.readLink(*next.Link, transform)
 		if err != nil {
 			return nil, err
 		}
@@ -38,28 +38,28 @@ func (o *openFile) links(page requests.Page, transform pageTransform) (out []doc
 	return out, nil
 }
 
-// link reads one link. ok is false if its target is missing or unsupported.
-func (o *openFile) link(ref references.FPDF_LINK, transform pageTransform) (out document.Link, ok bool, err error) {
+// readLink reads one link. ok is false if its target is missing or unsupported.
+func (o *openFile) readLink(ref references.FPDF_LINK, transform pageTransform) (out document.Link, ok bool, err error) {
 	area, err := o.pdfium.FPDFLink_GetAnnotRect(&requests.FPDFLink_GetAnnotRect{Link: ref})
 	if err != nil || area.Rect == nil {
-		return out, false, ignoreUnlessTrap(err)
+		return out, false, ignoreUnlessWasmTrap(err)
 	}
 	r := area.Rect
-	out.Box = transform.rect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top)).box()
+	out.Box = transform.transformRect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top)).box()
 	if out.Box.W <= 0 || out.Box.H <= 0 {
 		return out, false, nil
 	}
 	direct, err := o.pdfium.FPDFLink_GetDest(&requests.FPDFLink_GetDest{Document: o.doc, Link: ref})
-	if isTrap(err) {
+	if isWasmTrap(err) {
 		return out, false, err
 	}
 	if err == nil && direct.Dest != nil {
-		out.Page, err = o.pageOf(*direct.Dest)
+		out.Page, err = o.destinationPage(*direct.Dest)
 		return out, out.Page > 0, err
 	}
 	action, err := o.pdfium.FPDFLink_GetAction(&requests.FPDFLink_GetAction{Link: ref})
 	if err != nil || action.Action == nil {
-		return out, false, ignoreUnlessTrap(err)
+		return out, false, ignoreUnlessWasmTrap(err)
 	}
 	return o.resolveAction(out, *action.Action)
 }
@@ -68,20 +68,20 @@ func (o *openFile) link(ref references.FPDF_LINK, transform pageTransform) (out 
 func (o *openFile) resolveAction(out document.Link, action references.FPDF_ACTION) (document.Link, bool, error) {
 	kind, err := o.pdfium.FPDFAction_GetType(&requests.FPDFAction_GetType{Action: action})
 	if err != nil {
-		return out, false, ignoreUnlessTrap(err)
+		return out, false, ignoreUnlessWasmTrap(err)
 	}
 	switch kind.Type {
 	case enums.FPDF_ACTION_ACTION_GOTO:
 		to, err := o.pdfium.FPDFAction_GetDest(&requests.FPDFAction_GetDest{Document: o.doc, Action: action})
 		if err != nil || to.Dest == nil {
-			return out, false, ignoreUnlessTrap(err)
+			return out, false, ignoreUnlessWasmTrap(err)
 		}
-		out.Page, err = o.pageOf(*to.Dest)
+		out.Page, err = o.destinationPage(*to.Dest)
 		return out, out.Page > 0, err
 	case enums.FPDF_ACTION_ACTION_URI:
 		to, err := o.pdfium.FPDFAction_GetURIPath(&requests.FPDFAction_GetURIPath{Document: o.doc, Action: action})
 		if err != nil || to.URIPath == nil {
-			return out, false, ignoreUnlessTrap(err)
+			return out, false, ignoreUnlessWasmTrap(err)
 		}
 		out.URI = cleanURI(*to.URIPath)
 		return out, out.URI != "", nil
@@ -89,18 +89,19 @@ func (o *openFile) resolveAction(out document.Link, action references.FPDF_ACTIO
 	return out, false, nil
 }
 
-// pageOf returns the 1-based page of a destination, or 0 if it has none.
-func (o *openFile) pageOf(dest references.FPDF_DEST) (int, error) {
+// destinationPage returns the 1-based page of a destination, or 0 if it has none.
+func (o *openFile) destinationPage(dest references.FPDF_DEST) (int, error) {
 	at, err := o.pdfium.FPDFDest_GetDestPageIndex(&requests.FPDFDest_GetDestPageIndex{Document: o.doc, Dest: dest})
 	if err != nil || at.Index < 0 || at.Index >= o.pageCount {
-		return 0, ignoreUnlessTrap(err)
+		return 0, ignoreUnlessWasmTrap(err)
 	}
 	return at.Index + 1, nil
 }
 
-// ignoreUnlessTrap returns err if it is a trap, and ignores errors caused by a damaged file.
-func ignoreUnlessTrap(err error) error {
-	if isTrap(err) {
+// ignoreUnlessWasmTrap returns err if it is a WebAssembly trap (a crash of pdfium). It returns nil for other errors,
+// which a damaged file causes.
+func ignoreUnlessWasmTrap(err error) error {
+	if isWasmTrap(err) {
 		return err
 	}
 	return nil

@@ -30,17 +30,17 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		panic(err)
 	}
-	worker = sync.OnceValues(func() ([]string, error) { return buildWorkerWithoutRace(folder) })
+	workerCommand = sync.OnceValues(func() ([]string, error) { return buildWorkerWithoutRace(folder) })
 	code := m.Run()
 	_ = os.RemoveAll(folder)
 	os.Exit(code)
 }
 
-// worker returns the command for test workers; nil means the test binary.
-var worker func() ([]string, error)
+// workerCommand returns the command for test workers; nil means the test binary.
+var workerCommand func() ([]string, error)
 
-// buildWorkerWithoutRace builds a separate worker if the tests run under the race detector, which makes worker
-// start-up take seconds. Other packages' tests still run workers under it.
+// buildWorkerWithoutRace builds a separate worker binary if the tests run with the race detector, because a worker with
+// the detector takes seconds to start. The tests of other packages still run workers with the detector.
 func buildWorkerWithoutRace(folder string) ([]string, error) {
 	info, _ := debug.ReadBuildInfo()
 	if info == nil || !slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
@@ -58,7 +58,7 @@ func buildWorkerWithoutRace(folder string) ([]string, error) {
 // newPool creates a pool that is closed when the test ends.
 func newPool(t testing.TB, change func(*Config)) *Pool {
 	t.Helper()
-	command, err := worker()
+	command, err := workerCommand()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -108,9 +108,9 @@ func textPDF(t testing.TB, pages int) string {
 	return path
 }
 
-// corpus returns the PDF files of the folder named by PHONGHOP_CORPUS, or of
-// a folder beside the repository, or skips the test.
-func corpus(t testing.TB) []string {
+// corpusFiles returns the PDF files of the folder named by PHONGHOP_CORPUS, or of a folder beside the repository, or
+// skips the test.
+func corpusFiles(t testing.TB) []string {
 	t.Helper()
 	dir := os.Getenv("PHONGHOP_CORPUS")
 	if dir == "" {

@@ -71,8 +71,8 @@ func (o *memFile) Stat() (fs.FileInfo, error) { return o.info, nil }
 func (o *memFile) Close() error               { return nil }
 
 type memDir struct {
-	info memFileInfo
-	rest []fs.DirEntry
+	info          memFileInfo
+	unreadEntries []fs.DirEntry
 }
 
 func (o *memDir) Stat() (fs.FileInfo, error) { return o.info, nil }
@@ -83,13 +83,13 @@ func (o *memDir) Read([]byte) (int, error) {
 
 // ReadDir implements fs.ReadDirFile.
 func (o *memDir) ReadDir(n int) ([]fs.DirEntry, error) {
-	if n > 0 && len(o.rest) == 0 {
+	if n > 0 && len(o.unreadEntries) == 0 {
 		return nil, io.EOF
 	}
-	if n <= 0 || n > len(o.rest) {
-		n = len(o.rest)
+	if n <= 0 || n > len(o.unreadEntries) {
+		n = len(o.unreadEntries)
 	}
-	out := o.rest[:n]
-	o.rest = o.rest[n:]
+	out := o.unreadEntries[:n]
+	o.unreadEntries = o.unreadEntries[n:]
 	return out, nil
 }

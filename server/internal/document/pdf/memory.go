@@ -8,21 +8,21 @@ import (
 
 const wasmPageSize = 64 << 10
 
-// memoryBudget allocates pdfium's linear memory up to a limit, and records whether the limit was hit. A failed malloc
-// causes a trap or an incomplete image; the flag distinguishes that from a damaged file.
+// memoryBudget allocates pdfium's WebAssembly memory up to a limit, and records whether the limit was reached. A failed
+// allocation causes a crash or an incomplete image, which would otherwise look like a damaged file.
 type memoryBudget struct {
 	limitBytes uint64
 	limitHit   bool
 }
 
-// context returns a context whose WebAssembly modules allocate from a.
-func (a *memoryBudget) context(ctx context.Context) context.Context {
+// withAllocator returns a context that makes WebAssembly modules allocate their memory from this budget.
+func (a *memoryBudget) withAllocator(ctx context.Context) context.Context {
 	return experimental.WithMemoryAllocator(ctx, experimental.MemoryAllocatorFunc(
 		func(_, _ uint64) experimental.LinearMemory { return newLinearMemory(a) },
 	))
 }
 
-// allows reports whether the memory may grow to size bytes, and records a refusal.
+// allows reports whether the memory may grow to size bytes. If not, it records that the limit was reached.
 func (a *memoryBudget) allows(size uint64) bool {
 	if size > a.limitBytes {
 		a.limitHit = true

@@ -6,19 +6,19 @@ import "github.com/tetratelabs/wazero/experimental"
 
 // linearMemory is backed by a slice that doubles as it grows.
 type linearMemory struct {
-	arena *memoryBudget
-	mem   []byte
+	budget *memoryBudget
+	mem    []byte
 }
 
-func newLinearMemory(a *memoryBudget) experimental.LinearMemory { return &linearMemory{arena: a} }
+func newLinearMemory(a *memoryBudget) experimental.LinearMemory { return &linearMemory{budget: a} }
 
 // Reallocate implements experimental.LinearMemory.
 func (l *linearMemory) Reallocate(size uint64) []byte {
-	if !l.arena.allows(size) {
+	if !l.budget.allows(size) {
 		return nil
 	}
 	if size > uint64(cap(l.mem)) {
-		grown := make([]byte, size, max(size, min(2*uint64(cap(l.mem)), l.arena.limitBytes)))
+		grown := make([]byte, size, max(size, min(2*uint64(cap(l.mem)), l.budget.limitBytes)))
 		copy(grown, l.mem)
 		l.mem = grown
 	}

@@ -11,8 +11,8 @@ import (
 // linearMemory maps address space for the whole limit at once, so it grows without copying. The OS commits only
 // touched pages, and gets all of them back on Free.
 type linearMemory struct {
-	arena *memoryBudget
-	mem   []byte
+	budget *memoryBudget
+	mem    []byte
 }
 
 func newLinearMemory(a *memoryBudget) experimental.LinearMemory {
@@ -21,12 +21,12 @@ func newLinearMemory(a *memoryBudget) experimental.LinearMemory {
 	if err != nil {
 		mem = nil
 	}
-	return &linearMemory{arena: a, mem: mem}
+	return &linearMemory{budget: a, mem: mem}
 }
 
 // Reallocate implements experimental.LinearMemory.
 func (l *linearMemory) Reallocate(size uint64) []byte {
-	if !l.arena.allows(size) || size > uint64(len(l.mem)) {
+	if !l.budget.allows(size) || size > uint64(len(l.mem)) {
 		return nil
 	}
 	return l.mem[:size]

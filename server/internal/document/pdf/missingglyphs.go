@@ -18,25 +18,25 @@ const (
 	// glyphCheckTimeout limits the search for missing glyphs, because the uploader waits for it. Most documents take a
 	// second.
 	glyphCheckTimeout = 5 * time.Second
-	// maxFormDepth limits how deeply nested form XObjects are searched.
-	maxFormDepth = 4
+	// maxFormXObjectDepth limits how deeply nested form XObjects are searched.
+	maxFormXObjectDepth = 4
 )
 
 // unembeddedFonts collects the fonts that a page uses but the file does not embed.
 type unembeddedFonts struct {
 	names map[string]bool
-	// legacyEncoded is set if one of them has a legacy encoding, which any fallback font shows as wrong letters.
+	// legacyEncoded is true if one of the fonts has a pre-Unicode encoding. Any fallback font then shows wrong letters.
 	legacyEncoded bool
 	deadline      time.Time
 }
 
-func (m *unembeddedFonts) expired() bool { return !time.Now().Before(m.deadline) }
+func (m *unembeddedFonts) isPastDeadline() bool { return !time.Now().Before(m.deadline) }
 
 // hasMissingGlyphs reports whether the document has characters that neither an embedded nor a fallback font can show.
 func (o *openFile) hasMissingGlyphs() (bool, error) {
 	m := unembeddedFonts{deadline: time.Now().Add(glyphCheckTimeout)}
-	for n := 1; n <= o.pageCount && !m.expired(); n++ {
-		page, err := o.page(n)
+	for n := 1; n <= o.pageCount && !m.isPastDeadline(); n++ {
+		page, err := o.pageRef(n)
 		if err != nil {
 			return false, err
 		}
@@ -58,7 +58,7 @@ func (o *openFile) hasMissingGlyphs() (bool, error) {
 func (o *openFile) collectPageFonts(page requests.Page, m *unembeddedFonts) error {
 	objects, err := o.pdfium.FPDFPage_CountObjects(&requests.FPDFPage_CountObjects{Page: page})
 	if err != nil {
-		return ignoreUnlessTrap(err)
+		return ignoreUnlessWasmTrap(err)
 	}
 	return o.collectObjectFonts(objects.Count, 0, m, func(i int) (references.FPDF_PAGEOBJECT, error) {
 		got, err := o.pdfium.FPDFPage_GetObject(&requests.FPDFPage_GetObject{Page: page, Index: i})
@@ -71,20 +71,20 @@ func (o *openFile) collectPageFonts(page requests.Page, m *unembeddedFonts) erro
 
 // collectObjectFonts adds the unembedded fonts of count objects to m.
 func (o *openFile) collectObjectFonts(count, depth int, m *unembeddedFonts, get func(int) (references.FPDF_PAGEOBJECT, error)) error {
-	for i := 0; i < min(count, maxPageObjects) && !m.legacyEncoded && !m.expired(); i++ {
+	for i := 0; i < min(count, maxPageObjects) && !m.legacyEncoded && !m.isPastDeadline(); i++ {
 		object, err := get(i)
 		if err != nil {
-			return ignoreUnlessTrap(err)
+			return ignoreUnlessWasmTrap(err)
 		}
 		kind, err := o.pdfium.FPDFPageObj_GetType(&requests.FPDFPageObj_GetType{PageObject: object})
 		switch {
 		case err != nil:
 		case kind.Type == enums.FPDF_PAGEOBJ_TEXT:
 			err = o.collectTextFont(object, m)
-		case kind.Type == enums.FPDF_PAGEOBJ_FORM && depth < maxFormDepth:
+		case kind.Type == enums.FPDF_PAGEOBJ_FORM && depth < maxFormXObjectDepth:
 			err = o.collectFormFonts(object, depth+1, m)
 		}
-		if isTrap(err) {
+		if isWasmTrap(err) {
 			return err
 		}
 	}
@@ -119,15 +119,15 @@ func (o *openFile) collectTextFont(text references.FPDF_PAGEOBJECT, m *unembedde
 func (o *openFile) unembeddedFontName(text references.FPDF_PAGEOBJECT) (string, error) {
 	font, err := o.pdfium.FPDFTextObj_GetFont(&requests.FPDFTextObj_GetFont{PageObject: text})
 	if err != nil {
-		return "", ignoreUnlessTrap(err)
+		return "", ignoreUnlessWasmTrap(err)
 	}
 	own, err := o.pdfium.FPDFFont_GetIsEmbedded(&requests.FPDFFont_GetIsEmbedded{Font: font.Font})
 	if err != nil || own.IsEmbedded {
-		return "", ignoreUnlessTrap(err)
+		return "", ignoreUnlessWasmTrap(err)
 	}
 	name, err := o.pdfium.FPDFFont_GetBaseFontName(&requests.FPDFFont_GetBaseFontName{Font: font.Font})
 	if err != nil {
-		return "", ignoreUnlessTrap(err)
+		return "", ignoreUnlessWasmTrap(err)
 	}
 	return name.BaseFontName, nil
 }
@@ -136,30 +136,30 @@ func (o *openFile) unembeddedFontName(text references.FPDF_PAGEOBJECT) (string, 
 func (o *openFile) pageHasMissingGlyphs(page requests.Page, named map[string]bool) (missing bool, err error) {
 	loaded, err := o.pdfium.FPDFText_LoadPage(&requests.FPDFText_LoadPage{Page: page})
 	if err != nil {
-		return false, ignoreUnlessTrap(err)
+		return false, ignoreUnlessWasmTrap(err)
 	}
 	defer func() {
 		_, _ = o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}) // freed with the document at the latest
 	}()
 	count, err := o.pdfium.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: loaded.TextPage})
 	if err != nil {
-		return false, ignoreUnlessTrap(err)
+		return false, ignoreUnlessWasmTrap(err)
 	}
 	chars := min(count.Count, maxChars)
 	all, err := o.pdfium.FPDFText_GetText(&requests.FPDFText_GetText{TextPage: loaded.TextPage, Count: chars})
 	if err != nil || !strings.ContainsFunc(all.Text, lacksFallbackGlyph) {
-		return false, ignoreUnlessTrap(err)
+		return false, ignoreUnlessWasmTrap(err)
 	}
 	for i := range chars {
 		code, err := o.pdfium.FPDFText_GetUnicode(&requests.FPDFText_GetUnicode{TextPage: loaded.TextPage, Index: i})
 		if err != nil {
-			return false, ignoreUnlessTrap(err)
+			return false, ignoreUnlessWasmTrap(err)
 		}
 		if !lacksFallbackGlyph(rune(code.Unicode)) {
 			continue
 		}
 		info, err := o.pdfium.FPDFText_GetFontInfo(&requests.FPDFText_GetFontInfo{TextPage: loaded.TextPage, Index: i})
-		if isTrap(err) {
+		if isWasmTrap(err) {
 			return false, err
 		}
 		if err == nil && named[info.FontName] {

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// This covers letters that no fallback font has, and legacy encodings.
+// The test covers letters that no fallback font has, and fonts with a pre-Unicode encoding.
 func TestMissingGlyphsAreReported(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)

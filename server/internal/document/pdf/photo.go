@@ -21,8 +21,8 @@ func (p *Pool) FromImage(ctx context.Context, file, outFile string) error {
 	return err
 }
 
-// fromImage handles opFromImage.
-func (e *engine) fromImage(req request) error {
+// convertImageToPDF handles opFromImage.
+func (e *engine) convertImageToPDF(req request) error {
 	e.close() // free pdfium's memory first
 	defer debug.FreeOSMemory()
 	in, err := os.Open(req.File)

@@ -17,7 +17,7 @@ import (
 )
 
 // The corner colours of an upright image, in reading order.
-var corners = [4]color.RGBA{{220, 30, 30, 255}, {30, 170, 30, 255}, {30, 30, 220, 255}, {20, 20, 20, 255}}
+var cornerColors = [4]color.RGBA{{220, 30, 30, 255}, {30, 170, 30, 255}, {30, 30, 220, 255}, {20, 20, 20, 255}}
 
 // orientedImage returns the test image as stored for EXIF orientation 1 to 8.
 func orientedImage(orientation, w, h int) *image.RGBA {
@@ -32,7 +32,7 @@ func orientedImage(orientation, w, h int) *image.RGBA {
 				1: {x, y}, 2: {w - 1 - x, y}, 3: {w - 1 - x, h - 1 - y}, 4: {x, h - 1 - y},
 				5: {y, x}, 6: {y, w - 1 - x}, 7: {h - 1 - y, w - 1 - x}, 8: {h - 1 - y, x},
 			}[orientation]
-			out.SetRGBA(at.X, at.Y, corners[2*y/h*2+2*x/w])
+			out.SetRGBA(at.X, at.Y, cornerColors[2*y/h*2+2*x/w])
 		}
 	}
 	return out
@@ -47,8 +47,8 @@ func asJPEG(t *testing.T, i image.Image) []byte {
 	return out.Bytes()
 }
 
-// photo returns a JPEG with an EXIF orientation.
-func photo(t *testing.T, orientation, w, h int) []byte {
+// jpegWithOrientation returns a JPEG with an EXIF orientation.
+func jpegWithOrientation(t *testing.T, orientation, w, h int) []byte {
 	t.Helper()
 	data := asJPEG(t, orientedImage(orientation, w, h))
 	exif := append([]byte("Exif\x00\x00MM\x00*\x00\x00\x00\x08\x00\x01\x01\x12\x00\x03\x00\x00\x00\x01\x00"), byte(orientation), 0, 0, 0, 0, 0, 0)
@@ -72,7 +72,7 @@ func (p *Pool) convertAndRender(t *testing.T, data []byte) []image.Image {
 		t.Fatal(err)
 	}
 	var all []image.Image
-	for n := range info.Pages() {
+	for n := range info.PageCount() {
 		_, i := drawPage(t, p, out, n+1, document.Widths[0])
 		all = append(all, i)
 	}
@@ -81,7 +81,7 @@ func (p *Pool) convertAndRender(t *testing.T, data []byte) []image.Image {
 
 // isUpright reports whether the corner colours are in the right places within part.
 func isUpright(page image.Image, part image.Rectangle) bool {
-	for n, want := range corners {
+	for n, want := range cornerColors {
 		at := part.Min.Add(image.Pt(part.Dx()*(1+n%2*2)/4, part.Dy()*(1+n/2*2)/4))
 		r, g, b, _ := page.At(at.X, at.Y).RGBA()
 		for _, c := range [][2]int{{int(r >> 8), int(want.R)}, {int(g >> 8), int(want.G)}, {int(b >> 8), int(want.B)}} {
@@ -97,7 +97,7 @@ func TestPhotosFollowEXIFOrientation(t *testing.T) {
 	p := newPool(t, nil)
 	for orientation := 1; orientation <= 8; orientation++ {
 		for _, size := range []image.Point{{1200, 900}, {900, 1200}} {
-			all := p.convertAndRender(t, photo(t, orientation, size.X, size.Y))
+			all := p.convertAndRender(t, jpegWithOrientation(t, orientation, size.X, size.Y))
 			if len(all) != 1 {
 				t.Fatalf("%d pages", len(all))
 			}
@@ -202,7 +202,7 @@ func TestMultiPageTIFF(t *testing.T) {
 
 func TestInvalidImagesAreRefused(t *testing.T) {
 	p := newPool(t, nil)
-	whole := photo(t, 1, 400, 300)
+	whole := jpegWithOrientation(t, 1, 400, 300)
 	var small bytes.Buffer
 	if err := png.Encode(&small, image.NewGray(image.Rect(0, 0, 10, 10))); err != nil {
 		t.Fatal(err)

@@ -87,23 +87,23 @@ type Pool struct {
 
 	mu      sync.Mutex
 	closed  bool
-	slots   []*slot
-	waiting []*waiter
+	slots   []*workerSlot
+	waiters []*slotWaiter
 }
 
-// slot holds one worker. Its fields are owned by the goroutine that acquired it.
-type slot struct {
-	process  *process // nil: not running
-	file     string   // the file that the worker has open
-	busy     bool     // guarded by Pool.mu, as are the two below
+// workerSlot holds one worker. Its fields are owned by the goroutine that acquired it.
+type workerSlot struct {
+	process  *workerProcess // nil: not running
+	file     string         // the file that the worker has open
+	busy     bool           // guarded by Pool.mu, as are the two below
 	lastUsed time.Time
-	running  *process // the process to kill on Close
+	running  *workerProcess // the process to kill on Close
 }
 
-type waiter struct {
+type slotWaiter struct {
 	file         string
 	timesSkipped int // how many later calls were served first
-	granted      chan *slot
+	grantedSlot  chan *workerSlot
 }
 
 // NewPool creates a Pool. Workers start on demand.
@@ -119,9 +119,9 @@ func NewPool(config Config) (*Pool, error) {
 	}
 	p := &Pool{config: config, stopped: make(chan struct{})}
 	for range config.Workers {
-		p.slots = append(p.slots, &slot{})
+		p.slots = append(p.slots, &workerSlot{})
 	}
-	p.activeCalls.Go(p.reap)
+	p.activeCalls.Go(p.stopIdleWorkers)
 	return p, nil
 }
 
@@ -134,7 +134,7 @@ func (p *Pool) Inspect(ctx context.Context, file string) (document.Info, error) 
 	if res.Info == nil || len(res.Info.PageSizes) == 0 || len(res.Info.PageSizes) > p.config.MaxPages {
 		return document.Info{}, errors.New("invalid response from PDF worker")
 	}
-	res.Info.Signatures, err = p.signatures(ctx, file)
+	res.Info.Signatures, err = p.verifySignatures(ctx, file)
 	return *res.Info, err
 }
 
@@ -188,7 +188,7 @@ func (p *Pool) Close() error {
 	return nil
 }
 
-type result struct {
+type callResult struct {
 	res  response
 	body []byte
 	err  error
@@ -205,10 +205,10 @@ func (p *Pool) call(ctx context.Context, req request) (response, []byte, error) 
 	if err != nil {
 		return response{}, nil, err
 	}
-	done := make(chan result, 1)
+	done := make(chan callResult, 1)
 	go func() {
 		defer p.activeCalls.Done() // matches the Add in acquire
-		var r result
+		var r callResult
 		r.res, r.body, r.err = p.run(s, req)
 		p.release(s) // release before replying, so that the caller's next call can reuse this worker
 		done <- r
@@ -221,13 +221,14 @@ func (p *Pool) call(ctx context.Context, req request) (response, []byte, error) 
 	}
 }
 
-// run runs a request on a slot. It retries once if the worker dies, because something else may have killed it.
-func (p *Pool) run(s *slot, req request) (response, []byte, error) {
+// run sends a request to the worker in slot s. If the worker dies, run retries once, because the cause may be unrelated
+// to the file.
+func (p *Pool) run(s *workerSlot, req request) (response, []byte, error) {
 	var res response
 	var body []byte
 	var err error
 	for range 2 {
-		res, body, err = p.try(s, req)
+		res, body, err = p.runOnce(s, req)
 		if !errors.Is(err, errWorkerDied) || p.isClosed() {
 			break
 		}
@@ -259,14 +260,14 @@ func (p *Pool) workerError(req request, text string) error {
 	return fmt.Errorf("PDF worker: %s", text)
 }
 
-func (p *Pool) try(s *slot, req request) (response, []byte, error) {
+func (p *Pool) runOnce(s *workerSlot, req request) (response, []byte, error) {
 	if s.process == nil {
-		if err := p.start(s); err != nil {
+		if err := p.startWorker(s); err != nil {
 			return response{}, nil, err
 		}
 	}
 	var res response
-	body, err := s.process.exchange(req, &res, p.limits(p.timeoutFor(req)))
+	body, err := s.process.sendAndReceive(req, &res, p.limitsWithTimeout(p.timeoutFor(req)))
 	if err != nil {
 		if last := s.process.stderr.String(); last != "" && errors.Is(err, errWorkerDied) {
 			err = fmt.Errorf("%w: %s", err, last)
@@ -286,32 +287,32 @@ func (p *Pool) timeoutFor(req request) time.Duration {
 	return p.config.Timeout
 }
 
-func (p *Pool) limits(t time.Duration) limits {
-	return limits{timeout: t, maxResidentBytes: p.config.MemoryLimitBytes + memoryOverhead, pollInterval: 100 * time.Millisecond}
+func (p *Pool) limitsWithTimeout(t time.Duration) processLimits {
+	return processLimits{timeout: t, maxResidentBytes: p.config.MemoryLimitBytes + memoryOverhead, pollInterval: 100 * time.Millisecond}
 }
 
-func (p *Pool) start(s *slot) error {
+func (p *Pool) startWorker(s *workerSlot) error {
 	p.startMu.Lock()
 	defer p.startMu.Unlock()
 	if p.isClosed() {
 		return ErrClosed
 	}
-	started, err := launch(p.config.WorkerCommand)
+	started, err := startWorkerProcess(p.config.WorkerCommand)
 	if err != nil {
 		return err
 	}
 	p.setProcess(s, started)
-	set := settings{CacheDir: p.config.CacheDir, MemoryLimitBytes: p.config.MemoryLimitBytes, MaxPages: p.config.MaxPages}
-	if err := started.prepare(set, p.limits(p.config.StartTimeout)); err != nil {
+	set := workerSettings{CacheDir: p.config.CacheDir, MemoryLimitBytes: p.config.MemoryLimitBytes, MaxPages: p.config.MaxPages}
+	if err := started.sendSettings(set, p.limitsWithTimeout(p.config.StartTimeout)); err != nil {
 		p.setProcess(s, nil)
-		// Do not wrap: errWorkerDied and similar errors would be blamed on the document.
+		// The error is not wrapped, because callers treat errWorkerDied and similar errors as a fault of the document.
 		return errors.New("start a PDF worker: " + err.Error() + ": " + started.stderr.String())
 	}
 	return nil
 }
 
 // setProcess assigns a process, or nil, to the slot.
-func (p *Pool) setProcess(s *slot, process *process) {
+func (p *Pool) setProcess(s *workerSlot, process *workerProcess) {
 	s.process, s.file = process, ""
 	p.mu.Lock()
 	s.running = process

@@ -47,7 +47,7 @@ func wantCode(t testing.TB, err error, code document.Code) {
 	}
 }
 
-func TestPoolMisbehaviour(t *testing.T) {
+func TestPoolHandlesFaultyWorkers(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		file string
@@ -87,14 +87,14 @@ func TestPoolRetriesOnce(t *testing.T) {
 	workerPID(t, p, filepath.Join(t.TempDir(), "die-once"))
 }
 
-func TestPoolKilledInACall(t *testing.T) {
+func TestPoolWorkerKilledDuringCall(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, func(c *Config) { c.Workers = 1 })
 	before := workerPID(t, p, "/good")
 	var after int
 	var wg sync.WaitGroup
 	wg.Go(func() { after = workerPID(t, p, "/slow") })
-	for !anyBusy(p) {
+	for !hasBusySlot(p) {
 		runtime.Gosched()
 	}
 	victim, err := os.FindProcess(before)
@@ -110,7 +110,7 @@ func TestPoolKilledInACall(t *testing.T) {
 	}
 }
 
-func anyBusy(p *Pool) bool {
+func hasBusySlot(p *Pool) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, s := range p.slots {
@@ -162,8 +162,8 @@ func TestPoolManyCallers(t *testing.T) {
 	wg.Wait()
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if len(p.waiting) != 0 {
-		t.Errorf("%d callers are still waiting, want 0", len(p.waiting))
+	if len(p.waiters) != 0 {
+		t.Errorf("%d callers are still waiting, want 0", len(p.waiters))
 	}
 }
 
@@ -178,7 +178,7 @@ func TestPoolClose(t *testing.T) {
 			errs <- err
 		}()
 	}
-	for !anyBusy(p) {
+	for !hasBusySlot(p) {
 		runtime.Gosched()
 	}
 	if err := p.Close(); err != nil {
@@ -199,10 +199,10 @@ func TestPoolStopsIdleWorkers(t *testing.T) {
 	p := stubPool(t, func(c *Config) { c.IdleTimeout = 50 * time.Millisecond })
 	first := workerPID(t, p, "/good")
 	deadline := time.Now().Add(10 * time.Second)
-	for anyRunning(p) && time.Now().Before(deadline) {
+	for hasRunningWorker(p) && time.Now().Before(deadline) {
 		time.Sleep(10 * time.Millisecond)
 	}
-	if anyRunning(p) {
+	if hasRunningWorker(p) {
 		t.Fatal("the worker is still running")
 	}
 	if workerPID(t, p, "/good") == first {
@@ -210,7 +210,7 @@ func TestPoolStopsIdleWorkers(t *testing.T) {
 	}
 }
 
-func anyRunning(p *Pool) bool {
+func hasRunningWorker(p *Pool) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, s := range p.slots {

@@ -18,8 +18,8 @@ var (
 	errWorkerDied = errors.New("the worker process died")
 )
 
-// process is one running worker. It serves one call at a time.
-type process struct {
+// workerProcess is one running worker. It serves one call at a time.
+type workerProcess struct {
 	cmd         *exec.Cmd
 	stdin       io.WriteCloser
 	stdout      *bufio.Reader
@@ -27,16 +27,16 @@ type process struct {
 	baselineRSS int64 // resident memory after start-up, in bytes
 }
 
-// limits are the resource limits of one call.
-type limits struct {
+// processLimits are the resource limits of one call.
+type processLimits struct {
 	timeout          time.Duration
 	maxResidentBytes int64 // bytes of resident memory above the baseline
 	pollInterval     time.Duration
 }
 
-// launch starts a worker process. Call prepare before sending requests.
-func launch(command []string) (*process, error) {
-	p := &process{cmd: exec.Command(command[0], command[1:]...)} //nolint:gosec,noctx // runs our own binary, which outlives the call
+// startWorkerProcess starts a worker process. Call prepare before sending requests.
+func startWorkerProcess(command []string) (*workerProcess, error) {
+	p := &workerProcess{cmd: exec.Command(command[0], command[1:]...)} //nolint:gosec,noctx // runs our own binary, which outlives the call
 	p.cmd.Env = environment()
 	p.cmd.Stderr = &p.stderr
 	dieWithParent(p.cmd)
@@ -55,10 +55,10 @@ func launch(command []string) (*process, error) {
 	return p, nil
 }
 
-// prepare sends the settings and waits until the worker is ready. On error the process has been stopped.
-func (p *process) prepare(set settings, limit limits) error {
+// sendSettings sends the settings and waits until the worker is ready. On error the process has been stopped.
+func (p *workerProcess) sendSettings(set workerSettings, limit processLimits) error {
 	var ready response
-	if _, err := p.exchange(set, &ready, limit); err != nil {
+	if _, err := p.sendAndReceive(set, &ready, limit); err != nil {
 		return err
 	}
 	if !ready.Ready {
@@ -80,15 +80,15 @@ func environment() []string {
 	return env
 }
 
-// exchange sends a frame and reads the reply. On error (errTimeout, errMemory or errWorkerDied) the process has been
-// stopped.
-func (p *process) exchange(message any, reply *response, limit limits) (body []byte, err error) {
+// sendAndReceive sends a frame and reads the reply. On error (errTimeout, errMemory or errWorkerDied) the process has
+// been stopped.
+func (p *workerProcess) sendAndReceive(message any, reply *response, limit processLimits) (body []byte, err error) {
 	watch := p.startWatchdog(limit)
 	err = writeFrame(p.stdin, message, nil)
 	if err == nil {
 		body, err = readFrame(p.stdout, reply)
 	}
-	if killed := watch.end(); killed != nil {
+	if killed := watch.stop(); killed != nil {
 		err = killed
 	} else if err != nil {
 		err = fmt.Errorf("%w: %w", errWorkerDied, err)
@@ -101,14 +101,14 @@ func (p *process) exchange(message any, reply *response, limit limits) (body []b
 }
 
 // stop kills the process and waits for it to exit.
-func (p *process) stop() {
+func (p *workerProcess) stop() {
 	_ = p.stdin.Close()
 	_ = p.cmd.Process.Kill() // fails only if it has already exited
 	_ = p.cmd.Wait()         // reports the kill
 }
 
 // startWatchdog monitors one call and kills the process if it exceeds a limit.
-func (p *process) startWatchdog(limit limits) *watchdog {
+func (p *workerProcess) startWatchdog(limit processLimits) *watchdog {
 	g := &watchdog{done: make(chan struct{})}
 	g.wg.Go(func() {
 		deadline := time.NewTimer(limit.timeout)
@@ -120,13 +120,13 @@ func (p *process) startWatchdog(limit limits) *watchdog {
 			case <-g.done:
 				return
 			case <-deadline.C:
-				g.reason = errTimeout
+				g.killReason = errTimeout
 			case <-ticker.C:
-				// During start-up the worker opens no untrusted file.
+				// The memory limit does not apply during startup, when the worker has not yet opened an untrusted file.
 				if p.baselineRSS == 0 || residentBytes(p.cmd.Process.Pid)-p.baselineRSS <= limit.maxResidentBytes {
 					continue
 				}
-				g.reason = errMemory
+				g.killReason = errMemory
 			}
 			_ = p.cmd.Process.Kill()
 			return
@@ -136,16 +136,16 @@ func (p *process) startWatchdog(limit limits) *watchdog {
 }
 
 type watchdog struct {
-	done   chan struct{}
-	wg     sync.WaitGroup
-	reason error
+	done       chan struct{}
+	wg         sync.WaitGroup
+	killReason error
 }
 
-// end stops the watchdog and returns why it killed the process, or nil.
-func (g *watchdog) end() error {
+// stop stops the watchdog and returns why it killed the process, or nil.
+func (g *watchdog) stop() error {
 	close(g.done)
 	g.wg.Wait()
-	return g.reason
+	return g.killReason
 }
 
 // tailBuffer keeps the last bytes written to it.
@@ -154,14 +154,14 @@ type tailBuffer struct {
 	data []byte
 }
 
-const tailSize = 2 << 10
+const stderrTailBytes = 2 << 10
 
 // Write implements io.Writer.
 func (t *tailBuffer) Write(p []byte) (int, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.data = append(t.data, p...)
-	if over := len(t.data) - tailSize; over > 0 {
+	if over := len(t.data) - stderrTailBytes; over > 0 {
 		t.data = append(t.data[:0], t.data[over:]...)
 	}
 	return len(p), nil

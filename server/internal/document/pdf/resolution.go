@@ -14,14 +14,14 @@ import (
 const (
 	// maxPageObjects limits how many objects of a page are examined. A scan has only a few images and invisible text.
 	maxPageObjects = 2_000
-	// maxUpscale is the largest factor by which a scan is enlarged.
-	maxUpscale = 2
+	// maxUpscaleFactor is the largest factor by which a scan is enlarged.
+	maxUpscaleFactor = 2
 )
 
 // maxUsefulWidth returns the largest width in pixels worth rendering: twice the image resolution for a scan, and
 // MaxWidth otherwise. It is at least protocol.TileWidthXL.
 func (o *openFile) maxUsefulWidth(number int, size document.Size) (int, error) {
-	if w, ok := o.maxWidths[number]; ok {
+	if w, ok := o.maxWidthByPage[number]; ok {
 		return w, nil
 	}
 	maxDensity, err := o.maxImageDensity(number)
@@ -30,19 +30,19 @@ func (o *openFile) maxUsefulWidth(number int, size document.Size) (int, error) {
 	}
 	w := MaxWidth
 	if maxDensity > 0 {
-		w = int(min(max(math.Ceil(maxUpscale*maxDensity*float64(size.W)), protocol.TileWidthXL), MaxWidth))
+		w = int(min(max(math.Ceil(maxUpscaleFactor*maxDensity*float64(size.W)), protocol.TileWidthXL), MaxWidth))
 	}
-	if o.maxWidths == nil {
-		o.maxWidths = map[int]int{}
+	if o.maxWidthByPage == nil {
+		o.maxWidthByPage = map[int]int{}
 	}
-	o.maxWidths[number] = w
+	o.maxWidthByPage[number] = w
 	return w, nil
 }
 
 // maxImageDensity returns the highest image resolution on a page in pixels per point, or 0 if the page has other
 // visible content.
 func (o *openFile) maxImageDensity(number int) (float64, error) {
-	page, err := o.page(number)
+	page, err := o.pageRef(number)
 	if err != nil {
 		return 0, err
 	}

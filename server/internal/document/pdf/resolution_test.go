@@ -33,7 +33,7 @@ func surveyDrawingPDF(t testing.TB, width, height float64, parcels int) string {
 	return onePageFile(t, fmt.Sprintf("/MediaBox[0 0 %g %g]", width, height), out.String())
 }
 
-// The page is a strip as wide as A0, so that it can also be rendered whole.
+// The page is a narrow strip with the width of A0. It is small enough to be rendered as one image for comparison.
 func TestHighResolutionTilesMatchWholePage(t *testing.T) {
 	t.Parallel()
 	p, file := newPool(t, nil), surveyDrawingPDF(t, a0Width, 60, 400)
@@ -49,16 +49,16 @@ func TestHighResolutionTilesMatchWholePage(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if limit, share := difference(decode(t, part), whole, tile); limit > 17 || share > 0.01 {
+			if limit, share := compareTileWithPage(decode(t, part), whole, tile); limit > 17 || share > 0.01 {
 				t.Errorf("at %d, tile %+v differs by up to %d in %.2f %% of its pixels", width, tile, limit, 100*share)
 			}
 		}
 	}
 }
 
-// difference returns the largest pixel difference (0 to 255) and the fraction of pixels that differ. pdfium rounds
-// positions to 1/256 px from the bitmap's corner, so an edge pixel can be one gray level off.
-func difference(part, whole image.Image, tile document.Rect) (maxDiff int, diffRatio float64) {
+// compareTileWithPage returns the largest pixel difference (0 to 255) and the fraction of pixels that differ. pdfium
+// rounds positions to 1/256 px from the bitmap's corner, so an edge pixel can be one gray level off.
+func compareTileWithPage(part, whole image.Image, tile document.Rect) (maxDiff int, diffRatio float64) {
 	other := 0
 	for y := range tile.H {
 		for x := range tile.W {
@@ -73,8 +73,8 @@ func difference(part, whole image.Image, tile document.Rect) (maxDiff int, diffR
 	return maxDiff, float64(other) / float64(tile.W*tile.H)
 }
 
-// scanPDF creates a page of width x height points with an image of the given pixel width, plus extra content.
-func scanPDF(t testing.TB, width, height float64, pixels int, extra string) string {
+// scannedPagePDF creates a page of width x height points with an image of the given pixel width, plus extra content.
+func scannedPagePDF(t testing.TB, width, height float64, pixels int, extra string) string {
 	t.Helper()
 	rows := int(float64(pixels) * height / width)
 	picture := stream(fmt.Sprintf("/Type/XObject/Subtype/Image/Width %d/Height %d/ColorSpace/DeviceGray/BitsPerComponent 1", pixels, rows),
@@ -108,7 +108,7 @@ func TestScanResolutionLimit(t *testing.T) {
 		{"with a line", 1654, "0 0 m 100 100 l S", 25_600},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			file := scanPDF(t, 595, 100, c.pixels, c.beside)
+			file := scannedPagePDF(t, 595, 100, c.pixels, c.beside)
 			for _, width := range document.TileWidths {
 				_, err := p.Draw(testContext(t), file, 1, width, document.Rect{X: 512, W: 512, H: 512})
 				if width <= c.finest && err != nil {

@@ -33,7 +33,7 @@ func (e *engine) rotate(req request) error {
 	e.close() // rendering may have added field appearances
 	defer debug.FreeOSMemory()
 	defer e.close() // the in-memory pages are rotated too
-	err := e.call(req.File, func(o *openFile) error {
+	err := e.withOpenFile(req.File, func(o *openFile) error {
 		pages := req.Pages
 		if len(pages) == 0 {
 			for n := range o.pageCount {
@@ -76,7 +76,7 @@ func saveFlags(file string) (requests.SaveFlags, error) {
 }
 
 func (o *openFile) rotatePage(number, degrees int) error {
-	page, err := o.page(number)
+	page, err := o.pageRef(number)
 	if err != nil {
 		return err
 	}

@@ -40,8 +40,8 @@ func TestRotate(t *testing.T) {
 		t.Fatal(err)
 	}
 	was, err := p.Text(testContext(t), file, 2)
-	if err != nil || len(words.Strings()) != len(was.Strings()) {
-		t.Fatalf("%d words, before %d, %v", len(words.Strings()), len(was.Strings()), err)
+	if err != nil || len(words.WordTexts()) != len(was.WordTexts()) {
+		t.Fatalf("%d words, before %d, %v", len(words.WordTexts()), len(was.WordTexts()), err)
 	}
 	for _, line := range words.Lines {
 		for _, w := range line.Words {

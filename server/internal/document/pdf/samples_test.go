@@ -35,7 +35,7 @@ func TestTextOfRealWorldSamples(t *testing.T) {
 		times, all := 0, ""
 		for page := 1; page <= c.pages; page++ {
 			read := readText(t, p, filepath.Join("..", "..", "..", "compare", "samples", c.file+".pdf"), page)
-			times += len(q.Find(read.Strings(), 100))
+			times += len(q.Find(read.WordTexts(), 100))
 			all += read.String()
 		}
 		if times != c.times {

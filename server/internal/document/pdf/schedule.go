@@ -6,11 +6,12 @@ import (
 	"time"
 )
 
-// maxSkips limits how often a waiting call is passed over for calls on a file that is already open.
-const maxSkips = 8
+// maxWaiterSkips limits how often a waiting call is skipped in favour of later calls whose file a worker already has
+// open.
+const maxWaiterSkips = 8
 
 // acquire returns a slot for file, waiting if all are busy, and adds the call to p.calls.
-func (p *Pool) acquire(ctx context.Context, file string) (*slot, error) {
+func (p *Pool) acquire(ctx context.Context, file string) (*workerSlot, error) {
 	p.mu.Lock()
 	if p.closed {
 		p.mu.Unlock()
@@ -22,13 +23,13 @@ func (p *Pool) acquire(ctx context.Context, file string) (*slot, error) {
 		p.mu.Unlock()
 		return s, nil
 	}
-	w := &waiter{file: file, granted: make(chan *slot, 1)}
-	p.waiting = append(p.waiting, w)
+	w := &slotWaiter{file: file, grantedSlot: make(chan *workerSlot, 1)}
+	p.waiters = append(p.waiters, w)
 	p.mu.Unlock()
 
 	var err error
 	select {
-	case s := <-w.granted:
+	case s := <-w.grantedSlot:
 		return s, nil
 	case <-ctx.Done():
 		err = context.Cause(ctx)
@@ -36,10 +37,10 @@ func (p *Pool) acquire(ctx context.Context, file string) (*slot, error) {
 		err = ErrClosed
 	}
 	p.mu.Lock()
-	p.waiting = slices.DeleteFunc(p.waiting, func(o *waiter) bool { return o == w })
+	p.waiters = slices.DeleteFunc(p.waiters, func(o *slotWaiter) bool { return o == w })
 	p.mu.Unlock()
 	select {
-	case s := <-w.granted: // granted concurrently with the cancellation
+	case s := <-w.grantedSlot: // granted concurrently with the cancellation
 		p.release(s)
 		p.activeCalls.Done()
 	default:
@@ -47,11 +48,11 @@ func (p *Pool) acquire(ctx context.Context, file string) (*slot, error) {
 	return nil, err
 }
 
-// bestIdleSlot prefers a slot that has the file open, then one with no file, then one not running, then the least
-// recently used. The caller holds p.mu.
-func (p *Pool) bestIdleSlot(file string) *slot {
-	var best *slot
-	rank := func(s *slot) int {
+// bestIdleSlot returns the best idle worker slot for file. It prefers, in this order: a worker that has the file open,
+// a worker with no open file, a slot without a process, and the least recently used worker. The caller must hold p.mu.
+func (p *Pool) bestIdleSlot(file string) *workerSlot {
+	var best *workerSlot
+	rank := func(s *workerSlot) int {
 		switch {
 		case s.file == file:
 			return 3
@@ -73,32 +74,33 @@ func (p *Pool) bestIdleSlot(file string) *slot {
 	return best
 }
 
-// release passes the slot to a waiting call, preferably one for its open file, or marks it idle.
-func (p *Pool) release(s *slot) {
+// release gives the worker slot to a waiting call, or marks it idle. It prefers a call for the file that the worker has
+// open.
+func (p *Pool) release(s *workerSlot) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	s.lastUsed = time.Now()
-	if len(p.waiting) == 0 || p.closed {
+	if len(p.waiters) == 0 || p.closed {
 		s.busy = false
 		return
 	}
 	next := 0
-	if p.waiting[0].timesSkipped < maxSkips {
-		if same := slices.IndexFunc(p.waiting, func(w *waiter) bool { return w.file == s.file }); same > 0 {
+	if p.waiters[0].timesSkipped < maxWaiterSkips {
+		if same := slices.IndexFunc(p.waiters, func(w *slotWaiter) bool { return w.file == s.file }); same > 0 {
 			next = same
-			for _, w := range p.waiting[:same] {
+			for _, w := range p.waiters[:same] {
 				w.timesSkipped++
 			}
 		}
 	}
-	w := p.waiting[next]
-	p.waiting = slices.Delete(p.waiting, next, next+1)
+	w := p.waiters[next]
+	p.waiters = slices.Delete(p.waiters, next, next+1)
 	p.activeCalls.Add(1)
-	w.granted <- s
+	w.grantedSlot <- s
 }
 
-// reap stops idle workers, because each holds a document in memory and its file open.
-func (p *Pool) reap() {
+// stopIdleWorkers stops idle workers, because each holds a document in memory and its file open.
+func (p *Pool) stopIdleWorkers() {
 	tick := time.NewTicker(max(p.config.IdleTimeout/2, time.Millisecond))
 	defer tick.Stop()
 	for {
@@ -106,7 +108,7 @@ func (p *Pool) reap() {
 		case <-p.stopped:
 			return
 		case now := <-tick.C:
-			for _, s := range p.acquireExpired(now) {
+			for _, s := range p.acquireExpiredSlots(now) {
 				s.process.stop()
 				p.setProcess(s, nil)
 				p.release(s)
@@ -115,11 +117,11 @@ func (p *Pool) reap() {
 	}
 }
 
-// acquireExpired acquires the slots that have been idle for IdleTimeout.
-func (p *Pool) acquireExpired(now time.Time) []*slot {
+// acquireExpiredSlots acquires the slots that have been idle for IdleTimeout.
+func (p *Pool) acquireExpiredSlots(now time.Time) []*workerSlot {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	var out []*slot
+	var out []*workerSlot
 	for _, s := range p.slots {
 		if !s.busy && s.process != nil && now.Sub(s.lastUsed) >= p.config.IdleTimeout {
 			s.busy = true

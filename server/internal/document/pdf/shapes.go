@@ -17,14 +17,14 @@ import (
 // only for other types.
 func (o *openFile) addShapeAppearances(page requests.Page) error {
 	number := page.ByIndex.Index
-	if o.shapesAdded[number] {
+	if o.pagesWithShapesAdded[number] {
 		return nil
 	}
 	annots, err := o.pdfium.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
 	if err != nil {
-		return ignoreUnlessTrap(err)
+		return ignoreUnlessWasmTrap(err)
 	}
-	styles := sync.OnceValue(func() map[int]annotate.LineStyle { return o.lineStyles(number + 1) })
+	styles := sync.OnceValue(func() map[int]annotate.LineStyle { return o.readLineStyles(number + 1) })
 	for i := range min(annots.Count, maxAnnotations) {
 		got, err := o.pdfium.FPDFPage_GetAnnot(&requests.FPDFPage_GetAnnot{Page: page, Index: i})
 		if err == nil {
@@ -36,14 +36,14 @@ func (o *openFile) addShapeAppearances(page requests.Page) error {
 			})
 			_, _ = o.pdfium.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation}) // freed with the document at the latest
 		}
-		if isTrap(err) {
+		if isWasmTrap(err) {
 			return err
 		}
 	}
-	if o.shapesAdded == nil {
-		o.shapesAdded = map[int]bool{}
+	if o.pagesWithShapesAdded == nil {
+		o.pagesWithShapesAdded = map[int]bool{}
 	}
-	o.shapesAdded[number] = true
+	o.pagesWithShapesAdded[number] = true
 	return nil
 }
 
@@ -51,8 +51,8 @@ func (o *openFile) addShapeAppearances(page requests.Page) error {
 // does not expose.
 const maxLineStyleFileSize = 64 << 20
 
-// lineStyles returns the line styles of a page by annotation index, or nil if they cannot be read.
-func (o *openFile) lineStyles(page int) map[int]annotate.LineStyle {
+// readLineStyles returns the line styles of a page by annotation index, or nil if they cannot be read.
+func (o *openFile) readLineStyles(page int) map[int]annotate.LineStyle {
 	if o.stat.Size() > maxLineStyleFileSize {
 		return nil
 	}
@@ -83,7 +83,7 @@ func (o *openFile) addShapeAppearance(annot references.FPDF_ANNOTATION, style fu
 	if err := o.fitAnnotationRect(annot, points, path.padding()); err != nil {
 		return err
 	}
-	value := paint.operators + path.operators()
+	value := paint.operators + path.drawingOperators()
 	_, err = o.pdfium.FPDFAnnot_SetAP(&requests.FPDFAnnot_SetAP{
 		Annotation: annot, AppearanceMode: enums.FPDF_ANNOT_APPEARANCEMODE_NORMAL, Value: &value,
 	})
@@ -121,7 +121,7 @@ func (o *openFile) readPaintState(annot references.FPDF_ANNOTATION) (p paintStat
 	if err == nil && opaque.Value < 1 {
 		p.operators = "/GS gs " + p.operators // pdfium adds /GS to the stream's resources
 	}
-	return p, ignoreUnlessTrap(err)
+	return p, ignoreUnlessWasmTrap(err)
 }
 
 // fitAnnotationRect sets the annotation's rectangle to enclose its points plus padding. Some programs write a wrong
@@ -163,7 +163,7 @@ func (o *openFile) shapeVertices(annot references.FPDF_ANNOTATION) (points []str
 func (o *openFile) colorOperator(annot references.FPDF_ANNOTATION, which enums.FPDFANNOT_COLORTYPE, operator string) (string, error) {
 	c, err := o.pdfium.FPDFAnnot_GetColor(&requests.FPDFAnnot_GetColor{Annotation: annot, ColorType: which})
 	if err != nil {
-		return "", ignoreUnlessTrap(err)
+		return "", ignoreUnlessWasmTrap(err)
 	}
 	return fmt.Sprintf("%.3f %.3f %.3f %s ", float32(c.R)/255, float32(c.G)/255, float32(c.B)/255, operator), nil
 }

@@ -11,9 +11,9 @@ import (
 	"phonghop/server/internal/document/signature"
 )
 
-// signatures verifies the signatures of a file. If verification cannot finish, it reports an unchecked signature
+// verifySignatures verifies the signatures of a file. If verification cannot finish, it reports an unchecked signature
 // instead of refusing the file.
-func (p *Pool) signatures(ctx context.Context, file string) ([]document.Signature, error) {
+func (p *Pool) verifySignatures(ctx context.Context, file string) ([]document.Signature, error) {
 	res, _, err := p.call(ctx, request{Op: opSignatures, File: file, TrustedCADir: p.config.TrustedCADir})
 	if err == nil {
 		return res.Signatures, nil
@@ -28,8 +28,8 @@ func uncheckedSignatures() []document.Signature {
 	return []document.Signature{{State: document.SignatureUnchecked}}
 }
 
-// signatures handles opSignatures.
-func (e *engine) signatures(req request) ([]document.Signature, error) {
+// verifySignatures handles opSignatures.
+func (e *engine) verifySignatures(req request) ([]document.Signature, error) {
 	in, err := os.Open(req.File)
 	if err != nil {
 		return nil, err

@@ -15,7 +15,7 @@ const stubArg = "stub-worker"
 
 func stubWorker() int {
 	in := bufio.NewReader(os.Stdin)
-	var set settings
+	var set workerSettings
 	if _, err := readFrame(in, &set); err != nil {
 		return 1
 	}

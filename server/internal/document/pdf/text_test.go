@@ -84,7 +84,7 @@ func TestTextContent(t *testing.T) {
 	}
 }
 
-// This must hold for every page rotation and crop box.
+// Word boxes must match the rendered text for every page rotation and crop box.
 func TestWordBoxesMatchRendering(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
@@ -103,14 +103,14 @@ func TestWordBoxesMatchRendering(t *testing.T) {
 					}
 					width := int(math.Round(float64(info.PageSizes[0].W)))
 					_, img := drawPage(t, p, file, 1, width)
-					checkInk(t, text.Lines[0].Words[0].Box, inkBox(img))
+					checkBoxMatchesPixels(t, text.Lines[0].Words[0].Box, drawnPixelBounds(img))
 				})
 			}
 		}
 	}
 }
 
-func inkBox(img image.Image) image.Rectangle {
+func drawnPixelBounds(img image.Image) image.Rectangle {
 	var ink image.Rectangle
 	b := img.Bounds()
 	for y := b.Min.Y; y < b.Max.Y; y++ {
@@ -123,8 +123,8 @@ func inkBox(img image.Image) image.Rectangle {
 	return ink
 }
 
-// checkInk checks that box encloses the rendered pixels closely.
-func checkInk(t *testing.T, box document.Box, ink image.Rectangle) {
+// checkBoxMatchesPixels checks that box encloses the rendered pixels closely.
+func checkBoxMatchesPixels(t *testing.T, box document.Box, ink image.Rectangle) {
 	t.Helper()
 	const slack = 8 // a loose bounding box has the full height of the font
 	left, top := float64(ink.Min.X)-float64(box.X), float64(ink.Min.Y)-float64(box.Y)
@@ -165,7 +165,7 @@ func FuzzLayOut(f *testing.F) {
 				glyphs[i/5].slant = &slantedBox{angle: float64(data[i+3] >> 5), u0: x, v0: y, u1: x + 5, v1: y + 10}
 			}
 		}
-		text, samples := layOut(glyphs)
+		text, samples := groupGlyphsIntoLines(glyphs)
 		if len(samples) != len(text.Lines) {
 			t.Fatalf("%d samples of %d lines", len(samples), len(text.Lines))
 		}

@@ -27,7 +27,7 @@ func WorkerMain() int {
 
 // serve answers requests until r ends.
 func serve(ctx context.Context, r io.Reader, w io.Writer) error {
-	var config settings
+	var config workerSettings
 	if _, err := readFrame(r, &config); err != nil {
 		return fmt.Errorf("settings: %w", err)
 	}
@@ -64,15 +64,15 @@ func (e *engine) handle(req request) (response, []byte) {
 	case opInspect:
 		res.Info, err = e.inspect(req.File)
 	case opSignatures:
-		res.Signatures, err = e.signatures(req)
+		res.Signatures, err = e.verifySignatures(req)
 	case opAnnotate:
 		err = e.annotateFile(req)
 	case opRotate:
 		err = e.rotate(req)
 	case opFromImage:
-		err = e.fromImage(req)
+		err = e.convertImageToPDF(req)
 	case opText:
-		res.Text, err = e.text(req.File, req.Page)
+		res.Text, err = e.extractText(req.File, req.Page)
 	case opDraw:
 		var p document.Image
 		if p, err = e.draw(req.File, req.Page, req.Width, req.Tile); err == nil {

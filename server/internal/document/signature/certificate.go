@@ -81,8 +81,8 @@ func firstNonEmptyName(name string, more ...[]string) string {
 
 // Limits on the directory of trusted CA certificates.
 const (
-	maxAuthorities    = 500
-	maxAuthorityBytes = 256 << 10
+	maxTrustedCAs  = 500
+	maxCAFileBytes = 256 << 10
 )
 
 // LoadTrustedCAs reads the trusted CA certificates from a directory. Each file holds one (DER) or several (PEM).
@@ -93,7 +93,7 @@ func LoadTrustedCAs(folder fs.FS) *x509.CertPool {
 	if err != nil {
 		return pool // the directory is optional
 	}
-	for _, f := range files[:min(len(files), maxAuthorities)] {
+	for _, f := range files[:min(len(files), maxTrustedCAs)] {
 		data, err := readCertFile(folder, f.Name())
 		if err != nil {
 			continue
@@ -122,5 +122,5 @@ func readCertFile(folder fs.FS, name string) ([]byte, error) {
 		return nil, err
 	}
 	defer func() { _ = f.Close() }() // read-only
-	return io.ReadAll(io.LimitReader(f, maxAuthorityBytes))
+	return io.ReadAll(io.LimitReader(f, maxCAFileBytes))
 }

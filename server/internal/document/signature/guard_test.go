@@ -44,8 +44,8 @@ func TestFakeSignatureFieldCannotHideChanges(t *testing.T) {
 	} {
 		p := signaturetest.New(t, "To trinh")
 		p.Sign(an, signedAt)
-		p.Save(c.added)
-		if got := states(check(t, p.Bytes(), root)); got != c.want {
+		p.AppendUpdate(c.added)
+		if got := formatStates(verifyFile(t, p.Bytes(), root)); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
@@ -56,7 +56,7 @@ func TestUnknownSignatureFormatIsUnchecked(t *testing.T) {
 	p := signaturetest.New(t, "To trinh")
 	p.Sign(root.Issue(t, "An", "", 2024, 2029), signedAt)
 	other := bytes.Replace(p.Bytes(), []byte("/SubFilter/adbe.pkcs7.detached"), []byte("/SubFilter/test.unknown.kind00"), 1)
-	if got := check(t, other, root); len(got) != 1 || got[0].State != document.SignatureUnchecked || got[0].Trusted {
+	if got := verifyFile(t, other, root); len(got) != 1 || got[0].State != document.SignatureUnchecked || got[0].Trusted {
 		t.Errorf("unsupported signature type: %+v", got)
 	}
 }

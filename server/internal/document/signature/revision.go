@@ -20,23 +20,23 @@ import (
 // revision is one saved state of a PDF. Signed files change by incremental updates, so each revision is a prefix of
 // the file (ISO 32000-1, 7.5.6).
 type revision struct {
-	ctx    *model.Context
-	root   types.Dict
-	fields map[int]signatureField // signature fields by object number
+	ctx                  *model.Context
+	root                 types.Dict
+	fieldsByObjectNumber map[int]signatureField // signature fields by object number
 }
 
 // signatureField is a signature form field.
 type signatureField struct {
-	value       types.Dict // the signature; nil if unsigned
-	widgets     []int      // object numbers of its widget annotations
-	coveredArea float64    // of the largest widget, in square points; 0 if invisible
+	value               types.Dict // the signature; nil if unsigned
+	widgetObjectNumbers []int      // object numbers of its widget annotations
+	coveredArea         float64    // of the largest widget, in square points; 0 if invisible
 }
 
 // maxSealArea is the area that a later signature may cover, in square points: an eighth of A4. A larger or unsigned
 // widget could hide signed content.
 const maxSealArea = 595 * 842 / 8
 
-// isHarmless reports whether the field may be added after earlier signatures.
+// isHarmless reports whether adding this field leaves earlier signatures valid.
 func (f signatureField) isHarmless() bool {
 	return f.coveredArea == 0 || f.value != nil && !isTimestamp(f.value) && f.coveredArea <= maxSealArea
 }
@@ -49,7 +49,7 @@ func openRevision(file io.ReaderAt, size int64) (*revision, error) {
 	if err != nil {
 		return nil, fmt.Errorf("signatures: %w", err)
 	}
-	r := &revision{ctx: ctx, fields: map[int]signatureField{}}
+	r := &revision{ctx: ctx, fieldsByObjectNumber: map[int]signatureField{}}
 	if r.root, err = ctx.Catalog(); err != nil {
 		return nil, fmt.Errorf("signatures: %w", err)
 	}
@@ -74,8 +74,8 @@ func (r *revision) acroForm() types.Dict {
 	return form
 }
 
-// array resolves o to an array, or returns nil.
-func (r *revision) array(o types.Object) types.Array {
+// resolveArray resolves o to an array, or returns nil.
+func (r *revision) resolveArray(o types.Object) types.Array {
 	if o == nil {
 		return nil
 	}
@@ -88,7 +88,7 @@ func (r *revision) array(o types.Object) types.Array {
 
 // collectFields records the signature fields in list and its descendants. kind is the inherited field type.
 func (r *revision) collectFields(list types.Object, kind types.Object, seen map[int]bool) {
-	for _, o := range r.array(list) {
+	for _, o := range r.resolveArray(list) {
 		ref, ok := o.(types.IndirectRef)
 		if !ok || seen[ref.ObjectNumber.Value()] {
 			continue
@@ -103,7 +103,7 @@ func (r *revision) collectFields(list types.Object, kind types.Object, seen map[
 		if declared, ok := d.Find("FT"); ok {
 			own = declared
 		}
-		widgets, more := r.splitKids(d)
+		widgets, more := r.splitWidgetsAndFields(d)
 		if len(more) > 0 {
 			r.collectFields(more, own, seen)
 			continue
@@ -115,13 +115,13 @@ func (r *revision) collectFields(list types.Object, kind types.Object, seen map[
 		if err != nil {
 			value = nil
 		}
-		f := signatureField{value: value, widgets: widgets, coveredArea: r.coveredArea(d)}
+		f := signatureField{value: value, widgetObjectNumbers: widgets, coveredArea: r.coveredArea(d)}
 		for _, widget := range widgets {
 			if kid, err := r.ctx.DereferenceDict(*types.NewIndirectRef(widget, 0)); err == nil {
 				f.coveredArea = max(f.coveredArea, r.coveredArea(kid))
 			}
 		}
-		r.fields[number] = f
+		r.fieldsByObjectNumber[number] = f
 	}
 }
 
@@ -137,7 +137,7 @@ func (r *revision) coveredArea(d types.Dict) float64 {
 		return 0
 	}
 	var at [4]float64
-	sides := r.array(d["Rect"])
+	sides := r.resolveArray(d["Rect"])
 	for i := range at {
 		if len(sides) != len(at) {
 			return math.Inf(1)
@@ -154,9 +154,9 @@ func (r *revision) coveredArea(d types.Dict) float64 {
 	return math.Abs(at[2]-at[0]) * math.Abs(at[3]-at[1])
 }
 
-// splitKids splits a field's children into widgets and fields.
-func (r *revision) splitKids(d types.Dict) (widgets []int, fields types.Array) {
-	for _, o := range r.array(d["Kids"]) {
+// splitWidgetsAndFields splits a field's children into widgets and fields.
+func (r *revision) splitWidgetsAndFields(d types.Dict) (widgets []int, fields types.Array) {
+	for _, o := range r.resolveArray(d["Kids"]) {
 		ref, ok := o.(types.IndirectRef)
 		if !ok {
 			continue
@@ -177,7 +177,7 @@ func (r *revision) splitKids(d types.Dict) (widgets []int, fields types.Array) {
 // signedFields returns the object numbers of the fields that hold a signature.
 func (r *revision) signedFields() map[int]bool {
 	out := map[int]bool{}
-	for number, f := range r.fields {
+	for number, f := range r.fieldsByObjectNumber {
 		if f.value != nil {
 			out[number] = true
 		}
@@ -188,25 +188,26 @@ func (r *revision) signedFields() map[int]bool {
 // objectHashes maps object numbers to hashes for all visible content of a revision. The root has number 0.
 type objectHashes map[int][sha256.Size]byte
 
-// harmlessAdditions returns the objects of harmless fields that are not in signedBefore.
+// harmlessAdditions returns the object numbers of the added signature fields that leave earlier signatures valid.
+// Fields in signedBefore are not included.
 func (r *revision) harmlessAdditions(signedBefore map[int]bool) map[int]bool {
 	out := map[int]bool{}
-	for number, f := range r.fields {
+	for number, f := range r.fieldsByObjectNumber {
 		if signedBefore[number] || !f.isHarmless() {
 			continue
 		}
 		out[number] = true
-		for _, widget := range f.widgets {
+		for _, widget := range f.widgetObjectNumbers {
 			out[widget] = true
 		}
 	}
 	return out
 }
 
-// hashObjects hashes the revision without what a later signature may add: the excluded objects and certificate
-// validation data. The fields in signedBefore are always included.
+// hashObjects hashes the objects of the revision. It omits what a later signature may add: the excluded objects and
+// certificate validation data. The fields in signedBefore are always hashed.
 func (r *revision) hashObjects(signedBefore, excluded map[int]bool) (objectHashes, error) {
-	w := &objectHasher{revision: r, hashes: objectHashes{}, excluded: excluded, pending: slices.Sorted(maps.Keys(signedBefore))}
+	w := &objectHasher{revision: r, hashes: objectHashes{}, excludedObjects: excluded, pendingObjectNumbers: slices.Sorted(maps.Keys(signedBefore))}
 	root := maps.Clone(r.root)
 	for _, name := range []string{"AcroForm", "DSS", "Extensions", "MarkInfo", "Metadata", "Perms", "StructTreeRoot", "Version"} {
 		delete(root, name)
@@ -217,9 +218,9 @@ func (r *revision) hashObjects(signedBefore, excluded map[int]bool) (objectHashe
 	if err := w.add(0, root); err != nil {
 		return nil, err
 	}
-	for len(w.pending) > 0 {
-		number := w.pending[len(w.pending)-1]
-		w.pending = w.pending[:len(w.pending)-1]
+	for len(w.pendingObjectNumbers) > 0 {
+		number := w.pendingObjectNumbers[len(w.pendingObjectNumbers)-1]
+		w.pendingObjectNumbers = w.pendingObjectNumbers[:len(w.pendingObjectNumbers)-1]
 		if _, known := w.hashes[number]; known {
 			continue
 		}
@@ -237,10 +238,10 @@ func (r *revision) hashObjects(signedBefore, excluded map[int]bool) (objectHashe
 // objectHasher hashes all objects reachable from the root.
 type objectHasher struct {
 	*revision
-	hashes   objectHashes
-	excluded map[int]bool
-	pending  []int
-	hash     hash.Hash
+	hashes               objectHashes
+	excludedObjects      map[int]bool
+	pendingObjectNumbers []int
+	hash                 hash.Hash
 }
 
 // formWithoutSignatures returns the AcroForm without the excluded signature fields, or nil if nothing else remains.
@@ -266,9 +267,9 @@ func (w *objectHasher) formWithoutSignatures() types.Dict {
 
 // filterExcluded returns an array without the excluded objects.
 func (w *objectHasher) filterExcluded(list types.Object) types.Array {
-	return slices.DeleteFunc(slices.Clone(w.array(list)), func(o types.Object) bool {
+	return slices.DeleteFunc(slices.Clone(w.resolveArray(list)), func(o types.Object) bool {
 		ref, ok := o.(types.IndirectRef)
-		return ok && w.excluded[ref.ObjectNumber.Value()]
+		return ok && w.excludedObjects[ref.ObjectNumber.Value()]
 	})
 }
 
@@ -281,14 +282,14 @@ func (w *objectHasher) add(number int, o types.Object) error {
 	return nil
 }
 
-// maxDepth limits nesting within one object.
-const maxDepth = 100
+// maxObjectDepth limits nesting within one object.
+const maxObjectDepth = 100
 
 var errTooDeep = errors.New("signatures: object is nested too deeply")
 
 // write adds an object to the hash and queues the objects it references.
 func (w *objectHasher) write(o types.Object, depth int) error {
-	if depth > maxDepth {
+	if depth > maxObjectDepth {
 		return errTooDeep
 	}
 	switch o := o.(type) {
@@ -296,7 +297,7 @@ func (w *objectHasher) write(o types.Object, depth int) error {
 		w.printf("null")
 	case types.IndirectRef:
 		w.printf("%d R", o.ObjectNumber.Value())
-		w.pending = append(w.pending, o.ObjectNumber.Value())
+		w.pendingObjectNumbers = append(w.pendingObjectNumbers, o.ObjectNumber.Value())
 	case types.Array:
 		w.printf("[%d", len(o))
 		for _, one := range o {
@@ -305,11 +306,11 @@ func (w *objectHasher) write(o types.Object, depth int) error {
 			}
 		}
 	case types.Dict:
-		return w.dict(o, depth)
+		return w.writeDict(o, depth)
 	case types.StreamDict:
 		w.printf("stream %d", len(o.Raw))
 		_, _ = w.hash.Write(o.Raw) // a hash never fails
-		return w.dict(o.Dict, depth)
+		return w.writeDict(o.Dict, depth)
 	default:
 		text := o.PDFString()
 		w.printf("%T %d %s", o, len(text), text)
@@ -317,7 +318,7 @@ func (w *objectHasher) write(o types.Object, depth int) error {
 	return nil
 }
 
-func (w *objectHasher) dict(d types.Dict, depth int) error {
+func (w *objectHasher) writeDict(d types.Dict, depth int) error {
 	w.printf("<<")
 	_, pages := d.Find("Count") // a page tree node, which signing never changes
 	for _, name := range slices.Sorted(maps.Keys(d)) {
@@ -389,8 +390,9 @@ func compareRevisions(file io.ReaderAt, size int64, all []*foundSignature) (func
 	}, nil
 }
 
-// isUnchanged reports whether current has the same content as the revision that ends at earlier. The allowed additions
-// depend on current, so the earlier revision is parsed again; keeping it would double the memory use.
+// isUnchanged reports whether current has the same content as the revision that ends at byte offset earlier. The
+// allowed additions depend on current, so the earlier revision is parsed again. Keeping it parsed would double the
+// memory use.
 func isUnchanged(file io.ReaderAt, earlier int64, current *revision, signedBefore map[int]bool) (bool, error) {
 	excluded := current.harmlessAdditions(signedBefore)
 	after, err := current.hashObjects(signedBefore, excluded)

@@ -24,7 +24,8 @@ import (
 // MaxBytes is the size of the largest file that is verified.
 const MaxBytes = 100 << 20
 
-// noDeadline is passed to pdfcpu. Timeouts are enforced by killing the worker process.
+// noDeadline is the context that pdfcpu gets. It needs no deadline, because the server kills a worker process that
+// takes too long.
 var noDeadline = context.Background()
 
 // Verify verifies up to document.MaxSignatures signatures of a file, earliest first. authorities holds the trusted
@@ -72,7 +73,7 @@ func findSignatures(file io.ReaderAt, size int64, authorities *x509.CertPool) ([
 		return nil, err
 	}
 	var out []*foundSignature
-	for number, f := range r.fields {
+	for number, f := range r.fieldsByObjectNumber {
 		if f.value == nil || isTimestamp(f.value) {
 			continue
 		}
@@ -148,7 +149,7 @@ func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value type
 	presetState := s.State
 	s.State = document.SignatureUnchecked
 	if c := parseSignerCert(value); c != nil {
-		s.setSigner(c, claimedTime(c, value).UTC(), authorities)
+		s.setSigner(c, claimedSigningTime(c, value).UTC(), authorities)
 	}
 	authentic := false
 	var found model.SignatureValidationResult
@@ -182,8 +183,8 @@ func stateFromEvidence(e model.SignerValidationEvidence) document.SignatureState
 	return document.SignatureUnchecked
 }
 
-// claimedTime returns the signing time stated by the signer, or zero.
-func claimedTime(c *signerCert, value types.Dict) time.Time {
+// claimedSigningTime returns the signing time stated by the signer, or zero.
+func claimedSigningTime(c *signerCert, value types.Dict) time.Time {
 	if !c.signedAt.IsZero() {
 		return c.signedAt
 	}

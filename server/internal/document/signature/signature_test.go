@@ -19,7 +19,7 @@ import (
 
 var signedAt = time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
 
-func check(t *testing.T, file []byte, trusted ...*signaturetest.Signer) []document.Signature {
+func verifyFile(t *testing.T, file []byte, trusted ...*signaturetest.Signer) []document.Signature {
 	t.Helper()
 	pool := x509.NewCertPool()
 	for _, a := range trusted {
@@ -32,7 +32,7 @@ func check(t *testing.T, file []byte, trusted ...*signaturetest.Signer) []docume
 	return got
 }
 
-func states(all []document.Signature) string {
+func formatStates(all []document.Signature) string {
 	var out []string
 	for _, s := range all {
 		out = append(out, string(s.State))
@@ -44,23 +44,23 @@ func TestSignerAndTime(t *testing.T) {
 	root := signaturetest.NewCA(t, "CA của phòng")
 	person := root.Issue(t, "Nguyễn Thị Ánh Tuyết", "UBND tỉnh Thừa Thiên Huế", 2024, 2029)
 	pdf := signaturetest.New(t, "To trinh")
-	if got := check(t, pdf.Bytes()); len(got) != 0 {
+	if got := verifyFile(t, pdf.Bytes()); len(got) != 0 {
 		t.Errorf("unsigned file: got %v, want no signatures", got)
 	}
 	pdf.Sign(person, signedAt)
 	want := document.Signature{State: document.SignatureIntact, SignerName: "Nguyễn Thị Ánh Tuyết", SignerUnit: "UBND tỉnh Thừa Thiên Huế", Issuer: "CA của phòng", SignedAt: signedAt, Trusted: true}
-	if diff := cmp.Diff([]document.Signature{want}, check(t, pdf.Bytes(), root)); diff != "" {
+	if diff := cmp.Diff([]document.Signature{want}, verifyFile(t, pdf.Bytes(), root)); diff != "" {
 		t.Error(diff)
 	}
 	want.Trusted = false
 	for _, trusted := range [][]*signaturetest.Signer{nil, {signaturetest.NewCA(t, "CA của phòng")}} {
-		if diff := cmp.Diff([]document.Signature{want}, check(t, pdf.Bytes(), trusted...)); diff != "" {
+		if diff := cmp.Diff([]document.Signature{want}, verifyFile(t, pdf.Bytes(), trusted...)); diff != "" {
 			t.Errorf("untrusted authority: %s", diff)
 		}
 	}
 	late := signaturetest.New(t, "To trinh")
 	late.Sign(root.Issue(t, "Trần Văn Bình", "", 2021, 2023), signedAt)
-	got := check(t, late.Bytes(), root)
+	got := verifyFile(t, late.Bytes(), root)
 	if len(got) != 1 || !got[0].Expired || !got[0].Trusted || got[0].State != document.SignatureIntact {
 		t.Errorf("with a certificate that had expired: %+v", got)
 	}
@@ -90,17 +90,17 @@ func TestChangesAfterSigning(t *testing.T) {
 		}},
 		{"same content rewritten", "whole", func(p *signaturetest.PDF) { p.SetText("To trinh") }},
 		{"a note on the page", "changed", func(p *signaturetest.PDF) {
-			p.Save(map[int]string{3: "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>/Annots[6 0 R 9 0 R]>>",
+			p.AppendUpdate(map[int]string{3: "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>/Annots[6 0 R 9 0 R]>>",
 				9: "<</Type/Annot/Subtype/Text/Rect[10 10 30 30]/Contents(x)>>"})
 		}},
 		{"seal image replaced", "changed", func(p *signaturetest.PDF) {
-			p.Save(map[int]string{8: "<</Type/XObject/Subtype/Form/BBox[0 0 160 50]/Length 0>>\nstream\n\nendstream"})
+			p.AppendUpdate(map[int]string{8: "<</Type/XObject/Subtype/Form/BBox[0 0 160 50]/Length 0>>\nstream\n\nendstream"})
 		}},
 	} {
 		p := signaturetest.New(t, "To trinh")
 		p.Sign(an, signedAt)
 		c.do(p)
-		if got := states(check(t, p.Bytes(), root)); got != c.want {
+		if got := formatStates(verifyFile(t, p.Bytes(), root)); got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)
 		}
 	}
@@ -131,7 +131,7 @@ func TestByteRangeMustCoverRevision(t *testing.T) {
 		"it says the same again":           {ranged(0, 0, 0), "whole"},
 		"no byte range":                    {strings.Replace(string(whole), "/ByteRange[0 ", "/ByteRange[0]", 1), "invalid"},
 	} {
-		if got := states(check(t, []byte(c.file))); got != c.want {
+		if got := formatStates(verifyFile(t, []byte(c.file))); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}

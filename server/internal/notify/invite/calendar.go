@@ -13,15 +13,15 @@ import (
 // Calendar returns the meeting as an iCalendar file for any recipient, for example to share in a chat. It returns nil
 // if the meeting has no start time.
 func (inv Invitation) Calendar() ([]byte, error) {
-	return inv.calendarFor(mail.Address{}, mail.Address{}, inv.Previous, inv.Revision.Cancelled)
+	return inv.buildCalendarFor(mail.Address{}, mail.Address{}, inv.Previous, inv.Revision.Cancelled)
 }
 
-// calendarFor returns the iCalendar entry for one person. All revisions share one UID, so each replaces the earlier
-// ones. Times are in UTC; calendars show them in their own zone.
-func (inv Invitation) calendarFor(from, to mail.Address, lastSent Revision, withdrawn bool) ([]byte, error) {
+// buildCalendarFor returns the iCalendar entry for one person. All revisions share one UID, so each replaces the
+// earlier ones. Times are in UTC; calendars show them in their own zone.
+func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision, withdrawn bool) ([]byte, error) {
 	revision := inv.Revision
 	if withdrawn {
-		revision = lastSent.orIfUnscheduled(revision) // cancel the entry as the recipient has it
+		revision = lastSent.withFallbackIfUnscheduled(revision) // cancel the entry as the recipient has it
 	}
 	if revision.Starts.IsZero() {
 		return nil, nil
@@ -36,7 +36,7 @@ func (inv Invitation) calendarFor(from, to mail.Address, lastSent Revision, with
 	event.SetStartAt(revision.Starts)
 	ends := revision.Ends
 	if !ends.After(revision.Starts) {
-		ends = revision.Starts.Add(defaultDuration)
+		ends = revision.Starts.Add(defaultMeetingDuration)
 	}
 	event.SetEndAt(ends)
 	event.SetSummary(sanitizeText(inv.Data.Meeting.Title))
@@ -60,8 +60,8 @@ func (inv Invitation) calendarFor(from, to mail.Address, lastSent Revision, with
 	return b.Bytes(), nil
 }
 
-// defaultDuration is used for meetings without a planned end.
-const defaultDuration = 3 * time.Hour
+// defaultMeetingDuration is used for meetings without a planned end.
+const defaultMeetingDuration = 3 * time.Hour
 
 // itipMethod returns the calendar method: PUBLISH, REQUEST or CANCEL.
 func itipMethod(to mail.Address, withdrawn bool) string {

@@ -25,8 +25,8 @@ type Revision struct {
 	Cancelled bool      `json:"cancelled,omitempty"`
 }
 
-// Next returns the revision that follows e, which is zero before the first invitation. Sequence stays the same if
-// nothing changed.
+// Next returns the revision that follows e. Before the first invitation, e is the zero Revision. Sequence stays the
+// same if nothing changed.
 func (e Revision) Next(m meeting.Description, cancelled bool) Revision {
 	out := Revision{Sequence: e.Sequence, Starts: m.Starts, Ends: m.Ends, Place: m.Place, Cancelled: cancelled}
 	if !e.Starts.Equal(out.Starts) || !e.Ends.Equal(out.Ends) || e.Place != out.Place || e.Cancelled != cancelled {
@@ -37,7 +37,8 @@ func (e Revision) Next(m meeting.Description, cancelled bool) Revision {
 
 // Invitation holds the data for inviting people to a meeting.
 type Invitation struct {
-	// Data holds what the invitation says. State, the meeting as a secretary sees it, decides who is invited to what.
+	// Data is the content of the invitation. State is the meeting as a secretary sees it; it determines who is invited
+	// to which agenda items.
 	Data  report.MeetingData
 	State meeting.State
 	// Edits holds manual edits to the invitation, by passage ID.
@@ -55,8 +56,8 @@ type Recipient struct {
 	LastSent Revision // last revision sent to this person
 }
 
-// Attachment returns the invitation PDF that is attached to the e-mails.
-func (inv Invitation) Attachment() (mailqueue.Attachment, error) {
+// BuildPDFAttachment returns the invitation PDF that is attached to the e-mails.
+func (inv Invitation) BuildPDFAttachment() (mailqueue.Attachment, error) {
 	p, err := inv.Data.Invitation()
 	if err != nil {
 		return mailqueue.Attachment{}, err
@@ -68,11 +69,12 @@ func (inv Invitation) Attachment() (mailqueue.Attachment, error) {
 	return mailqueue.Attachment{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: b.Bytes()}, nil
 }
 
-// Email returns the e-mail for a current or former participant. Someone who is no longer invited gets a withdrawal.
-func (inv Invitation) Email(from mail.Address, recipient Recipient) (mailqueue.Email, error) {
+// BuildEmail returns the e-mail for a current or former participant. Someone who is no longer invited gets a
+// withdrawal.
+func (inv Invitation) BuildEmail(from mail.Address, recipient Recipient) (mailqueue.Email, error) {
 	withdrawn := inv.isWithdrawnFor(recipient.Person)
 	to := mail.Address{Name: recipient.Name, Address: recipient.Address}
-	calendar, err := inv.calendarFor(from, to, recipient.LastSent, withdrawn)
+	calendar, err := inv.buildCalendarFor(from, to, recipient.LastSent, withdrawn)
 	if err != nil {
 		return mailqueue.Email{}, err
 	}
@@ -125,7 +127,7 @@ func (inv Invitation) emailBody(recipient Recipient, withdrawn bool) string {
 }
 
 func (inv Invitation) withdrawalText(lastSent Revision) string {
-	return inv.Data.Issuer() + " xin thu hồi giấy mời dự " + inv.Data.Meeting.Title + formatDateTime(" dự kiến ", inv.Data, lastSent.orIfUnscheduled(inv.Revision).Starts) + ". Mong đại biểu thông cảm."
+	return inv.Data.Issuer() + " xin thu hồi giấy mời dự " + inv.Data.Meeting.Title + formatDateTime(" dự kiến ", inv.Data, lastSent.withFallbackIfUnscheduled(inv.Revision).Starts) + ". Mong đại biểu thông cảm."
 }
 
 func nameWithPosition(p meeting.Participant) string {
@@ -135,7 +137,7 @@ func nameWithPosition(p meeting.Participant) string {
 	return p.Name + ", " + p.Position
 }
 
-func (e Revision) orIfUnscheduled(other Revision) Revision {
+func (e Revision) withFallbackIfUnscheduled(other Revision) Revision {
 	if e.Starts.IsZero() {
 		return other
 	}

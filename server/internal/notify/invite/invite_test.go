@@ -20,7 +20,8 @@ import (
 
 var sender = mail.Address{Name: `Văn phòng UBND, thành phố "Hải Lam"`, Address: "vanphong@hailam.gov.vn"}
 
-// sampleMeeting is on a Tuesday at 08:00, with a chair, a member and a guest for one item.
+// sampleMeeting returns a meeting on a Tuesday at 08:00. It has a chair, a member, and a guest who is invited to one
+// agenda item.
 func sampleMeeting() meeting.State {
 	return meeting.State{
 		Description: meeting.Description{Title: "Phiên họp thường kỳ tháng 11; nhiệm kỳ 2026-2031 của Ủy ban nhân dân thành phố Hải Lam", Place: "Phòng họp số 1, tầng 2",
@@ -67,7 +68,7 @@ func parseEvent(t *testing.T, data []byte) (*ics.Calendar, func(ics.ComponentPro
 
 func TestCalendarEntry(t *testing.T) {
 	m := sampleMeeting()
-	email, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "an", Revision{}))
+	email, err := newInvitation(m, Revision{}).BuildEmail(sender, recipient(m, "an", Revision{}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -145,7 +146,7 @@ func TestEmailAnnouncesChanges(t *testing.T) {
 	first := Revision{}.Next(m.Description, false)
 	m.Starts, m.Place = m.Starts.Add(24*time.Hour), "Hội trường"
 	inv := newInvitation(m, first)
-	moved, err := inv.Email(sender, recipient(m, "an", first))
+	moved, err := inv.BuildEmail(sender, recipient(m, "an", first))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -156,13 +157,13 @@ func TestEmailAnnouncesChanges(t *testing.T) {
 		t.Errorf("moved.Calendar = %s", moved.Calendar)
 	}
 	// A new recipient gets a plain invitation, not a change notice.
-	newcomer, err := inv.Email(sender, recipient(m, "moi", Revision{}))
+	newcomer, err := inv.BuildEmail(sender, recipient(m, "moi", Revision{}))
 	if err != nil || !strings.HasPrefix(newcomer.Subject, "Giấy mời: ") || strings.Contains(newcomer.Text, "thay đổi") {
 		t.Errorf("%v, %s\n%s", err, newcomer.Subject, newcomer.Text)
 	}
 }
 
-// The withdrawal cancels the entry with the time that the recipient has.
+// The withdrawal cancels the calendar entry, and uses the meeting time that was last sent to the recipient.
 func TestWithdrawalCancelsCalendarEntry(t *testing.T) {
 	m := sampleMeeting()
 	first := Revision{}.Next(m.Description, false)
@@ -172,7 +173,7 @@ func TestWithdrawalCancelsCalendarEntry(t *testing.T) {
 	inv := newInvitation(m, first)
 	check := func(inv Invitation, who Recipient) {
 		t.Helper()
-		email, err := inv.Email(sender, who)
+		email, err := inv.BuildEmail(sender, who)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -204,7 +205,7 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 		inv := newInvitation(m, previous)
 		inv.Revision = previous.Next(m.Description, withdraw)
 		people = slices.DeleteFunc(people, func(p Status) bool { return !p.NeedsEmail(inv.Revision) })
-		sent, err := inv.Mailing("", sender, people)
+		sent, err := inv.BuildMailing("", sender, people)
 		if err != nil || len(sent.Emails) != 1 {
 			t.Fatalf("Mailing: %v, %d e-mails", err, len(sent.Emails))
 		}
@@ -232,7 +233,7 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 
 func TestEmailBody(t *testing.T) {
 	m := sampleMeeting()
-	email, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "moi", Revision{}))
+	email, err := newInvitation(m, Revision{}).BuildEmail(sender, recipient(m, "moi", Revision{}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -258,7 +259,7 @@ Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện tho
 	if strings.Contains(email.Text+string(email.Calendar), "nhân sự") {
 		t.Error("the e-mail reveals the title of a restricted item")
 	}
-	p, err := newInvitation(m, Revision{}).Attachment()
+	p, err := newInvitation(m, Revision{}).BuildPDFAttachment()
 	if err != nil || !bytes.HasPrefix(p.Data, []byte("%PDF-")) {
 		t.Errorf("p.Name = %s, err = %v", p.Name, err)
 	}
@@ -267,7 +268,7 @@ Mở tệp lịch kèm theo để ghi cuộc họp vào lịch của điện tho
 func TestNoCalendarEntryWithoutStartTime(t *testing.T) {
 	m := sampleMeeting()
 	m.Starts, m.Ends, m.Place = time.Time{}, time.Time{}, ""
-	email, err := newInvitation(m, Revision{}).Email(sender, recipient(m, "an", Revision{}))
+	email, err := newInvitation(m, Revision{}).BuildEmail(sender, recipient(m, "an", Revision{}))
 	if err != nil || email.Calendar != nil || strings.Contains(email.Text, "tệp lịch") || strings.Contains(email.Text, "Thời gian") {
 		t.Errorf("%v\n%s", err, email.Text)
 	}

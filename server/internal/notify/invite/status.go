@@ -16,11 +16,11 @@ import (
 
 // Status is the invitation status of one person.
 type Status struct {
-	Recipient    // Address is empty if unknown
-	OnGuestList  bool
-	LastDelivery mailqueue.Delivery // last e-mail; State is empty if there is none
-	LastRevision Revision           // revision in that e-mail
-	deliveredTo  string             // address of the last e-mail that was sent
+	Recipient          // Address is empty if unknown
+	OnGuestList        bool
+	LastDelivery       mailqueue.Delivery // last e-mail; State is empty if there is none
+	LastRevision       Revision           // revision in that e-mail
+	deliveredToAddress string             // address of the last e-mail that was sent
 }
 
 // emailMetadata is stored with each e-mail's delivery record.
@@ -53,7 +53,7 @@ func Statuses(m meeting.State, contacts map[roster.PersonID]roster.Contact, deli
 		}
 		s.LastDelivery, s.LastRevision = delivery, revision
 		if delivery.State == mailqueue.Sent {
-			s.LastSent, s.deliveredTo = revision, delivery.Address
+			s.LastSent, s.deliveredToAddress = revision, delivery.Address
 		}
 	}
 	for _, id := range m.Precedence() {
@@ -63,7 +63,7 @@ func Statuses(m meeting.State, contacts map[roster.PersonID]roster.Contact, deli
 		}
 		s := Status{OnGuestList: true}
 		if old := byPerson[id]; old != nil {
-			s.Recipient, s.LastDelivery, s.LastRevision, s.deliveredTo = old.Recipient, old.LastDelivery, old.LastRevision, old.deliveredTo
+			s.Recipient, s.LastDelivery, s.LastRevision, s.deliveredToAddress = old.Recipient, old.LastDelivery, old.LastRevision, old.deliveredToAddress
 			delete(byPerson, id)
 		}
 		s.Participant, s.Address = p, contacts[id].Mail
@@ -78,9 +78,9 @@ func Statuses(m meeting.State, contacts map[roster.PersonID]roster.Contact, deli
 	return all, last, nil
 }
 
-// Invited reports whether the person has a valid invitation, or one is queued. If a newer e-mail was refused, the
-// earlier invitation still counts.
-func (s Status) Invited() bool {
+// HasValidInvitation reports whether the person has a valid invitation, or one is queued. If a newer e-mail was
+// refused, the earlier invitation still counts.
+func (s Status) HasValidInvitation() bool {
 	return !s.LastRevision.Cancelled && (s.LastDelivery.State == mailqueue.Pending || s.LastSent.Sequence > 0 && !s.LastSent.Cancelled)
 }
 
@@ -88,7 +88,7 @@ func (s Status) Invited() bool {
 // invitation, even if the person's address has changed.
 func (s Status) AddressFor(revision Revision) string {
 	if revision.Cancelled || !s.OnGuestList {
-		return cmp.Or(s.deliveredTo, s.LastDelivery.Address)
+		return cmp.Or(s.deliveredToAddress, s.LastDelivery.Address)
 	}
 	return s.Address
 }
@@ -97,26 +97,26 @@ func (s Status) AddressFor(revision Revision) string {
 func (s Status) NeedsEmail(revision Revision) bool {
 	switch {
 	case revision.Cancelled, !s.OnGuestList:
-		return s.Invited()
+		return s.HasValidInvitation()
 	case s.Address == "":
 		return false
 	}
 	return s.LastDelivery.State == "" || s.LastRevision.Cancelled || s.LastRevision.Sequence != revision.Sequence || s.LastDelivery.Address != s.Address
 }
 
-// defaultExpiry is how long e-mails are retried if the meeting has no start time or has started.
-const defaultExpiry = 48 * time.Hour
+// defaultEmailExpiry is how long e-mails are retried if the meeting has no start time or has started.
+const defaultEmailExpiry = 48 * time.Hour
 
-// Mailing builds the mailing for the given recipients.
-func (inv Invitation) Mailing(id string, from mail.Address, to []Status) (mailqueue.Mailing, error) {
+// BuildMailing builds the mailing for the given recipients.
+func (inv Invitation) BuildMailing(id string, from mail.Address, to []Status) (mailqueue.Mailing, error) {
 	out := mailqueue.Mailing{ID: id, MeetingID: inv.Meeting, QueuedAt: inv.At, Expires: inv.Revision.Starts}
 	if !out.Expires.After(inv.At) {
-		out.Expires = inv.At.Add(defaultExpiry)
+		out.Expires = inv.At.Add(defaultEmailExpiry)
 	}
 	needsAttachment := false
 	for _, s := range to {
 		s.Address = s.AddressFor(inv.Revision)
-		email, err := inv.Email(from, s.Recipient)
+		email, err := inv.BuildEmail(from, s.Recipient)
 		if err != nil {
 			return out, err
 		}
@@ -129,7 +129,7 @@ func (inv Invitation) Mailing(id string, from mail.Address, to []Status) (mailqu
 		out.Emails = append(out.Emails, email)
 	}
 	if needsAttachment {
-		f, err := inv.Attachment()
+		f, err := inv.BuildPDFAttachment()
 		if err != nil {
 			return out, err
 		}

@@ -12,7 +12,8 @@ import (
 )
 
 // DeadlineCalendar returns an iCalendar feed with the due dates of a person's open tasks. Each task keeps its UID, and
-// its SEQUENCE increases with every step. The feed leaves the system, so like e-mails it omits task content.
+// its SEQUENCE increases with every step of the task. External calendar programs read the feed, so it omits the content
+// of tasks.
 func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task) ([]byte, error) {
 	calendar := ics.NewCalendar()
 	calendar.SetProductId("-//phonghop//phonghop//VI")
@@ -30,7 +31,7 @@ func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task) ([]b
 		event.SetAllDayStartAt(day)
 		event.SetAllDayEndAt(day.AddDate(0, 0, 1))
 		event.SetTimeTransparency(ics.TransparencyTransparent) // does not block the day
-		event.SetSummary(sanitizeText("Hạn việc: " + taskOrigin(t)))
+		event.SetSummary(sanitizeText("Hạn việc: " + describeTaskSource(t)))
 		event.SetDescription("Nội dung có trong ứng dụng Phòng họp không giấy.")
 	}
 	var b bytes.Buffer
@@ -40,8 +41,8 @@ func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task) ([]b
 	return b.Bytes(), nil
 }
 
-// taskOrigin describes the source of a task without revealing its content.
-func taskOrigin(t task.Task) string {
+// describeTaskSource describes the source of a task without revealing its content.
+func describeTaskSource(t task.Task) string {
 	if t.Source.Paper != "" {
 		return t.Source.Paper
 	}

@@ -68,7 +68,8 @@ func attachmentHeaders(f Attachment) gomail.FileOption {
 	}
 }
 
-// sanitizeAddress also removes backslashes from the name, which would escape the next character.
+// sanitizeAddress makes an address safe for a header. It removes backslashes from the name, because a backslash would
+// escape the next character.
 func sanitizeAddress(a mail.Address) mail.Address {
 	return mail.Address{Name: sanitizeHeader(strings.ReplaceAll(a.Name, `\`, " ")), Address: sanitizeHeader(a.Address)}
 }

@@ -21,8 +21,8 @@ type Failure struct {
 	ServerReply string
 	// Temporary means that a retry may succeed.
 	Temporary bool
-	// AffectsAll means that the failure is not specific to this e-mail: none can be sent now.
-	AffectsAll bool
+	// AffectsAllEmails means that the failure is not specific to this e-mail: none can be sent now.
+	AffectsAllEmails bool
 }
 
 func (f *Failure) Error() string { return strings.TrimSpace(f.Code + ": " + f.ServerReply) }
@@ -45,7 +45,9 @@ const (
 	maxRetryDelay = time.Hour
 )
 
-func backoff(attempts int) time.Duration { return min(minRetryDelay<<min(attempts, 10), maxRetryDelay) }
+func retryDelayAfter(attempts int) time.Duration {
+	return min(minRetryDelay<<min(attempts, 10), maxRetryDelay)
+}
 
 // Config configures a Service.
 type Config struct {
@@ -56,23 +58,22 @@ type Config struct {
 	Log       *slog.Logger
 }
 
-// Service sends the e-mails in its store. An e-mail is sent again only if a crash or a broken connection left its
-// acceptance unknown. It then has the same Message-ID, so that mailboxes can drop the duplicate.
-//
-// Service is safe for concurrent use.
+// Service sends the e-mails in its store. It sends an e-mail twice only if, after a crash or a broken connection, it
+// cannot know whether the mail server accepted it. Both copies have the same Message-ID, so mailboxes can drop the
+// duplicate. Service is safe for concurrent use.
 type Service struct {
 	Config
-	wake chan struct{}
+	wakeUpSignal chan struct{}
 
-	mu            sync.Mutex
-	retries       map[emailKey]*retryState
-	serverFailure *Failure // nil if the mail server works
-	failedRounds  int      // number of rounds in a row with a server failure
+	mu                 sync.Mutex
+	retryByEmail       map[emailKey]*retryState
+	serverFailure      *Failure // nil if the mail server works
+	serverFailureCount int      // number of rounds in a row with a server failure
 }
 
 type emailKey struct {
-	mailing string
-	person  roster.PersonID
+	mailingID string
+	person    roster.PersonID
 }
 
 // retryState tracks the failed attempts of one e-mail.
@@ -84,7 +85,7 @@ type retryState struct {
 
 // New creates a Service. Call Run to start sending.
 func New(c Config) *Service {
-	return &Service{Config: c, wake: make(chan struct{}, 1), retries: map[emailKey]*retryState{}}
+	return &Service{Config: c, wakeUpSignal: make(chan struct{}, 1), retryByEmail: map[emailKey]*retryState{}}
 }
 
 // Enabled reports whether a Transport is configured.
@@ -96,7 +97,7 @@ func (s *Service) Send(ctx context.Context, m Mailing) error {
 		return err
 	}
 	select {
-	case s.wake <- struct{}{}:
+	case s.wakeUpSignal <- struct{}{}:
 	default:
 	}
 	return nil
@@ -123,7 +124,7 @@ func (s *Service) lastFailure(k emailKey) *Failure {
 	if s.serverFailure != nil {
 		return s.serverFailure
 	}
-	if retry := s.retries[k]; retry != nil {
+	if retry := s.retryByEmail[k]; retry != nil {
 		return retry.lastFailure
 	}
 	return nil
@@ -136,16 +137,16 @@ func (s *Service) Run(ctx context.Context) {
 	}
 	for {
 		select {
-		case <-s.wake: // the round below sees that mailing
+		case <-s.wakeUpSignal: // the round below sees that mailing
 		default:
 		}
-		next := s.runRound(ctx)
+		next := s.sendDueEmails(ctx)
 		timer := time.NewTimer(next)
 		select {
 		case <-ctx.Done():
 			timer.Stop()
 			return
-		case <-s.wake:
+		case <-s.wakeUpSignal:
 			timer.Stop()
 		case <-timer.C:
 		}
@@ -162,8 +163,8 @@ type dueEmail struct {
 	attempts int
 }
 
-// runRound sends the e-mails that are due and returns the delay until the next round.
-func (s *Service) runRound(ctx context.Context) time.Duration {
+// sendDueEmails sends the e-mails that are due and returns the delay until the next round.
+func (s *Service) sendDueEmails(ctx context.Context) time.Duration {
 	all, err := s.Store.ListPending(ctx)
 	if err != nil {
 		s.Log.Error("cannot read mail queue", "err", err)
@@ -175,7 +176,7 @@ func (s *Service) runRound(ctx context.Context) time.Duration {
 	for i := range all {
 		for _, email := range all[i].Emails {
 			d := dueEmail{emailKey: emailKey{all[i].ID, email.Person}, mailing: &all[i], email: email}
-			if retry := s.retries[d.emailKey]; retry != nil {
+			if retry := s.retryByEmail[d.emailKey]; retry != nil {
 				d.attempts = retry.attempts
 				if delay := retry.nextAttempt.Sub(now); delay > 0 && now.Before(all[i].Expires) {
 					next = min(next, delay)
@@ -186,7 +187,7 @@ func (s *Service) runRound(ctx context.Context) time.Duration {
 		}
 	}
 	s.mu.Unlock()
-	// Send retries last, so that an e-mail that breaks the connection does not block the others.
+	// E-mails that failed before are sent last, so that an e-mail that breaks the connection does not block the others.
 	slices.SortStableFunc(due, func(a, b dueEmail) int { return cmp.Compare(a.attempts, b.attempts) })
 	return min(next, s.sendBatch(ctx, due))
 }
@@ -213,7 +214,7 @@ func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
 			conn, err = s.Transport.Open(ctx)
 		}
 		if err == nil {
-			pending, readErr := s.Store.IsPending(ctx, d.emailKey.mailing, d.person)
+			pending, readErr := s.Store.IsPending(ctx, d.emailKey.mailingID, d.person)
 			if readErr != nil {
 				s.Log.Error("cannot read mail queue", "err", readErr)
 				return minRetryDelay
@@ -223,14 +224,14 @@ func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
 			}
 			err = conn.Send(ctx, s.buildMessage(d))
 		}
-		f := failureOf(err)
+		f := toFailure(err)
 		switch {
 		case f == nil, !f.Temporary:
 			s.saveOutcome(ctx, d, f)
 		default:
 			next = min(next, s.scheduleRetry(d.emailKey, f))
 		}
-		if f != nil && f.AffectsAll {
+		if f != nil && f.AffectsAllEmails {
 			return s.recordServerFailure(ctx, f)
 		}
 		s.clearServerFailure()
@@ -238,7 +239,7 @@ func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
 	return next
 }
 
-func failureOf(err error) *Failure {
+func toFailure(err error) *Failure {
 	if err == nil {
 		return nil
 	}
@@ -246,20 +247,20 @@ func failureOf(err error) *Failure {
 	if errors.As(err, &f) {
 		return f
 	}
-	return &Failure{Code: protocol.MailNoServer, ServerReply: err.Error(), Temporary: true, AffectsAll: true}
+	return &Failure{Code: protocol.MailNoServer, ServerReply: err.Error(), Temporary: true, AffectsAllEmails: true}
 }
 
 // scheduleRetry records a failed attempt and returns the delay until the next one.
 func (s *Service) scheduleRetry(k emailKey, f *Failure) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	retry := s.retries[k]
+	retry := s.retryByEmail[k]
 	if retry == nil {
 		retry = &retryState{}
-		s.retries[k] = retry
+		s.retryByEmail[k] = retry
 	}
-	delay := backoff(retry.attempts)
-	if f.AffectsAll {
+	delay := retryDelayAfter(retry.attempts)
+	if f.AffectsAllEmails {
 		delay = 0 // the server backoff applies instead
 	}
 	retry.attempts, retry.nextAttempt, retry.lastFailure = retry.attempts+1, s.Now().Add(delay), f
@@ -270,10 +271,10 @@ func (s *Service) scheduleRetry(k emailKey, f *Failure) time.Duration {
 func (s *Service) recordServerFailure(ctx context.Context, f *Failure) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	delay := backoff(s.failedRounds)
+	delay := retryDelayAfter(s.serverFailureCount)
 	if ctx.Err() == nil {
 		s.serverFailure = f
-		s.failedRounds++
+		s.serverFailureCount++
 		s.Log.Warn("mail server is not accepting e-mail; will retry", "err", f, "again_in", delay)
 	}
 	return delay
@@ -282,7 +283,7 @@ func (s *Service) recordServerFailure(ctx context.Context, f *Failure) time.Dura
 func (s *Service) clearServerFailure() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.serverFailure, s.failedRounds = nil, 0
+	s.serverFailure, s.serverFailureCount = nil, 0
 }
 
 // expiryFailure returns the reason why an e-mail was not sent before it expired.
@@ -298,7 +299,7 @@ func (s *Service) expiryFailure(k emailKey) *Failure {
 // saveOutcome saves the outcome of an e-mail. It retries until the store succeeds, because the e-mail would otherwise
 // be sent again.
 func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *Failure) {
-	delivery := Delivery{MailingID: d.emailKey.mailing, Person: d.person, State: Sent, At: s.Now()}
+	delivery := Delivery{MailingID: d.emailKey.mailingID, Person: d.person, State: Sent, At: s.Now()}
 	if f != nil {
 		delivery.State, delivery.Code, delivery.ServerReply = Refused, f.Code, f.ServerReply
 	}
@@ -316,12 +317,12 @@ func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *Failure) {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	delete(s.retries, d.emailKey)
+	delete(s.retryByEmail, d.emailKey)
 }
 
 func (s *Service) buildMessage(d dueEmail) Message {
 	_, domain, _ := strings.Cut(s.From.Address, "@")
-	m := Message{ID: d.emailKey.mailing + "." + string(d.person) + "@" + domain, From: s.From, To: d.email.To, Date: d.mailing.QueuedAt,
+	m := Message{ID: d.emailKey.mailingID + "." + string(d.person) + "@" + domain, From: s.From, To: d.email.To, Date: d.mailing.QueuedAt,
 		Subject: d.email.Subject, Text: d.email.Text, Calendar: d.email.Calendar, CalendarMethod: d.email.CalendarMethod}
 	if !d.email.NoAttachments {
 		m.Attachments = d.mailing.Attachments

@@ -45,7 +45,8 @@ func (fx *fixture) start() {
 	ended := make(chan struct{})
 	go func() { fx.Run(ctx); close(ended) }()
 	fx.stop = func() { cancel(); <-ended }
-	// Without this, the first round could see a mailing before its wake-up signal, which would then start a second round.
+	// Wait until the service is idle. Otherwise it could send a new mailing before it receives the wake-up signal, and
+	// the signal would start a second attempt.
 	synctest.Wait()
 }
 
@@ -64,8 +65,8 @@ func (fx *fixture) enqueue(id string, n int) {
 	}
 }
 
-// states returns the state and code of each e-mail.
-func (fx *fixture) states() (out []string) {
+// deliveryStates returns the state and code of each e-mail.
+func (fx *fixture) deliveryStates() (out []string) {
 	fx.t.Helper()
 	all, err := fx.Deliveries(fx.t.Context(), "m")
 	if err != nil {
@@ -79,7 +80,7 @@ func (fx *fixture) states() (out []string) {
 
 func (fx *fixture) wantStates(want ...string) {
 	fx.t.Helper()
-	if got := fx.states(); !slices.Equal(got, want) {
+	if got := fx.deliveryStates(); !slices.Equal(got, want) {
 		fx.t.Errorf("e-mail states = %q, want %q", got, want)
 	}
 }
@@ -156,14 +157,14 @@ func TestGreylistedEmailIsRetried(t *testing.T) {
 func TestEmailsWaitForMailServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
-		fx.mail.Down = true
+		fx.mail.RefusesConnections = true
 		fx.enqueue("one", 3)
 		time.Sleep(5 * time.Hour)
 		fx.wantStates("waiting "+protocol.MailNoServer, "waiting "+protocol.MailNoServer, "waiting "+protocol.MailNoServer)
 		fx.stop()
 		fx.start()
 		time.Sleep(5 * time.Hour)
-		fx.mail.Set(func(s *smtptest.Server) { s.Down = false })
+		fx.mail.Set(func(s *smtptest.Server) { s.RefusesConnections = false })
 		time.Sleep(time.Hour)
 		fx.wantStates("sent ", "sent ", "sent ")
 		fx.wantRecipients(address(0), address(1), address(2))
@@ -173,11 +174,11 @@ func TestEmailsWaitForMailServer(t *testing.T) {
 func TestExpiredEmailIsNotSent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
-		fx.mail.Down = true
+		fx.mail.RefusesConnections = true
 		fx.enqueue("one", 1)
 		time.Sleep(49 * time.Hour)
 		fx.wantStates("refused " + protocol.MailNoServer)
-		fx.mail.Set(func(s *smtptest.Server) { s.Down = false })
+		fx.mail.Set(func(s *smtptest.Server) { s.RefusesConnections = false })
 		time.Sleep(24 * time.Hour)
 		fx.wantRecipients()
 	})
@@ -229,7 +230,7 @@ func TestRestartDuringSending(t *testing.T) {
 	})
 }
 
-// A slow server gets nothing twice, and a hung one does not block the queue forever.
+// No e-mail is sent twice to a slow mail server. A server that hangs does not block the queue forever.
 func TestSlowMailServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
@@ -238,11 +239,11 @@ func TestSlowMailServer(t *testing.T) {
 		time.Sleep(time.Hour)
 		fx.wantStates("sent ", "sent ")
 		fx.wantRecipients(address(0), address(1))
-		fx.mail.Set(func(s *smtptest.Server) { s.OnMessage, s.Silent = nil, true })
+		fx.mail.Set(func(s *smtptest.Server) { s.OnMessage, s.NeverResponds = nil, true })
 		fx.enqueue("two", 1)
 		time.Sleep(time.Hour)
 		fx.wantStates("sent ", "sent ", "waiting "+protocol.MailNoServer)
-		fx.mail.Set(func(s *smtptest.Server) { s.Silent = false })
+		fx.mail.Set(func(s *smtptest.Server) { s.NeverResponds = false })
 		time.Sleep(time.Hour)
 		fx.wantStates("sent ", "sent ", "sent ")
 	})
@@ -302,18 +303,19 @@ func TestFullDiskSendsNothingTwice(t *testing.T) {
 func TestNewerEmailReplacesPendingOne(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
-		fx.mail.Down = true
+		fx.mail.RefusesConnections = true
 		fx.enqueue("one", 2)
 		synctest.Wait()
 		fx.enqueue("two", 1)
-		fx.mail.Set(func(s *smtptest.Server) { s.Down = false })
+		fx.mail.Set(func(s *smtptest.Server) { s.RefusesConnections = false })
 		time.Sleep(time.Hour)
 		fx.wantStates("replaced ", "sent ", "sent ")
 		fx.wantRecipients(address(0), address(1))
 	})
 }
 
-// An e-mail replaced during a round is skipped. One already in transit is recorded as sent.
+// An e-mail that is replaced while the queue is being sent is skipped. If it is already being transmitted, it is
+// recorded as sent.
 func TestEmailReplacedDuringRound(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)

@@ -36,7 +36,7 @@ const (
 	shutdownGrace  = 3 * time.Second
 	// Some servers scan for viruses before they accept a message. Giving up early would send it twice. RFC 5321,
 	// 4.5.3.2.6, specifies ten minutes.
-	acceptTimeout = 10 * time.Minute
+	messageAcceptTimeout = 10 * time.Minute
 )
 
 // Open implements Transport.
@@ -52,7 +52,7 @@ func (s *SMTP) Open(ctx context.Context) (Conn, error) {
 		return nil, newServerFailure(protocol.MailNoServer, err)
 	}
 	c := &smtpConn{conn: conn}
-	c.stopWatching = context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now().Add(shutdownGrace)) })
+	c.stopContextWatch = context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now().Add(shutdownGrace)) })
 	if err := c.setDeadline(ctx, connectTimeout); err != nil {
 		c.Close()
 		return nil, err
@@ -83,7 +83,7 @@ func (s *SMTP) handshake(c *smtpConn) (err error) {
 		return nil
 	}
 	if _, encrypted := c.client.TLSConnectionState(); !encrypted {
-		return &Failure{Code: protocol.MailCertificate, ServerReply: "the mail server offers no encryption: the password is not sent", Temporary: true, AffectsAll: true}
+		return &Failure{Code: protocol.MailCertificate, ServerReply: "the mail server offers no encryption: the password is not sent", Temporary: true, AffectsAllEmails: true}
 	}
 	if err := c.client.Auth(smtpAuth{s.User, s.Password}); err != nil {
 		return newServerFailure(protocol.MailSignIn, err)
@@ -118,9 +118,9 @@ func (a smtpAuth) Next(challenge []byte, more bool) ([]byte, error) {
 }
 
 type smtpConn struct {
-	conn         net.Conn
-	client       *smtp.Client
-	stopWatching func() bool
+	conn             net.Conn
+	client           *smtp.Client
+	stopContextWatch func() bool
 }
 
 // setDeadline sets the connection deadline, shortened to shutdownGrace once ctx is done.
@@ -150,7 +150,7 @@ func (c *smtpConn) Send(ctx context.Context, m Message) error {
 		err = newMessageFailure(err, protocol.MailRefused)
 	}
 	var f *Failure
-	if errors.As(err, &f) && !f.AffectsAll {
+	if errors.As(err, &f) && !f.AffectsAllEmails {
 		_ = c.client.Reset() // the next e-mail detects a broken connection
 	}
 	return err
@@ -164,7 +164,7 @@ func (c *smtpConn) sendData(ctx context.Context, m Message) error {
 	if err := m.Write(w); err != nil {
 		return err
 	}
-	if err := c.setDeadline(ctx, acceptTimeout); err != nil {
+	if err := c.setDeadline(ctx, messageAcceptTimeout); err != nil {
 		return err
 	}
 	return w.Close() // reads the server's reply
@@ -172,7 +172,7 @@ func (c *smtpConn) sendData(ctx context.Context, m Message) error {
 
 // Close implements Conn.
 func (c *smtpConn) Close() {
-	c.stopWatching()
+	c.stopContextWatch()
 	if c.client != nil {
 		_ = c.client.Quit() // every e-mail already has its outcome
 	}
@@ -198,7 +198,7 @@ func newServerFailure(code string, err error) *Failure {
 	case reply.Code < 500:
 		code = protocol.MailLater
 	}
-	return &Failure{Code: code, ServerReply: replyText(err), Temporary: true, AffectsAll: true}
+	return &Failure{Code: code, ServerReply: replyText(err), Temporary: true, AffectsAllEmails: true}
 }
 
 // newMessageFailure classifies the server's rejection of one e-mail. defaultCode applies if the reply gives no
@@ -209,7 +209,7 @@ func newMessageFailure(err error, defaultCode string) *Failure {
 		return newServerFailure(protocol.MailNoServer, err)
 	}
 	if reply.Code == 421 { // the server closes the connection; omit its text, which may name the recipient, because all e-mails show this failure
-		return &Failure{Code: protocol.MailLater, ServerReply: "421", Temporary: true, AffectsAll: true}
+		return &Failure{Code: protocol.MailLater, ServerReply: "421", Temporary: true, AffectsAllEmails: true}
 	}
 	f := &Failure{Code: defaultCode, ServerReply: replyText(err), Temporary: reply.Code < 500}
 	status, _, _ := strings.Cut(reply.Msg, " ") // such as 5.1.1, see RFC 3463

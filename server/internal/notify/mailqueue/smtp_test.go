@@ -63,7 +63,7 @@ func TestSMTPAuth(t *testing.T) {
 		want   string
 	}{
 		{"plain", &smtptest.Server{TLS: conf, User: "vp", Password: "mật khẩu"}, &mailqueue.SMTP{User: "vp", Password: "mật khẩu", Roots: roots}, ""},
-		{"login", &smtptest.Server{TLS: conf, User: "vp", Password: "1", LoginOnly: true}, &mailqueue.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
+		{"login", &smtptest.Server{TLS: conf, User: "vp", Password: "1", OffersOnlyAuthLogin: true}, &mailqueue.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
 		{"implicit TLS", &smtptest.Server{TLS: conf, ImplicitTLS: true, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
 		{"implicit TLS with an untrusted certificate", &smtptest.Server{TLS: conf, ImplicitTLS: true}, &mailqueue.SMTP{}, protocol.MailCertificate},
 		{"wrong password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "2", Roots: roots}, protocol.MailSignIn},

@@ -70,8 +70,8 @@ type Store interface {
 	ListPending(ctx context.Context) ([]Mailing, error)
 	// IsPending reports whether a person's e-mail in a mailing is still pending.
 	IsPending(ctx context.Context, mailing string, person roster.PersonID) (bool, error)
-	// SaveOutcome records the outcome of a pending e-mail, or that a replaced one had already been sent. It deletes
-	// the e-mail's text, and the attachments after the mailing's last e-mail.
+	// SaveOutcome records the outcome of a pending e-mail. It can also record that a replaced e-mail had already been
+	// sent. It deletes the e-mail's text. After the last e-mail of a mailing, it deletes the attachments too.
 	SaveOutcome(ctx context.Context, r Delivery) error
 	// Deliveries returns the status of all e-mails about a meeting, oldest mailing first and then by person.
 	Deliveries(ctx context.Context, meeting string) ([]Delivery, error)

@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// reminderExpiry is how long a reminder is still worth sending.
+// reminderExpiry is how long the mail queue tries to send a reminder.
 const reminderExpiry = 12 * time.Hour
 
 // MailQueue queues outgoing e-mail.

@@ -20,9 +20,9 @@ const TimeOfDay = 7*time.Hour + 30*time.Minute
 // machine may sleep.
 const pollInterval = 5 * time.Minute
 
-// settingPrefix starts the names of the progress settings. The value is the time up to which reminders were sent,
-// followed by the end of the batch in progress, if any.
-const settingPrefix = "reminded"
+// progressSettingPrefix starts the names of the progress settings. The value is the time up to which reminders were
+// sent, followed by the end of the batch in progress, if any.
+const progressSettingPrefix = "reminded"
 
 // Tasks provides the tenant's tasks.
 type Tasks interface {
@@ -52,8 +52,8 @@ type Notifier interface {
 	Remind(ctx context.Context, batch Batch) error
 }
 
-// Service sends reminders through one Notifier, so that notifiers do not block each other. All fields are required
-// except Name, which distinguishes its progress setting from those of other services.
+// Service sends reminders through one Notifier. Each notifier has its own Service, so that notifiers do not block each
+// other. All fields except Name are required. Name distinguishes the saved progress of several services.
 type Service struct {
 	Tasks    Tasks
 	Settings Settings
@@ -78,11 +78,11 @@ func (s *Service) Run(ctx context.Context) {
 	}
 }
 
-// SendDue sends reminders if a workday morning has passed since the last batch. An unfinished batch is repeated
-// unchanged. If another morning has passed meanwhile, or the clock was days ahead when the batch started, one new
-// batch is sent from the current state instead.
+// SendDue sends reminders if a workday morning has passed since the last batch. It repeats an unfinished batch
+// unchanged, with two exceptions: another morning has passed, or the clock was days ahead when the batch started. In
+// these cases it sends one new batch for the current tasks.
 func (s *Service) SendDue(ctx context.Context) error {
-	saved, _, err := s.Settings.Setting(ctx, settingPrefix+s.Name)
+	saved, _, err := s.Settings.Setting(ctx, progressSettingPrefix+s.Name)
 	if err != nil {
 		return err
 	}
@@ -91,7 +91,7 @@ func (s *Service) SendDue(ctx context.Context) error {
 	if from.IsZero() { // first run, or an unreadable setting
 		return s.saveProgress(ctx, now)
 	}
-	resuming := !to.IsZero() && morningDate(to) <= morningDate(now) && !s.hasWorkdayMorning(to, now)
+	resuming := !to.IsZero() && dateOfLastMorning(to) <= dateOfLastMorning(now) && !s.hasWorkdayMorning(to, now)
 	if !resuming {
 		from, to = task.ReminderWatermark(from, now, TimeOfDay), now
 		if !s.hasWorkdayMorning(from, to) {
@@ -101,7 +101,7 @@ func (s *Service) SendDue(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := s.remind(ctx, from, to); err != nil {
+	if err := s.sendReminders(ctx, from, to); err != nil {
 		return err
 	}
 	return s.saveProgress(ctx, to)
@@ -109,15 +109,15 @@ func (s *Service) SendDue(ctx context.Context) error {
 
 // hasWorkdayMorning reports whether a workday morning lies between from and to.
 func (s *Service) hasWorkdayMorning(from, to time.Time) bool {
-	if morningDate(from) == morningDate(to) {
+	if dateOfLastMorning(from) == dateOfLastMorning(to) {
 		return false
 	}
 	schedule := task.NewSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
 	return schedule.At(from) < schedule.At(to)
 }
 
-// morningDate returns the date of the last morning before t, workday or not.
-func morningDate(t time.Time) string { return task.MorningOf(t, TimeOfDay) }
+// dateOfLastMorning returns the date of the last morning before t, workday or not.
+func dateOfLastMorning(t time.Time) string { return task.MorningOf(t, TimeOfDay) }
 
 func parseProgress(saved string) (from, to time.Time) {
 	a, b, _ := strings.Cut(saved, " ")
@@ -131,11 +131,11 @@ func (s *Service) saveProgress(ctx context.Context, all ...time.Time) error {
 	for _, t := range all {
 		out = append(out, t.UTC().Format(time.RFC3339))
 	}
-	return s.Settings.SetSetting(ctx, settingPrefix+s.Name, strings.Join(out, " "))
+	return s.Settings.SetSetting(ctx, progressSettingPrefix+s.Name, strings.Join(out, " "))
 }
 
-// remind sends the reminders for the mornings between from and to.
-func (s *Service) remind(ctx context.Context, from, to time.Time) error {
+// sendReminders sends the reminders for the mornings between from and to.
+func (s *Service) sendReminders(ctx context.Context, from, to time.Time) error {
 	open, err := s.Tasks.ListOpen(ctx)
 	if err != nil {
 		return fmt.Errorf("read tasks: %w", err)

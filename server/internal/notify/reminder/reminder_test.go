@@ -118,9 +118,9 @@ func TestServerDownAcrossDeadline(t *testing.T) {
 func TestNoDuplicateAfterCrash(t *testing.T) {
 	for name, injectFault := range map[string]func(fx *fixture){
 		"crash before the batch started": func(fx *fixture) { fx.nextWriteErr = errors.New("killed") },
-		"crash before sending":           func(fx *fixture) { fx.settings[settingPrefix] = "2027-01-05T05:00:00Z 2027-01-06T00:30:00Z" },
+		"crash before sending":           func(fx *fixture) { fx.settings[progressSettingPrefix] = "2027-01-05T05:00:00Z 2027-01-06T00:30:00Z" },
 		"crash after sending": func(fx *fixture) {
-			fx.settings[settingPrefix] = "2027-01-05T05:00:00Z 2027-01-06T00:30:00Z"
+			fx.settings[progressSettingPrefix] = "2027-01-05T05:00:00Z 2027-01-06T00:30:00Z"
 			fx.seenBatches["tasks/2027-01-06T00:30:00Z"] = true
 			fx.sent = []string{"06/01 07:30 binh 1"}
 		},
@@ -165,7 +165,7 @@ func TestClockSetBackByHours(t *testing.T) {
 		fx.clockOffset = 0
 		fx.runForDays(1)
 		fx.wantSent(t, "")
-		fx.settings[settingPrefix] = "2027-01-08T05:00:00Z 2030-01-08T05:00:00Z"
+		fx.settings[progressSettingPrefix] = "2027-01-08T05:00:00Z 2030-01-08T05:00:00Z"
 		time.Sleep(4 * 24 * time.Hour) // to the morning of the 11th
 		fx.runForDays(1)
 		fx.wantSent(t, "11/01 08:00 binh 1")

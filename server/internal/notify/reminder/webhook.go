@@ -32,8 +32,8 @@ type Webhook struct {
 	Roster   func() roster.State
 	Contacts func(ctx context.Context) (map[roster.PersonID]roster.Contact, error)
 
-	batchID   string // the batch that delivered refers to
-	delivered map[task.PersonID]bool
+	batchID     string // the batch that delivered refers to
+	deliveredTo map[task.PersonID]bool
 }
 
 // Webhook limits.
@@ -55,7 +55,7 @@ func NewWebhook(address, secret string) (*Webhook, error) {
 	}
 	return &Webhook{URL: address, Secret: key, Now: time.Now, Client: &http.Client{
 		Timeout: webhookTimeout,
-		// Personal data must go only to the configured URL.
+		// Redirects are not followed, because personal data must go only to the configured URL.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}, nil
 }
@@ -79,21 +79,22 @@ type webhookPayload struct {
 	} `json:"data"`
 }
 
-// Remind implements Notifier. If the service is down, the next call resumes with the people not yet delivered. If one
-// message fails, the others are still sent and that one is retried until it expires, without repeating the others.
+// Remind implements Notifier. If the messaging service is down, the next call continues with the people who have not
+// received their message. If a single message fails, the other messages are still sent, and only the failed one is
+// retried until it expires.
 func (w *Webhook) Remind(ctx context.Context, m Batch) error {
 	contacts, err := w.Contacts(ctx)
 	if err != nil {
 		return fmt.Errorf("read contacts: %w", err)
 	}
 	if w.batchID != m.ID {
-		w.batchID, w.delivered = m.ID, map[task.PersonID]bool{}
+		w.batchID, w.deliveredTo = m.ID, map[task.PersonID]bool{}
 	}
 	room := w.Roster()
 	var refused, failed error
 	for _, digest := range m.Digests {
 		person, inRoster := room.People[digest.To]
-		if !inRoster || w.delivered[digest.To] {
+		if !inRoster || w.deliveredTo[digest.To] {
 			continue
 		}
 		out := webhookPayload{Type: "tasks.reminded", Timestamp: m.At}
@@ -104,27 +105,27 @@ func (w *Webhook) Remind(ctx context.Context, m Batch) error {
 		if result == outcomeServiceDown {
 			return err
 		}
-		if result == outcomeMessageFailed && (len(w.delivered) == 0 || w.Now().Sub(m.At) < reminderExpiry) {
+		if result == outcomeMessageFailed && (len(w.deliveredTo) == 0 || w.Now().Sub(m.At) < reminderExpiry) {
 			failed = err // only the last is reported
 			continue
 		}
-		w.delivered[digest.To] = true
+		w.deliveredTo[digest.To] = true
 		refused = errors.Join(refused, err)
 	}
 	return errors.Join(refused, failed)
 }
 
-// outcome is the result of posting a message.
-type outcome int
+// postOutcome is the result of posting a message.
+type postOutcome int
 
 const (
-	outcomeFinal         outcome = iota // accepted, or rejected permanently
-	outcomeMessageFailed                // server error, perhaps only for this message
-	outcomeServiceDown                  // no message can be sent now
+	outcomeFinal         postOutcome = iota // accepted, or rejected permanently
+	outcomeMessageFailed                    // server error, perhaps only for this message
+	outcomeServiceDown                      // no message can be sent now
 )
 
 // post sends a message.
-func (w *Webhook) post(ctx context.Context, id string, m webhookPayload) (outcome, error) {
+func (w *Webhook) post(ctx context.Context, id string, m webhookPayload) (postOutcome, error) {
 	body, err := json.Marshal(m)
 	if err != nil {
 		return outcomeFinal, err

@@ -15,11 +15,11 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-const hookSecret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"
+const webhookSecret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"
 
 // Uses the example from the Standard Webhooks specification.
 func TestSignatureMatchesStandardWebhooks(t *testing.T) {
-	w, err := NewWebhook("https://tin-nhan.example.vn/nhac-viec", hookSecret)
+	w, err := NewWebhook("https://tin-nhan.example.vn/nhac-viec", webhookSecret)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,7 +31,7 @@ func TestSignatureMatchesStandardWebhooks(t *testing.T) {
 
 func TestNewWebhookRejectsInvalidSettings(t *testing.T) {
 	for _, c := range [][2]string{
-		{"tin-nhan.example.vn", hookSecret}, {"ftp://tin-nhan.example.vn", hookSecret}, {"http://tin-nhan.example.vn", hookSecret}, {"https://u:p@tin-nhan.example.vn", hookSecret},
+		{"tin-nhan.example.vn", webhookSecret}, {"ftp://tin-nhan.example.vn", webhookSecret}, {"http://tin-nhan.example.vn", webhookSecret}, {"https://u:p@tin-nhan.example.vn", webhookSecret},
 		{"https://tin-nhan.example.vn", ""}, {"https://tin-nhan.example.vn", "whsec_c2hvcnQ="}, {"https://tin-nhan.example.vn", "whsec_" + strings.Repeat("A", 400)},
 	} {
 		if _, err := NewWebhook(c[0], c[1]); err == nil {
@@ -42,23 +42,23 @@ func TestNewWebhookRejectsInvalidSettings(t *testing.T) {
 
 // fakeMessagingService answers each message with the next status code.
 type fakeMessagingService struct {
-	statuses []int
-	ids      []string // all received
-	accepted []string // from accepted messages
-	invalid  []string
+	responseStatuses []int
+	webhookIDs       []string // all received
+	accepted         []string // from accepted messages
+	invalid          []string
 }
 
 func (s *fakeMessagingService) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(r.Body)
-	key, _ := NewWebhook("https://a.vn", hookSecret)
+	key, _ := NewWebhook("https://a.vn", webhookSecret)
 	h := r.Header
 	if h.Get("Webhook-Signature") != sign(key.Secret, h.Get("Webhook-Id"), h.Get("Webhook-Timestamp"), body) || strings.Contains(string(body), "BÍ MẬT") {
 		s.invalid = append(s.invalid, string(body))
 	}
-	s.ids = append(s.ids, h.Get("Webhook-Id"))
+	s.webhookIDs = append(s.webhookIDs, h.Get("Webhook-Id"))
 	status := http.StatusNoContent
-	if len(s.statuses) > 0 {
-		status, s.statuses = s.statuses[0], s.statuses[1:]
+	if len(s.responseStatuses) > 0 {
+		status, s.responseStatuses = s.responseStatuses[0], s.responseStatuses[1:]
 	}
 	var payload webhookPayload
 	if err := json.Unmarshal(body, &payload); err != nil {
@@ -77,7 +77,7 @@ func setupWebhook(t *testing.T, service *fakeMessagingService) (newWebhook func(
 	server := httptest.NewServer(service)
 	t.Cleanup(server.Close)
 	newWebhook = func() *Webhook {
-		w, err := NewWebhook(server.URL, hookSecret)
+		w, err := NewWebhook(server.URL, webhookSecret)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -98,7 +98,7 @@ func setupWebhook(t *testing.T, service *fakeMessagingService) (newWebhook func(
 
 // A failing message does not delay the others, and is dropped when it expires.
 func TestFailingMessageDoesNotBlockOthers(t *testing.T) {
-	service := &fakeMessagingService{statuses: []int{204, 500, 204, 500, 500}}
+	service := &fakeMessagingService{responseStatuses: []int{204, 500, 204, 500, 500}}
 	newWebhook, batch := setupWebhook(t, service)
 	w := newWebhook()
 	for i, after := range []time.Duration{time.Minute, time.Hour, 13 * time.Hour} {
@@ -107,8 +107,8 @@ func TestFailingMessageDoesNotBlockOthers(t *testing.T) {
 			t.Errorf("attempt %d: Remind = nil, want an error", i)
 		}
 	}
-	if err := w.Remind(t.Context(), batch); err != nil || len(service.accepted) != 2 || len(service.ids) != 5 {
-		t.Errorf("Remind = %v; accepted %q of %q", err, service.accepted, service.ids)
+	if err := w.Remind(t.Context(), batch); err != nil || len(service.accepted) != 2 || len(service.webhookIDs) != 5 {
+		t.Errorf("Remind = %v; accepted %q of %q", err, service.accepted, service.webhookIDs)
 	}
 }
 
@@ -125,7 +125,7 @@ func TestErrorOmitsWebhookURL(t *testing.T) {
 }
 
 func TestWebhookNotifiesEachPersonOnce(t *testing.T) {
-	service := &fakeMessagingService{statuses: []int{204, 503, 307, 422}}
+	service := &fakeMessagingService{responseStatuses: []int{204, 503, 307, 422}}
 	newWebhook, batch := setupWebhook(t, service)
 	w := newWebhook()
 	for i, want := range []bool{false, false, false, true} { // down, redirect, one rejection, all delivered
@@ -134,13 +134,13 @@ func TestWebhookNotifiesEachPersonOnce(t *testing.T) {
 		}
 	}
 	want := []string{"tasks/1/an", "tasks/1/binh", "tasks/1/binh", "tasks/1/binh", "tasks/1/chi"}
-	if !slices.Equal(service.ids, want) {
-		t.Errorf("webhook IDs = %q", service.ids)
+	if !slices.Equal(service.webhookIDs, want) {
+		t.Errorf("webhook IDs = %q", service.webhookIDs)
 	}
 	if err := newWebhook().Remind(t.Context(), batch); err != nil { // a restart reuses the IDs
 		t.Error(err)
 	}
-	if again := service.ids[len(want):]; !slices.Equal(again, []string{"tasks/1/an", "tasks/1/binh", "tasks/1/chi"}) {
+	if again := service.webhookIDs[len(want):]; !slices.Equal(again, []string{"tasks/1/an", "tasks/1/binh", "tasks/1/chi"}) {
 		t.Errorf("webhook IDs after a restart = %q", again)
 	}
 	if len(service.invalid) != 0 || service.accepted[0] != "An 0912345678 Nhắc việc ngày 18/01/2027: 1 việc, 1 việc quá hạn" {

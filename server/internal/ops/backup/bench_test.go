@@ -31,19 +31,19 @@ func BenchmarkIncremental(b *testing.B) {
 			var first, next time.Duration
 			for b.Loop() {
 				s := r.scheduler(b.TempDir())
-				first += measure(func() { s.backUpOnce(b, true) })
+				first += measureDuration(func() { s.backUpOnce(b, true) })
 				r.appendEvents(100)
-				next += measure(func() { s.backUpOnce(b, false) })
+				next += measureDuration(func() { s.backUpOnce(b, false) })
 			}
 			b.ReportMetric(first.Seconds()/float64(b.N), "s/first")
 			b.ReportMetric(next.Seconds()/float64(b.N), "s/next")
 			b.ReportMetric(float64(next)/float64(first), "ratio")
-			b.ReportMetric(float64(must(os.Stat(filepath.Join(r.data, sqlite.FileName))).Size()>>20), "MB/database")
+			b.ReportMetric(float64(must(os.Stat(filepath.Join(r.dataDir, sqlite.FileName))).Size()>>20), "MB/database")
 		})
 	}
 }
 
-func measure(do func()) time.Duration {
+func measureDuration(do func()) time.Duration {
 	start := time.Now()
 	do()
 	return time.Since(start)

@@ -10,9 +10,9 @@ import (
 	"syscall"
 )
 
-// chownLike gives everything below a path to the owner of the data folder, because
-// the service has its own user while commands run as root.
-func chownLike(dataDir, root string) error {
+// chownToDataDirOwner makes the owner of the data folder the owner of all files below root. The service runs as its
+// own user, but administrators run commands as the superuser.
+func chownToDataDirOwner(dataDir, root string) error {
 	info, err := os.Stat(dataDir)
 	if err != nil {
 		return err

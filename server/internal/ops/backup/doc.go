@@ -24,7 +24,7 @@ var (
 	ErrExists = errors.New("it already exists")
 	// ErrDamaged means that a backup is incomplete, corrupt or forged.
 	ErrDamaged = errors.New("the backup is damaged")
-	// ErrDocumentDamaged accompanies ErrDamaged if the fault is in a document file.
+	// ErrDocumentDamaged is returned together with ErrDamaged if the damaged file is a document.
 	ErrDocumentDamaged = errors.New("a document cannot be read")
 	// ErrKeyRequired means that the operation needs the RecoveryKey.
 	ErrKeyRequired = errors.New("the backup is encrypted")

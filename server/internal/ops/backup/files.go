@@ -15,8 +15,8 @@ import (
 	"filippo.io/age"
 )
 
-// partSuffix ends the name of a file that is being written.
-const partSuffix = ".part"
+// tempFileSuffix ends the name of a file that is being written.
+const tempFileSuffix = ".part"
 
 // contentWriter writes the contents of one file.
 type contentWriter func(io.Writer) error
@@ -30,22 +30,22 @@ func writeBytes(content []byte) contentWriter {
 
 // writeAtomic creates or replaces a file durably. After an error the file is unchanged.
 func writeAtomic(path string, write contentWriter) error {
-	part, err := writePart(path, write)
+	part, err := writeTempFile(path, write)
 	if err != nil {
 		return err
 	}
-	return commitPart(part, path)
+	return commitTempFile(part, path)
 }
 
-// writePart writes and syncs a temporary file next to path, and returns its name.
-func writePart(path string, write contentWriter) (string, error) {
-	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*"+partSuffix)
+// writeTempFile writes and syncs a temporary file next to path, and returns its name.
+func writeTempFile(path string, write contentWriter) (string, error) {
+	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*"+tempFileSuffix)
 	if err != nil {
 		return "", err
 	}
 	if err = write(f); err == nil {
 		err = f.Sync()
-		dropCache(f)
+		evictFromPageCache(f)
 	}
 	if err = errors.Join(err, f.Close()); err != nil {
 		return "", errors.Join(err, os.Remove(f.Name()))
@@ -53,27 +53,27 @@ func writePart(path string, write contentWriter) (string, error) {
 	return f.Name(), nil
 }
 
-func commitPart(part, path string) error {
+func commitTempFile(part, path string) error {
 	if err := os.Rename(part, path); err != nil {
 		return errors.Join(err, os.Remove(part))
 	}
 	return syncDir(filepath.Dir(path))
 }
 
-// digest is a writer that hashes and counts its input.
-type digest struct {
+// hashingWriter is a writer that hashes and counts its input.
+type hashingWriter struct {
 	hash hash.Hash
 	size int64
 }
 
-func newDigest() *digest { return &digest{hash: sha256.New()} }
+func newHashingWriter() *hashingWriter { return &hashingWriter{hash: sha256.New()} }
 
-func (d *digest) Write(p []byte) (int, error) {
+func (d *hashingWriter) Write(p []byte) (int, error) {
 	d.size += int64(len(p))
 	return d.hash.Write(p)
 }
 
-func (d *digest) sum() string { return hex.EncodeToString(d.hash.Sum(nil)) }
+func (d *hashingWriter) sum() string { return hex.EncodeToString(d.hash.Sum(nil)) }
 
 // contextReader fails once its context is done.
 type contextReader struct {
@@ -95,26 +95,26 @@ type encryptedFile struct {
 	fileKey []byte
 }
 
-// keyRecorder remembers the file key that age generates, which lets the server
-// test-decrypt its output without the recovery key.
-type keyRecorder struct {
+// fileKeyRecorder remembers the file key that age generates, which lets the server test-decrypt its output without the
+// recovery key.
+type fileKeyRecorder struct {
 	age.Recipient
 	fileKey []byte
 }
 
-func (r *keyRecorder) Wrap(fileKey []byte) ([]*age.Stanza, error) {
+func (r *fileKeyRecorder) Wrap(fileKey []byte) ([]*age.Stanza, error) {
 	r.fileKey = append([]byte(nil), fileKey...)
 	return r.Recipient.Wrap(fileKey)
 }
 
-// encrypt returns a producer that encrypts the output of plain and fills in f.
+// encrypt returns a contentWriter that encrypts the output of plain and sets the fields of f.
 func (f *encryptedFile) encrypt(key serverKey, plain contentWriter) contentWriter {
 	return func(out io.Writer) error {
 		recipient, err := age.ParseX25519Recipient(key.Recipient)
 		if err != nil {
 			return err
 		}
-		recorder, sum := &keyRecorder{Recipient: recipient}, newDigest()
+		recorder, sum := &fileKeyRecorder{Recipient: recipient}, newHashingWriter()
 		w, err := age.Encrypt(io.MultiWriter(out, sum), recorder)
 		if err != nil {
 			return err
@@ -144,7 +144,7 @@ func (f *encryptedFile) readBack(ctx context.Context, fsys fs.FS) error {
 // readVerified passes a file to use, which may be nil, and then compares the hash of
 // the whole file. The error wraps ErrDamaged if the file is missing or differs.
 func readVerified(ctx context.Context, fsys fs.FS, want fileInfo, use func(io.Reader) error) error {
-	if _, err := statSized(fsys, want); err != nil {
+	if _, err := statAndCheckSize(fsys, want); err != nil {
 		return err
 	}
 	f, err := fsys.Open(want.Name)
@@ -152,7 +152,7 @@ func readVerified(ctx context.Context, fsys fs.FS, want fileInfo, use func(io.Re
 		return err
 	}
 	defer func() { _ = f.Close() }()
-	sum := newDigest()
+	sum := newHashingWriter()
 	r := io.TeeReader(contextReader{ctx, f}, sum)
 	if use != nil {
 		err = use(r)
@@ -166,7 +166,7 @@ func readVerified(ctx context.Context, fsys fs.FS, want fileInfo, use func(io.Re
 	return err
 }
 
-func statSized(fsys fs.FS, want fileInfo) (fs.FileInfo, error) {
+func statAndCheckSize(fsys fs.FS, want fileInfo) (fs.FileInfo, error) {
 	info, err := fs.Stat(fsys, want.Name)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -179,10 +179,10 @@ func statSized(fsys fs.FS, want fileInfo) (fs.FileInfo, error) {
 	return info, nil
 }
 
-// recheck verifies a file that was written earlier, and updates f.ModTimeNanos. Unless
-// full is set, it reads the file only if its modification time has changed.
-func (f *fileInfo) recheck(ctx context.Context, fsys fs.FS, full bool) error {
-	info, err := statSized(fsys, *f)
+// verifyAgain verifies a file that was written earlier, and updates f.ModTimeNanos. Unless full is set, it reads the
+// file only if its modification time has changed.
+func (f *fileInfo) verifyAgain(ctx context.Context, fsys fs.FS, full bool) error {
+	info, err := statAndCheckSize(fsys, *f)
 	if err != nil {
 		return err
 	}

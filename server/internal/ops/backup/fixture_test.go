@@ -25,9 +25,9 @@ const (
 // testRoom is a data folder with open databases, as a running server has it.
 type testRoom struct {
 	t            testing.TB
-	data         string
+	dataDir      string
 	db           *sqlite.DB
-	boxes        *ballots.Store
+	ballotStore  *ballots.Store
 	blobs        *blob.Store
 	key          *RecoveryKey
 	documentHash string // the hash of its first document
@@ -50,9 +50,9 @@ func noErr(t testing.TB, err error) {
 
 func openRoom(t testing.TB, data string) *testRoom {
 	t.Helper()
-	r := &testRoom{t: t, data: data, db: must(sqlite.Open(t.Context(), data))}
-	r.boxes, r.blobs = must(ballots.Open(t.Context(), data)), must(blob.Open(filepath.Join(data, "documents")))
-	t.Cleanup(func() { _, _ = r.db.Close(), r.boxes.Close() })
+	r := &testRoom{t: t, dataDir: data, db: must(sqlite.Open(t.Context(), data))}
+	r.ballotStore, r.blobs = must(ballots.Open(t.Context(), data)), must(blob.Open(filepath.Join(data, "documents")))
+	t.Cleanup(func() { _, _ = r.db.Close(), r.ballotStore.Close() })
 	return r
 }
 
@@ -61,12 +61,12 @@ func newRoom(t testing.TB) *testRoom {
 	t.Helper()
 	r := openRoom(t, filepath.Join(t.TempDir(), "data"))
 	r.documentHash = r.upload([]byte(documentText), 1)
-	writeTestFile(t, filepath.Join(r.data, "tls", "authority.pem"), tlsKey)
-	writeTestFile(t, filepath.Join(r.data, "authorities", "Ban Cơ yếu.cer"), "a trusted root")
+	writeTestFile(t, filepath.Join(r.dataDir, "tls", "authority.pem"), tlsKey)
+	writeTestFile(t, filepath.Join(r.dataDir, "authorities", "Ban Cơ yếu.cer"), "a trusted root")
 	r.appendEvents(1)
-	must(EnsureKey(r.data))
-	secret := must(PendingKey(r.data)).identity.String()
-	noErr(t, Confirm(r.data, secret))
+	must(EnsureKey(r.dataDir))
+	secret := must(LoadUnconfirmedKey(r.dataDir)).identity.String()
+	noErr(t, ConfirmKeyStored(r.dataDir, secret))
 	r.key = must(ParseKey(secret))
 	return r
 }
@@ -105,9 +105,9 @@ func (r *testRoom) countEvents() int {
 	return len(must(r.db.Log().Load(r.t.Context(), "meeting/m", 1)).Entries)
 }
 
-func (r *testRoom) writeFile() (path string, report Report) {
+func (r *testRoom) writeBackupFile() (path string, report Report) {
 	path = filepath.Join(r.t.TempDir(), "room.backup")
-	return path, must(WriteFile(r.t.Context(), r.data, path))
+	return path, must(WriteFile(r.t.Context(), r.dataDir, path))
 }
 
 // restore verifies and restores a backup with the room's key, and opens the result.
@@ -126,7 +126,7 @@ func (r *testRoom) restore(path string) *testRoom {
 
 func (r *testRoom) wantDocument() {
 	r.t.Helper()
-	if got, err := os.ReadFile(pathOfDocument(r.data, r.documentHash)); string(got) != documentText {
+	if got, err := os.ReadFile(pathOfDocument(r.dataDir, r.documentHash)); string(got) != documentText {
 		r.t.Errorf("the document is %q, %v", got, err)
 	}
 }

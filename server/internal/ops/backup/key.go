@@ -24,13 +24,13 @@ import (
 const StateDir = "backup-key"
 
 const (
-	pendingFile = "recovery-key.txt" // an age identity file; exists until Confirm
-	serverFile  = "server-key.json"  // a serverKey; written by Confirm
+	unconfirmedKeyFileName = "recovery-key.txt" // an age identity file; exists until Confirm
+	serverKeyFileName      = "server-key.json"  // a serverKey; written by Confirm
 )
 
 var (
-	// ErrConfirmed means that the server does not hold a recovery key.
-	ErrConfirmed = errors.New("the server does not hold a recovery key: it is only on the recovery sheet")
+	// ErrKeyNotOnServer means that the server does not hold a recovery key.
+	ErrKeyNotOnServer = errors.New("the server does not hold a recovery key: it is only on the recovery sheet")
 	// ErrWrongCode means that the text given to Confirm is not the end of the key.
 	ErrWrongCode = errors.New("these are not the last 6 characters of the recovery key")
 )
@@ -49,11 +49,11 @@ type RecoveryKey struct {
 func ParseKey(text string) (*RecoveryKey, error) {
 	var key strings.Builder
 	for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
-		if identity, err := age.ParseX25519Identity(normalize(line)); err == nil {
+		if identity, err := age.ParseX25519Identity(normalizeKeyText(line)); err == nil {
 			return &RecoveryKey{identity: identity}, nil // the text may be a whole sheet
 		}
 		if !strings.HasPrefix(line, "#") {
-			key.WriteString(normalize(line))
+			key.WriteString(normalizeKeyText(line))
 		}
 	}
 	identity, err := age.ParseX25519Identity(key.String())
@@ -77,14 +77,15 @@ func ReadKey(path string) (*RecoveryKey, error) {
 	return key, nil
 }
 
-// normalize also corrects O and B, which never occur in a key but look like 0 and 8.
-func normalize(text string) string {
+// normalizeKeyText converts typed key text to its canonical form. It replaces O with 0 and B with 8, because keys
+// never contain O or B.
+func normalizeKeyText(text string) string {
 	return strings.NewReplacer("O", "0", "B", "8").Replace(strings.ToUpper(strings.Join(strings.Fields(text), "")))
 }
 
 // Sheet returns the recovery sheet for this key and the named room.
 func (k *RecoveryKey) Sheet(room string) *sheet.Sheet {
-	return &sheet.Sheet{Room: room, Key: k.identity.String(), KeyID: keyID(k.serverKey().signer())}
+	return &sheet.Sheet{Room: room, Key: k.identity.String(), KeyID: keyID(k.serverKey().signerPublicKeyHex())}
 }
 
 // serverKey is what the server needs to write and verify backups. It cannot
@@ -96,57 +97,59 @@ type serverKey struct {
 	SigningSeed []byte `json:"signing_seed"`
 }
 
-func mac(key []byte, message string) []byte {
+func hmacSHA256(key []byte, message string) []byte {
 	h := hmac.New(sha256.New, key)
 	h.Write([]byte(message))
 	return h.Sum(nil)
 }
 
 func (k *RecoveryKey) serverKey() serverKey {
-	return serverKey{Recipient: k.identity.Recipient().String(), SigningSeed: mac([]byte(k.identity.String()), "phonghop backup seed")}
+	return serverKey{Recipient: k.identity.Recipient().String(), SigningSeed: hmacSHA256([]byte(k.identity.String()), "phonghop backup seed")}
 }
 
 func (k serverKey) signingKey() ed25519.PrivateKey {
-	return ed25519.NewKeyFromSeed(mac(k.SigningSeed, "manifest"))
+	return ed25519.NewKeyFromSeed(hmacSHA256(k.SigningSeed, "manifest"))
 }
 
-// signer returns the public half of the signing key in hex.
-func (k serverKey) signer() string { return hex.EncodeToString(k.signingKey()[ed25519.SeedSize:]) }
+// signerPublicKeyHex returns the public half of the signing key in hex.
+func (k serverKey) signerPublicKeyHex() string {
+	return hex.EncodeToString(k.signingKey()[ed25519.SeedSize:])
+}
 
-// keyID shortens a signer so that a person can match a backup to a sheet.
+// keyID returns a short form of the signer's public key. A person uses it to find the recovery sheet for a backup.
 func keyID(signer string) string { return strings.ToUpper(signer[:8]) }
 
-// documentName returns the file name of the document with this SHA-256. The name is
-// keyed, so a reader of the share cannot test whether the room has a known document.
-func (k serverKey) documentName(hash string) string {
-	id := hex.EncodeToString(mac(k.SigningSeed, "document "+hash)[:16])
+// documentFileName returns the backup file name for the document with this SHA-256. The name is an HMAC, so someone
+// who can read the backup folder cannot test whether it contains a known document.
+func (k serverKey) documentFileName(hash string) string {
+	id := hex.EncodeToString(hmacSHA256(k.SigningSeed, "document "+hash)[:16])
 	return "documents/" + id[:2] + "/" + id + ".age"
 }
 
 // IsKeyUnconfirmed reports whether the recovery key is still in the data folder.
 func IsKeyUnconfirmed(dataDir string) bool {
-	_, err := os.Lstat(filepath.Join(dataDir, StateDir, pendingFile))
+	_, err := os.Lstat(filepath.Join(dataDir, StateDir, unconfirmedKeyFileName))
 	return err == nil
 }
 
-// PendingKey returns the recovery key of a data folder. It returns ErrConfirmed
-// after Confirm, and if no key has been created yet.
-func PendingKey(dataDir string) (*RecoveryKey, error) {
-	key, err := ReadKey(filepath.Join(dataDir, StateDir, pendingFile))
+// LoadUnconfirmedKey returns the recovery key of a data folder. It returns ErrKeyNotOnServer after Confirm, and if no
+// key has been created yet.
+func LoadUnconfirmedKey(dataDir string) (*RecoveryKey, error) {
+	key, err := ReadKey(filepath.Join(dataDir, StateDir, unconfirmedKeyFileName))
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, ErrConfirmed
+		return nil, ErrKeyNotOnServer
 	}
 	return key, err
 }
 
 // loadKey returns the current key. The error wraps fs.ErrNotExist if there is none.
 func loadKey(dataDir string) (key serverKey, err error) {
-	if pending, err := PendingKey(dataDir); err == nil {
+	if pending, err := LoadUnconfirmedKey(dataDir); err == nil {
 		return pending.serverKey(), nil
-	} else if !errors.Is(err, ErrConfirmed) {
+	} else if !errors.Is(err, ErrKeyNotOnServer) {
 		return key, err
 	}
-	path := filepath.Join(dataDir, StateDir, serverFile)
+	path := filepath.Join(dataDir, StateDir, serverKeyFileName)
 	text, err := os.ReadFile(path) //nolint:gosec // in the data folder
 	if err != nil {
 		return key, err
@@ -158,25 +161,27 @@ func loadKey(dataDir string) (key serverKey, err error) {
 	return saved.serverKey, nil
 }
 
-// savedKey adds a checksum, because backups signed with a corrupted seed would look
-// good to the server and be refused by restore.
+// savedKey is a serverKey with a checksum. Without the checksum, the server would not notice a corrupt signing seed,
+// and would sign backups that cannot be restored.
 type savedKey struct {
 	serverKey
 	Checksum string `json:"checksum"`
 }
 
-func (k serverKey) checksum() string { return hex.EncodeToString(mac(k.SigningSeed, k.Recipient)[:8]) }
+func (k serverKey) checksum() string {
+	return hex.EncodeToString(hmacSHA256(k.SigningSeed, k.Recipient)[:8])
+}
 
 func (k serverKey) save(dataDir string) error {
 	text, err := json.Marshal(savedKey{k, k.checksum()})
 	if err != nil {
 		return err
 	}
-	return saveState(dataDir, serverFile, text)
+	return saveState(dataDir, serverKeyFileName, text)
 }
 
-func (k *RecoveryKey) savePending(dataDir string) error {
-	return saveState(dataDir, pendingFile, []byte(k.identity.String()+"\n"))
+func (k *RecoveryKey) saveUnconfirmed(dataDir string) error {
+	return saveState(dataDir, unconfirmedKeyFileName, []byte(k.identity.String()+"\n"))
 }
 
 // EnsureKey creates a key pair if the data folder has none, and reports whether it did.
@@ -197,13 +202,12 @@ func currentKey(dataDir string) (serverKey, error) {
 	return loadKey(dataDir)
 }
 
-// ReplaceKey creates a new, unconfirmed key pair for all later backups. Existing
-// backups still need the previous key. It refuses while the current key is
-// unconfirmed, because it would destroy what may be the only copy.
+// ReplaceKey creates a new, unconfirmed key pair for all later backups. Existing backups still need the previous key.
+// ReplaceKey fails if the current key is unconfirmed, because the server may hold its only copy.
 func ReplaceKey(dataDir string) (*RecoveryKey, error) {
 	keyMu.Lock()
 	defer keyMu.Unlock()
-	if _, err := PendingKey(dataDir); err == nil {
+	if _, err := LoadUnconfirmedKey(dataDir); err == nil {
 		return nil, errors.New("the server still holds the current key: store it (backup-key show) and confirm that (backup-key confirm) first")
 	}
 	return createKey(dataDir)
@@ -213,7 +217,7 @@ func createKey(dataDir string) (*RecoveryKey, error) {
 	identity, err := age.GenerateX25519Identity()
 	key := &RecoveryKey{identity: identity, isUnconfirmed: true}
 	if err == nil {
-		err = key.savePending(dataDir)
+		err = key.saveUnconfirmed(dataDir)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("create the backup key: %w", err)
@@ -221,31 +225,31 @@ func createKey(dataDir string) (*RecoveryKey, error) {
 	return key, nil
 }
 
-// Confirm deletes the recovery key from the data folder. code must be at least the
-// last sheet.CodeLength characters of the key, which shows that the caller has the
-// current sheet. It returns ErrWrongCode or ErrConfirmed otherwise.
-func Confirm(dataDir, code string) error {
+// ConfirmKeyStored deletes the recovery key from the data folder. code must be at least the last
+// sheet.ConfirmationCodeLength characters of the key, which shows that the caller has the current sheet. It returns
+// ErrWrongCode or ErrKeyNotOnServer otherwise.
+func ConfirmKeyStored(dataDir, code string) error {
 	keyMu.Lock()
 	defer keyMu.Unlock()
-	key, err := PendingKey(dataDir)
+	key, err := LoadUnconfirmedKey(dataDir)
 	if err != nil {
 		return err
 	}
-	if code = normalize(code); len(code) < sheet.CodeLength || !strings.HasSuffix(key.identity.String(), code) {
+	if code = normalizeKeyText(code); len(code) < sheet.ConfirmationCodeLength || !strings.HasSuffix(key.identity.String(), code) {
 		return ErrWrongCode
 	}
 	if err := key.serverKey().save(dataDir); err != nil {
 		return fmt.Errorf("save the public backup key: %w", err)
 	}
-	if err := shred(filepath.Join(dataDir, StateDir, pendingFile)); err != nil {
+	if err := overwriteAndRemove(filepath.Join(dataDir, StateDir, unconfirmedKeyFileName)); err != nil {
 		return fmt.Errorf("delete the recovery key: %w", err)
 	}
 	return nil
 }
 
-// shred overwrites and removes a small file. It renames the file first, so that a
-// crash cannot leave a half-erased key under the real name.
-func shred(path string) error {
+// overwriteAndRemove overwrites and removes a small file. It renames the file first, so that a crash cannot leave a
+// half-erased key under the real name.
+func overwriteAndRemove(path string) error {
 	renamed := path + ".deleted"
 	if err := os.Rename(path, renamed); err != nil {
 		return err
@@ -272,13 +276,13 @@ func saveState(dataDir, name string, content []byte) error {
 		return err
 	}
 	path := filepath.Join(dir, name)
-	part, err := writePart(path, writeBytes(content))
+	part, err := writeTempFile(path, writeBytes(content))
 	if err != nil {
 		return err
 	}
 	// A running server must never see a file that only root can read.
-	if err := chownLike(dataDir, dir); err != nil {
+	if err := chownToDataDirOwner(dataDir, dir); err != nil {
 		return errors.Join(err, os.Remove(part))
 	}
-	return commitPart(part, path)
+	return commitTempFile(part, path)
 }

@@ -14,12 +14,12 @@ import (
 	"phonghop/server/internal/store/sqlite"
 )
 
-// The old format is an unencrypted, unsigned ZIP archive of the data folder's files,
-// plus legacySums in the format of sha256sum. It is only read.
-const legacySums = "SHA256SUMS"
+// legacyChecksumFileName is the checksum file, in sha256sum format, of an old backup. Old backups are unencrypted,
+// unsigned ZIP archives of the data folder. They can be read but are no longer written.
+const legacyChecksumFileName = "SHA256SUMS"
 
 func isLegacy(z fs.FS) bool {
-	_, err := fs.Stat(z, legacySums)
+	_, err := fs.Stat(z, legacyChecksumFileName)
 	return err == nil
 }
 
@@ -38,12 +38,12 @@ func extractLegacy(ctx context.Context, z *zip.Reader, out extractTarget) error 
 		return err
 	}
 	for _, f := range z.File {
-		if f.Name == legacySums {
+		if f.Name == legacyChecksumFileName {
 			continue
 		}
 		sum, listed := want[f.Name]
 		isDocument := documentPathPattern.MatchString(f.Name)
-		if !listed || !isDocument && !inSnapshot(f.Name) {
+		if !listed || !isDocument && !belongsInSnapshot(f.Name) {
 			return fmt.Errorf("%w: unexpected file %q", ErrDamaged, f.Name)
 		}
 		delete(want, f.Name)
@@ -58,7 +58,7 @@ func extractLegacy(ctx context.Context, z *zip.Reader, out extractTarget) error 
 }
 
 func readLegacySums(z *zip.Reader) (map[string]string, error) {
-	f, err := z.Open(legacySums)
+	f, err := z.Open(legacyChecksumFileName)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrDamaged, err)
 	}
@@ -68,7 +68,7 @@ func readLegacySums(z *zip.Reader) (map[string]string, error) {
 	for lines.Scan() {
 		sum, name, ok := strings.Cut(lines.Text(), "  ")
 		if !ok {
-			return nil, fmt.Errorf("%w: cannot parse %s", ErrDamaged, legacySums)
+			return nil, fmt.Errorf("%w: cannot parse %s", ErrDamaged, legacyChecksumFileName)
 		}
 		sums[name] = sum
 	}
@@ -87,7 +87,7 @@ func extractLegacyFile(ctx context.Context, f *zip.File, want string, out extrac
 		return fmt.Errorf("%w: %s: %w", ErrDamaged, f.Name, err)
 	}
 	defer func() { _ = in.Close() }()
-	sum := newDigest()
+	sum := newHashingWriter()
 	err = out.copy(f.Name, io.TeeReader(contextReader{ctx, in}, sum))
 	if isCorruptZIP(err) || errors.As(err, new(flate.CorruptInputError)) || err == nil && sum.sum() != want {
 		return fmt.Errorf("%w: %s has changed", ErrDamaged, f.Name)

@@ -25,13 +25,14 @@ var (
 	documentFilePattern = regexp.MustCompile(`^documents/[0-9a-f]{2}/[0-9a-f]{32}\.age$`)
 )
 
-// manifestHeader is the part of a manifest that stays small.
+// manifestHeader is a manifest without its list of documents.
 type manifestHeader struct {
 	FormatVersion int    `json:"format"`
 	Name          string `json:"name"`             // name of the manifest file, without its suffix
 	RoomID        string `json:"room"`             // the room's random ID
 	Series        string `json:"series,omitempty"` // the directory name; empty for a single file
-	// Seq orders the backups of a series. Created does not, because clocks jump.
+	// Seq is the number of the backup within its series. Created cannot be used for ordering, because the clock may be
+	// changed.
 	Seq             uint64    `json:"seq,omitempty"`
 	Created         time.Time `json:"created"`
 	SignerPublicKey string    `json:"signer"` // Ed25519 public key, hex
@@ -56,7 +57,7 @@ type fileInfo struct {
 
 // sign returns the contents of the manifest file.
 func (m *manifest) sign(key serverKey) ([]byte, error) {
-	m.FormatVersion, m.SignerPublicKey = formatVersion, key.signer()
+	m.FormatVersion, m.SignerPublicKey = formatVersion, key.signerPublicKeyHex()
 	body, err := json.MarshalIndent(m, "", " ")
 	if err != nil {
 		return nil, err

@@ -15,17 +15,17 @@ import (
 type Backup struct {
 	Path   string // path of the manifest or archive
 	RoomID string // the room's ID; for the old format it is set by Verify
-	// Created is when the backup was started. The old format does not record that:
-	// Verify sets it to the time of the last event.
+	// Created is when the backup was started. The old format does not store this time, so Verify sets it to the time of
+	// the last event.
 	Created time.Time
 	// KeyID is printed on the matching recovery sheet. It is empty for the old,
 	// unencrypted format.
 	KeyID string
 
-	// SkipDamaged makes Verify and Restore leave out documents of an encrypted backup
-	// that cannot be read, instead of failing. They are then listed in Skipped.
-	SkipDamaged bool
-	Skipped     []string
+	// SkipDamagedDocuments makes Verify and Restore leave out documents of an encrypted backup that cannot be read,
+	// instead of failing. They are then listed in Skipped.
+	SkipDamagedDocuments bool
+	SkippedDocuments     []string
 
 	manifest *manifest // nil for the old format
 	key      *RecoveryKey
@@ -78,8 +78,8 @@ func (b *Backup) load() (err error) {
 		return err
 	}
 	b.RoomID, b.Created, b.KeyID = b.manifest.RoomID, b.manifest.Created, keyID(b.manifest.SignerPublicKey)
-	if b.key != nil && b.key.serverKey().signer() != b.manifest.SignerPublicKey {
-		return fmt.Errorf("%w: it names the key %s, and this key is %s", ErrWrongKey, b.KeyID, keyID(b.key.serverKey().signer()))
+	if b.key != nil && b.key.serverKey().signerPublicKeyHex() != b.manifest.SignerPublicKey {
+		return fmt.Errorf("%w: it names the key %s, and this key is %s", ErrWrongKey, b.KeyID, keyID(b.key.serverKey().signerPublicKeyHex()))
 	}
 	return nil
 }
@@ -96,7 +96,7 @@ func (b *Backup) Close() error {
 func findNewest(dir string, key *RecoveryKey) (string, error) {
 	signer := ""
 	if key != nil {
-		signer = key.serverKey().signer()
+		signer = key.serverKey().signerPublicKeyHex()
 	}
 	if m := newestManifest(os.DirFS(dir), signer); m != nil {
 		return filepath.Join(dir, m.Name+manifestSuffix), nil

@@ -6,8 +6,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// dropCache evicts a synced file from the page cache, so that reading it back tests
-// the disk and not memory.
-func dropCache(f *os.File) {
+// evictFromPageCache evicts a synced file from the page cache, so that reading it back tests the disk and not memory.
+func evictFromPageCache(f *os.File) {
 	_ = unix.Fadvise(int(f.Fd()), 0, 0, unix.FADV_DONTNEED) //nolint:gosec // a descriptor is a small number; this is only a hint
 }

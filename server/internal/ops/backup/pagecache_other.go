@@ -4,5 +4,5 @@ package backup
 
 import "os"
 
-// dropCache does nothing: reading a file back may be served from memory here.
-func dropCache(*os.File) {}
+// evictFromPageCache does nothing: reading a file back may be served from memory here.
+func evictFromPageCache(*os.File) {}

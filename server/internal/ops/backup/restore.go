@@ -21,16 +21,16 @@ import (
 	"phonghop/server/internal/store/sqlite/ballots"
 )
 
-// restoredFiles lists what Restore puts into a data folder. The database comes last, because a folder without it has
-// no room.
+// restoredFiles lists the files and directories that Restore puts into a data folder. The database is last, so that the
+// folder counts as empty until the restore is complete.
 var restoredFiles = []string{"documents", "tls", StateDir, ballots.FileName, sqlite.FileName}
 
-// journalFiles lists the files that SQLite would apply to the restored databases, although they belong to earlier
-// ones.
+// journalFiles lists SQLite's journal files. SQLite would apply a journal left by an earlier database to the restored
+// database.
 var journalFiles = []string{sqlite.FileName + "-wal", sqlite.FileName + "-journal", ballots.FileName + "-journal"}
 
-// CheckEmpty returns an error that wraps ErrExists if Restore would refuse the folder.
-func CheckEmpty(dataDir string) error {
+// CheckDataDirEmpty returns an error that wraps ErrExists if Restore would refuse the folder.
+func CheckDataDirEmpty(dataDir string) error {
 	for _, name := range slices.Concat(restoredFiles, journalFiles) {
 		if _, err := os.Lstat(filepath.Join(dataDir, name)); err == nil {
 			return fmt.Errorf("%s in %s: %w", name, dataDir, ErrExists)
@@ -48,7 +48,7 @@ func (b *Backup) Verify(ctx context.Context) error {
 	}
 	return b.withExtracted(ctx, true, func(dir string) error {
 		db := filepath.Join(dir, sqlite.FileName)
-		if err := sqlite.Check(ctx, db); err != nil {
+		if err := sqlite.CheckFileIntegrity(ctx, db); err != nil {
 			return err
 		}
 		contents, err := sqlite.Inspect(ctx, db)
@@ -59,9 +59,9 @@ func (b *Backup) Verify(ctx context.Context) error {
 	})
 }
 
-// WithFolder extracts the whole backup, unchanged, into the system's temporary
-// directory, calls use with that data folder, and removes it.
-func (b *Backup) WithFolder(ctx context.Context, use func(dir string) error) error {
+// WithExtractedDataDir extracts the whole backup, unchanged, into the system's temporary directory, calls use with
+// that data folder, and removes it.
+func (b *Backup) WithExtractedDataDir(ctx context.Context, use func(dir string) error) error {
 	return b.withExtracted(ctx, false, use)
 }
 
@@ -77,10 +77,10 @@ func (b *Backup) withExtracted(ctx context.Context, databaseOnly bool, use func(
 	return use(temp)
 }
 
-// Restore copies the backup into a data folder that has no room, and ends all sign-ins.
-// Later backups use the same recovery key. After an error the folder still has no room.
+// Restore copies the backup into a data folder that has no database yet, and signs all users out. Later backups use the
+// same recovery key. After an error, the folder still has no database.
 func (b *Backup) Restore(ctx context.Context, dataDir string) (err error) {
-	if err := CheckEmpty(dataDir); err != nil {
+	if err := CheckDataDirEmpty(dataDir); err != nil {
 		return err
 	}
 	if err := os.MkdirAll(dataDir, 0o700); err != nil {
@@ -94,7 +94,8 @@ func (b *Backup) Restore(ctx context.Context, dataDir string) (err error) {
 	if err := b.extract(ctx, extractTarget{dir: temp}); err != nil {
 		return err
 	}
-	// Opening checks and migrates the database, and starts a new epoch.
+	// Opening the database checks and migrates it. It also starts a new epoch (history ID), which tells clients that
+	// the history has changed.
 	db, err := sqlite.Open(ctx, temp)
 	if err != nil {
 		return err
@@ -102,7 +103,7 @@ func (b *Backup) Restore(ctx context.Context, dataDir string) (err error) {
 	if err := errors.Join(db.RevokeAllSessions(ctx), db.Close(), b.saveKey(temp)); err != nil {
 		return err
 	}
-	if err := chownLike(dataDir, temp); err != nil {
+	if err := chownToDataDirOwner(dataDir, temp); err != nil {
 		return fmt.Errorf("give the files to the owner of the data folder: %w", err)
 	}
 	return moveInto(temp, dataDir)
@@ -113,7 +114,7 @@ func (b *Backup) saveKey(dataDir string) error {
 	case b.manifest == nil:
 		return nil // the first start creates one
 	case b.key.isUnconfirmed:
-		return b.key.savePending(dataDir)
+		return b.key.saveUnconfirmed(dataDir)
 	}
 	return b.key.serverKey().save(dataDir)
 }
@@ -146,7 +147,7 @@ func (o extractTarget) copy(name string, r io.Reader) error {
 		return err
 	}
 	path := filepath.Join(o.dir, filepath.FromSlash(name))
-	if err := mkdirBelow(o.dir, filepath.Dir(path)); err != nil {
+	if err := mkdirAllBelowRoot(o.dir, filepath.Dir(path)); err != nil {
 		return err
 	}
 	return writeAtomic(path, func(w io.Writer) error {
@@ -162,8 +163,8 @@ func (b *Backup) extract(ctx context.Context, out extractTarget) error {
 	if b.key == nil {
 		return ErrKeyRequired
 	}
-	// Anyone with the public key can encrypt, so nothing is unpacked before the signed
-	// hash has been compared. The second comparison catches a change in between.
+	// Anyone with the public key can create an encrypted file, so the signed hash is checked before anything is
+	// unpacked. It is checked again during unpacking, in case the file changes in between.
 	if err := readVerified(ctx, b.fsys, b.manifest.Snapshot, nil); err != nil {
 		return err
 	}
@@ -171,10 +172,10 @@ func (b *Backup) extract(ctx context.Context, out extractTarget) error {
 	if err != nil {
 		return err
 	}
-	b.Skipped = nil
+	b.SkippedDocuments = nil
 	for _, f := range b.manifest.Documents {
-		if err := b.extractDocument(ctx, f.Name, out); errors.Is(err, ErrDocumentDamaged) && b.SkipDamaged && ctx.Err() == nil {
-			b.Skipped = append(b.Skipped, f.Name)
+		if err := b.extractDocument(ctx, f.Name, out); errors.Is(err, ErrDocumentDamaged) && b.SkipDamagedDocuments && ctx.Err() == nil {
+			b.SkippedDocuments = append(b.SkippedDocuments, f.Name)
 		} else if err != nil {
 			return cmp.Or(ctx.Err(), err)
 		}
@@ -199,7 +200,7 @@ func (b *Backup) extractSnapshot(r io.Reader, out extractTarget) error {
 		} else if err != nil {
 			return err
 		}
-		if h.Typeflag != tar.TypeReg || !inSnapshot(h.Name) {
+		if h.Typeflag != tar.TypeReg || !belongsInSnapshot(h.Name) {
 			return fmt.Errorf("%w: unexpected file %q", ErrDamaged, h.Name)
 		}
 		if err := out.copy(h.Name, archive); err != nil {
@@ -208,8 +209,8 @@ func (b *Backup) extractSnapshot(r io.Reader, out extractTarget) error {
 	}
 }
 
-// extractDocument authenticates a document by its keyed name, not by the hash in the
-// manifest: a damaged file may have been encrypted again since, with another result.
+// extractDocument extracts a document and authenticates it by its file name, which is an HMAC of its hash. The hash in
+// the manifest can be outdated, because a later backup may have replaced a damaged file with a newly encrypted one.
 func (b *Backup) extractDocument(ctx context.Context, name string, out extractTarget) error {
 	damaged := func(err error) error { return fmt.Errorf("%w: %w: %s: %w", ErrDamaged, ErrDocumentDamaged, name, err) }
 	f, err := b.fsys.Open(name)
@@ -222,23 +223,23 @@ func (b *Backup) extractDocument(ctx context.Context, name string, out extractTa
 		return damaged(err)
 	}
 	const staged = "document"
-	sum := newDigest()
+	sum := newHashingWriter()
 	if err := out.copy(staged, io.TeeReader(sourceReader{plain}, sum)); errors.Is(err, errSourceDamaged) {
 		return damaged(errors.New("it is truncated or corrupt"))
 	} else if err != nil {
 		return err
 	}
-	if b.key.serverKey().documentName(sum.sum()) != name {
+	if b.key.serverKey().documentFileName(sum.sum()) != name {
 		return damaged(errors.New("it has other content"))
 	}
 	if out.databaseOnly {
 		return nil
 	}
 	path := pathOfDocument(out.dir, sum.sum())
-	if err := mkdirBelow(out.dir, filepath.Dir(path)); err != nil {
+	if err := mkdirAllBelowRoot(out.dir, filepath.Dir(path)); err != nil {
 		return err
 	}
-	return commitPart(filepath.Join(out.dir, staged), path)
+	return commitTempFile(filepath.Join(out.dir, staged), path)
 }
 
 func (b *Backup) verifyHashes(ctx context.Context) error {

@@ -24,16 +24,16 @@ import (
 
 func TestRestoreRoundTrip(t *testing.T) {
 	r := newRoom(t)
-	file, report := r.writeFile()
-	if report.DocumentCount != 1 || report.VoteWasOpen || len(report.DamagedHashes) > 0 {
+	file, report := r.writeBackupFile()
+	if report.DocumentCount != 1 || report.SecretVoteWasOpen || len(report.DamagedHashes) > 0 {
 		t.Errorf("report: %+v", report)
 	}
 	r.appendEvents(1)
-	if _, err := WriteFile(t.Context(), r.data, file); !errors.Is(err, ErrExists) {
+	if _, err := WriteFile(t.Context(), r.dataDir, file); !errors.Is(err, ErrExists) {
 		t.Errorf("writing over a backup: %v", err)
 	}
 	b := must(Open(file, r.key))
-	if err := errors.Join(b.Restore(t.Context(), r.data), b.Close()); !errors.Is(err, ErrExists) {
+	if err := errors.Join(b.Restore(t.Context(), r.dataDir), b.Close()); !errors.Is(err, ErrExists) {
 		t.Errorf("restoring over a room: %v", err)
 	}
 	restoredRoom := r.restore(file)
@@ -41,21 +41,21 @@ func TestRestoreRoundTrip(t *testing.T) {
 	if restoredRoom.countEvents() != 1 || must(restoredRoom.db.Log().Epoch(t.Context())) == must(r.db.Log().Epoch(t.Context())) {
 		t.Errorf("%d events, or the epoch did not change", restoredRoom.countEvents())
 	}
-	files := readTree(t, restoredRoom.data)
+	files := readTree(t, restoredRoom.dataDir)
 	if string(files["tls/authority.pem"]) != tlsKey || string(files["authorities/Ban Cơ yếu.cer"]) != "a trusted root" {
 		t.Error("the room's key or its trusted roots are missing")
 	}
-	if IsKeyUnconfirmed(restoredRoom.data) {
+	if IsKeyUnconfirmed(restoredRoom.dataDir) {
 		t.Error("the restored server holds the recovery key")
 	}
-	again, _ := restoredRoom.writeFile()
+	again, _ := restoredRoom.writeBackupFile()
 	r.restore(again).wantDocument() // the same sheet opens later backups
 }
 
 // SQLite would apply a leftover journal to the restored database.
 func TestRestoreRefusesLeftoverJournals(t *testing.T) {
 	r := newRoom(t)
-	file, _ := r.writeFile()
+	file, _ := r.writeBackupFile()
 	for _, name := range []string{sqlite.FileName + "-wal", sqlite.FileName + "-journal", ballots.FileName + "-journal"} {
 		data := t.TempDir()
 		writeTestFile(t, filepath.Join(data, name), "pages of another database")
@@ -68,20 +68,20 @@ func TestRestoreRefusesLeftoverJournals(t *testing.T) {
 
 func TestBackupReportsMissingDocuments(t *testing.T) {
 	r := newRoom(t)
-	if _, report := r.writeFile(); report.MissingDocuments != 0 {
+	if _, report := r.writeBackupFile(); report.MissingDocuments != 0 {
 		t.Errorf("with all documents: %+v", report)
 	}
-	noErr(t, os.Remove(pathOfDocument(r.data, r.documentHash)))
-	if _, report := r.writeFile(); report.MissingDocuments != 1 {
+	noErr(t, os.Remove(pathOfDocument(r.dataDir, r.documentHash)))
+	if _, report := r.writeBackupFile(); report.MissingDocuments != 1 {
 		t.Errorf("with a lost document: %+v", report)
 	}
 }
 
 func TestRestoreKeepsOrdersToWipeALostDevice(t *testing.T) {
 	r := newRoom(t)
-	sqlitetest.Alter(t, r.data, `INSERT INTO session (token, name, person, device, device_name, shared, started, expires, wipe)
+	sqlitetest.Alter(t, r.dataDir, `INSERT INTO session (token, name, person, device, device_name, shared, started, expires, wipe)
 		VALUES (randomblob(32), 'a', 'p', 'in use', '', 0, 1, 1e15, ''), (randomblob(32), 'b', 'p', 'lost', '', 0, 1, 1e15, 'all')`)
-	file, _ := r.writeFile()
+	file, _ := r.writeBackupFile()
 	if left := must(r.restore(file).db.Accounts().Sessions(t.Context(), "p")); len(left) != 1 || left[0].PendingWipe != "all" {
 		t.Errorf("sessions after the restore: %+v", left)
 	}
@@ -89,10 +89,10 @@ func TestRestoreKeepsOrdersToWipeALostDevice(t *testing.T) {
 
 func TestBackupsContainNoPlaintext(t *testing.T) {
 	r := newRoom(t)
-	r.key = must(ReplaceKey(r.data)) // unconfirmed, so it is in the data folder
+	r.key = must(ReplaceKey(r.dataDir)) // unconfirmed, so it is in the data folder
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
-	file, _ := r.writeFile()
+	file, _ := r.writeBackupFile()
 	stored := readTree(t, s.BackupDir)
 	stored["manual"] = must(os.ReadFile(file))
 	for name, content := range stored {
@@ -104,7 +104,7 @@ func TestBackupsContainNoPlaintext(t *testing.T) {
 	}
 	secret := r.key.identity.String()
 	r.key = must(ParseKey(secret))
-	for name, content := range readTree(t, r.restore(s.BackupDir).data) {
+	for name, content := range readTree(t, r.restore(s.BackupDir).dataDir) {
 		if bytes.Contains(content, []byte(secret)) {
 			t.Errorf("the backup brought the recovery key back in %s", name)
 		}
@@ -123,7 +123,7 @@ func TestManualRecoveryWithAge(t *testing.T) {
 	r.upload(randomBytes(200<<10), 1)
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
-	file, _ := r.writeFile()
+	file, _ := r.writeBackupFile()
 	unzipped, z := t.TempDir(), must(zip.OpenReader(file))
 	noErr(t, errors.Join(os.CopyFS(unzipped, z), z.Close()))
 	key := filepath.Join(t.TempDir(), "key.txt")
@@ -147,22 +147,22 @@ func TestManualRecoveryWithAge(t *testing.T) {
 func TestOpenVoteIsLeftOut(t *testing.T) {
 	r := newRoom(t)
 	for _, vote := range []string{"m/i/closed", "m/i/open"} {
-		must(r.boxes.Create(t.Context(), ballotbox.Box{Vote: vote, PrivateKey: []byte("private key of " + vote), PublicKey: []byte("q")}))
-		noErr(t, r.boxes.Allocate(t.Context(), vote, []byte("{}"), 1, 5))
+		must(r.ballotStore.Create(t.Context(), ballotbox.Box{Vote: vote, PrivateKey: []byte("private key of " + vote), PublicKey: []byte("q")}))
+		noErr(t, r.ballotStore.Allocate(t.Context(), vote, []byte("{}"), 1, 5))
 	}
-	must(r.boxes.Seal(t.Context(), "m/i/closed"))
+	must(r.ballotStore.Seal(t.Context(), "m/i/closed"))
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, false)
-	file, report := r.writeFile()
-	if !report.VoteWasOpen {
+	file, report := r.writeBackupFile()
+	if !report.SecretVoteWasOpen {
 		t.Error("the report does not mention the vote")
 	}
 	for _, path := range []string{file, s.BackupDir} {
 		restoredRoom := r.restore(path)
-		if bytes.Contains(readTree(t, restoredRoom.data)[ballots.FileName], []byte("m/i/open")) {
+		if bytes.Contains(readTree(t, restoredRoom.dataDir)[ballots.FileName], []byte("m/i/open")) {
 			t.Errorf("%s has the open vote", path)
 		}
-		if closed := must(restoredRoom.boxes.ClosedVotes(t.Context())); !slices.Equal(closed, []string{"m/i/closed"}) {
+		if closed := must(restoredRoom.ballotStore.ClosedVotes(t.Context())); !slices.Equal(closed, []string{"m/i/closed"}) {
 			t.Errorf("%s has the closed votes %q", path, closed)
 		}
 	}
@@ -171,10 +171,10 @@ func TestOpenVoteIsLeftOut(t *testing.T) {
 func TestDamagedSourceFilesDoNotPreventABackup(t *testing.T) {
 	r := newRoom(t)
 	bad := r.upload([]byte("another document"), 1)
-	flipByte(t, pathOfDocument(r.data, bad), false)
-	noErr(t, r.boxes.Close())
-	writeTestFile(t, filepath.Join(r.data, ballots.FileName), strings.Repeat("not a database ", 1000))
-	file, report := r.writeFile()
+	flipByte(t, pathOfDocument(r.dataDir, bad), false)
+	noErr(t, r.ballotStore.Close())
+	writeTestFile(t, filepath.Join(r.dataDir, ballots.FileName), strings.Repeat("not a database ", 1000))
+	file, report := r.writeBackupFile()
 	if !slices.Equal(report.DamagedHashes, []string{bad}) || !report.BallotsDamaged {
 		t.Errorf("report: %+v", report)
 	}
@@ -210,7 +210,7 @@ func TestDamagedOrForgedBackupsAreRefused(t *testing.T) {
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
 	key, name := r.key.serverKey(), s.series.state.LastBackupName
-	doc, manifestFile := key.documentName(large), name+manifestSuffix
+	doc, manifestFile := key.documentFileName(large), name+manifestSuffix
 	foreignKey := must(createKey(t.TempDir())).serverKey()
 	resign := func(signingKey serverKey, change func(*manifest)) func() {
 		return func() {
@@ -252,7 +252,7 @@ func TestDamagedOrForgedBackupsAreRefused(t *testing.T) {
 
 func TestDamagedArchivesAreRefused(t *testing.T) {
 	r := newRoom(t)
-	file, _ := r.writeFile()
+	file, _ := r.writeBackupFile()
 	archive, legacy := string(must(os.ReadFile(file))), string(r.legacyArchive())
 	for caseName, content := range map[string]string{
 		"truncated": archive[:len(archive)/2], "empty": "", "not an archive": "a letter",
@@ -271,15 +271,15 @@ func TestDamagedArchivesAreRefused(t *testing.T) {
 
 func TestSkipDamagedRestoresTheRest(t *testing.T) {
 	r := newRoom(t)
-	lost := r.key.serverKey().documentName(r.upload([]byte("another document"), 1))
+	lost := r.key.serverKey().documentFileName(r.upload([]byte("another document"), 1))
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
 	flipByte(t, filepath.Join(s.series.dir(), lost), true)
 	b, data := must(Open(s.BackupDir, r.key)), t.TempDir()
-	b.SkipDamaged = true
+	b.SkipDamagedDocuments = true
 	noErr(t, b.Restore(t.Context(), data))
-	if got := must(listDocuments(data)); !slices.Equal(got, []string{r.documentHash}) || !slices.Equal(b.Skipped, []string{lost}) {
-		t.Errorf("restored %q, skipped %q", got, b.Skipped)
+	if got := must(listDocuments(data)); !slices.Equal(got, []string{r.documentHash}) || !slices.Equal(b.SkippedDocuments, []string{lost}) {
+		t.Errorf("restored %q, skipped %q", got, b.SkippedDocuments)
 	}
 }
 
@@ -297,7 +297,7 @@ func legacyArchive(files map[string][]byte) []byte {
 
 func (r *testRoom) legacyArchive() []byte {
 	db := filepath.Join(r.t.TempDir(), "copy")
-	noErr(r.t, sqlite.Copy(r.t.Context(), r.data, db))
+	noErr(r.t, sqlite.Copy(r.t.Context(), r.dataDir, db))
 	return legacyArchive(map[string][]byte{
 		sqlite.FileName: must(os.ReadFile(db)), "tls/authority.pem": []byte(tlsKey), "documents/" + r.documentHash[:2] + "/" + r.documentHash: []byte(documentText),
 	})
@@ -307,7 +307,7 @@ func TestLegacyFormatIsRestoredAndListed(t *testing.T) {
 	r, folder := newRoom(t), t.TempDir()
 	legacy := filepath.Join(folder, "phonghop-2026-11-20-0100.backup")
 	writeTestFile(t, legacy, string(r.legacyArchive()))
-	must(WriteFile(t.Context(), r.data, filepath.Join(folder, "phonghop-new.backup")))
+	must(WriteFile(t.Context(), r.dataDir, filepath.Join(folder, "phonghop-new.backup")))
 	if got := ListUnencrypted(folder); !slices.Equal(got, []string{legacy}) {
 		t.Errorf("Unencrypted = %q", got)
 	}
@@ -332,30 +332,30 @@ func TestKeyLifecycle(t *testing.T) {
 	if !must(EnsureKey(data)) || must(EnsureKey(data)) || !IsKeyUnconfirmed(data) {
 		t.Fatal("want exactly one new, unconfirmed key")
 	}
-	key := must(PendingKey(data))
+	key := must(LoadUnconfirmedKey(data))
 	secret := key.identity.String()
 	if _, err := ReplaceKey(data); err == nil {
 		t.Error("the only copy of the key was replaced")
 	}
 	for _, code := range []string{"", secret[len(secret)-5:], "BBBBBB"} {
-		if err := Confirm(data, code); !errors.Is(err, ErrWrongCode) {
+		if err := ConfirmKeyStored(data, code); !errors.Is(err, ErrWrongCode) {
 			t.Errorf("Confirm(%q) = %v", code, err)
 		}
 	}
-	noErr(t, Confirm(data, " "+strings.ToLower(secret[len(secret)-6:])))
+	noErr(t, ConfirmKeyStored(data, " "+strings.ToLower(secret[len(secret)-6:])))
 	for name, content := range readTree(t, data) {
 		if bytes.Contains(content, []byte(secret[16:40])) {
 			t.Errorf("%s still has the key", name)
 		}
 	}
-	if _, err := PendingKey(data); !errors.Is(err, ErrConfirmed) || must(EnsureKey(data)) || must(loadKey(data)).signer() != key.serverKey().signer() {
+	if _, err := LoadUnconfirmedKey(data); !errors.Is(err, ErrKeyNotOnServer) || must(EnsureKey(data)) || must(loadKey(data)).signerPublicKeyHex() != key.serverKey().signerPublicKeyHex() {
 		t.Errorf("after Confirm: %v, or the key has changed", err)
 	}
 	printed := regexp.MustCompile(`(?s)<pre>(.*?)</pre>`).FindStringSubmatch(string(must(key.Sheet("R").HTML())))[1]
 	if typed, err := ParseKey(strings.ReplaceAll(strings.ToLower(printed), "0", "o")); err != nil || typed.identity.String() != secret {
 		t.Errorf("the key as printed does not parse: %v", err)
 	}
-	path := filepath.Join(data, StateDir, serverFile)
+	path := filepath.Join(data, StateDir, serverKeyFileName)
 	writeTestFile(t, path, strings.Replace(string(must(os.ReadFile(path))), `"age1`, `"age2`, 1))
 	if _, err := EnsureKey(data); err == nil {
 		t.Error("a corrupt server key is accepted")

@@ -17,24 +17,24 @@ import (
 )
 
 const (
-	pollInterval    = 2 * time.Second
-	sittingInterval = 15 * time.Minute
+	pollInterval          = 2 * time.Second
+	intervalDuringSitting = 15 * time.Minute
 	// dailyInterval is less than a day, so that a machine that runs only in office
 	// hours makes a backup every day.
 	dailyInterval = 23 * time.Hour
 	checkInterval = time.Hour // between checks that the newest backup is still intact
 	retryInterval = 5 * time.Minute
-	// startDelay lets devices reconnect before a backup competes for the disk. It is
-	// skipped once maxShortRuns runs in a row have ended before their first check.
-	startDelay   = time.Minute
-	maxShortRuns = 2
-	stallTimeout = 10 * time.Minute // without any file being finished
-	lateGrace    = 30 * time.Minute // after a start or a clock jump, before Late is reported
+	// startDelay postpones the first backup, so that devices can reconnect before the backup loads the disk. There is
+	// no delay if the server has stopped maxRunsWithoutCheck times in a row before its first backup check.
+	startDelay            = time.Minute
+	maxRunsWithoutCheck   = 2
+	stallTimeout          = 10 * time.Minute // without any file being finished
+	lateBackupGracePeriod = 30 * time.Minute // after a start or a clock jump, before Late is reported
 
-	// On a full disk, up to evictOnFull old backups are deleted to make space, once
-	// per outage, and never the newest keepOnFull.
-	evictOnFull = 2
-	keepOnFull  = 3
+	// If the disk is full, up to maxEvictedOnFullDisk old backups are deleted, once until a backup succeeds again. The
+	// newest minKeptOnFullDisk backups are never deleted.
+	maxEvictedOnFullDisk = 2
+	minKeptOnFullDisk    = 3
 )
 
 // Scheduler backs up a data folder once a day, at every break and close of a
@@ -49,32 +49,32 @@ type Scheduler struct {
 	// SittingStatus reports whether a sitting is in progress, and a counter that changes at every break, adjournment
 	// and close. It must not block. It may be nil.
 	SittingStatus func() (active bool, breaks uint64)
-	// OnChange is called when the Problem or the result of Unconfirmed changes. It may be nil.
+	// OnChange is called when the Problem or the result of IsKeyUnconfirmed changes. It may be nil.
 	OnChange func()
 	// OnDamaged is called for each document found corrupt in the data folder. It may be nil.
 	OnDamaged func(hash string)
 
-	// Replaced in tests.
+	// Tests replace these functions.
 	wallClock   func() time.Time
 	deviceOf    func(path string) (uint64, bool)
 	beforeWrite func() error
 
-	// Owned by the worker goroutine. These times use the monotonic clock.
+	// Only the worker goroutine uses these fields. The times use the monotonic clock.
 	series            backupSeries
 	lastBreakCount    uint64
 	sittingActive     bool
 	backupDue         bool // a backup is needed now
-	hasEvictedBackups bool // see evictOnFull
-	notBefore         time.Time
+	hasEvictedBackups bool // see maxEvictedOnFullDisk
+	nextAttemptAt     time.Time
 	nextCheck         time.Time
 	nextSittingBackup time.Time // time of the next backup within a sitting
 	rejectedManifests []string  // invalid manifests that were already logged
 
-	mu           sync.Mutex
-	lastBackup   time.Time // time of the newest verified backup, by the wall clock
-	lastErr      error     // error of the last attempt
-	lastProgress time.Time // zero while the worker is idle
-	lateAfter    time.Time // zero while the backups are not overdue
+	mu              sync.Mutex
+	lastBackup      time.Time // time of the newest verified backup, by the wall clock
+	lastErr         error     // error of the last attempt
+	lastProgress    time.Time // zero while the worker is idle
+	backupLateAfter time.Time // zero while the backups are not overdue
 }
 
 func (s *Scheduler) now() time.Time {
@@ -91,9 +91,9 @@ func (s *Scheduler) Status() (last time.Time, problem Problem) {
 	defer s.mu.Unlock()
 	switch {
 	case !s.lastProgress.IsZero() && time.Since(s.lastProgress) > stallTimeout:
-		return s.lastBackup, Stalled
-	case s.lastErr == nil && !s.lateAfter.IsZero() && !time.Now().Before(s.lateAfter) && Overdue(s.lastBackup, s.now()):
-		return s.lastBackup, Late
+		return s.lastBackup, ProblemStalled
+	case s.lastErr == nil && !s.backupLateAfter.IsZero() && !time.Now().Before(s.backupLateAfter) && IsOverdue(s.lastBackup, s.now()):
+		return s.lastBackup, ProblemLate
 	}
 	return s.lastBackup, classifyProblem(s.lastErr)
 }
@@ -104,7 +104,7 @@ func (s *Scheduler) Run(ctx context.Context) {
 	var worker sync.WaitGroup
 	defer worker.Wait()
 	worker.Go(func() {
-		s.attempt(ctx, s.start)
+		s.runAndRecordResult(ctx, s.start)
 		runPeriodically(ctx, func() { s.runDueWork(ctx) })
 	})
 	// Problems are reported from this goroutine, because the worker may hang.
@@ -112,7 +112,7 @@ func (s *Scheduler) Run(ctx context.Context) {
 	runPeriodically(ctx, func() {
 		problem, err := s.updateLateness()
 		if problem != reported && problem != OK {
-			s.Log.Error("backups are not being made; meetings continue", "problem", string(problem), "folder", s.BackupDir, "do", remedies[problem], "err", err)
+			s.Log.Error("backups are not being made; meetings continue", "problem", string(problem), "folder", s.BackupDir, "do", adviceByProblem[problem], "err", err)
 		}
 		if now := IsKeyUnconfirmed(s.DataDir); problem != reported || now != unconfirmed {
 			if reported, unconfirmed = problem, now; s.OnChange != nil {
@@ -135,13 +135,14 @@ func runPeriodically(ctx context.Context, do func()) {
 	}
 }
 
-// updateLateness starts or ends the grace period for Late, and returns the current problem.
+// updateLateness returns the current problem. It also starts or ends the grace period after which an overdue backup is
+// reported as late.
 func (s *Scheduler) updateLateness() (Problem, error) {
 	s.mu.Lock()
-	if !Overdue(s.lastBackup, s.now()) {
-		s.lateAfter = time.Time{}
-	} else if s.lateAfter.IsZero() {
-		s.lateAfter = time.Now().Add(lateGrace)
+	if !IsOverdue(s.lastBackup, s.now()) {
+		s.backupLateAfter = time.Time{}
+	} else if s.backupLateAfter.IsZero() {
+		s.backupLateAfter = time.Now().Add(lateBackupGracePeriod)
 	}
 	err := s.lastErr
 	s.mu.Unlock()
@@ -155,21 +156,21 @@ func (s *Scheduler) recordProgress() {
 	s.lastProgress = time.Now()
 }
 
-func (s *Scheduler) setLast(last time.Time) {
+func (s *Scheduler) setLastBackupTime(last time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.lastBackup = last
 }
 
-// attempt runs do and records its result. A panic counts as a failed attempt.
-func (s *Scheduler) attempt(ctx context.Context, do func(context.Context) error) {
+// runAndRecordResult runs do and records its result. A panic counts as a failed attempt.
+func (s *Scheduler) runAndRecordResult(ctx context.Context, do func(context.Context) error) {
 	var err error
 	defer func() {
 		if v := recover(); v != nil {
 			err = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
 		}
 		if err != nil {
-			s.notBefore, s.nextCheck = time.Now().Add(retryInterval), time.Time{}
+			s.nextAttemptAt, s.nextCheck = time.Now().Add(retryInterval), time.Time{}
 		}
 		s.mu.Lock()
 		defer s.mu.Unlock()
@@ -187,18 +188,18 @@ func (s *Scheduler) start(ctx context.Context) error {
 	s.series = backupSeries{dataDir: s.DataDir, folder: s.BackupDir, state: saved, onProgress: s.recordProgress}
 	s.backupDue = saved.SittingBackupPending
 	shortRuns := saved.StartsSinceCheck
-	if saved.StartsSinceCheck++; shortRuns < maxShortRuns {
-		s.notBefore = time.Now().Add(startDelay)
+	if saved.StartsSinceCheck++; shortRuns < maxRunsWithoutCheck {
+		s.nextAttemptAt = time.Now().Add(startDelay)
 	}
 	if err := saved.save(s.DataDir); err != nil {
 		return err
 	}
-	if err := s.checkNewest(ctx); err != nil {
+	if err := s.verifyNewestBackup(ctx); err != nil {
 		return err
 	}
-	if shortRuns > maxShortRuns { // the server never runs long enough for the grace period to end
+	if shortRuns > maxRunsWithoutCheck { // the server never runs long enough for the grace period to end
 		s.mu.Lock()
-		s.lateAfter = time.Now()
+		s.backupLateAfter = time.Now()
 		s.mu.Unlock()
 	}
 	if unencrypted := ListUnencrypted(s.BackupDir); len(unencrypted) > 0 {
@@ -211,7 +212,7 @@ func (s *Scheduler) start(ctx context.Context) error {
 func (s *Scheduler) runDueWork(ctx context.Context) {
 	s.observeSittings()
 	now := time.Now()
-	if now.Before(s.notBefore) {
+	if now.Before(s.nextAttemptAt) {
 		return
 	}
 	if s.sittingActive && !now.Before(s.nextSittingBackup) {
@@ -219,17 +220,17 @@ func (s *Scheduler) runDueWork(ctx context.Context) {
 	}
 	switch {
 	case s.backupDue:
-		s.attempt(ctx, func(ctx context.Context) error { return s.backUp(ctx, false) })
-	case s.dailyDue():
-		s.attempt(ctx, func(ctx context.Context) error { return s.backUp(ctx, true) })
-	case !now.Before(s.nextCheck) || !s.keyUnchanged():
-		s.attempt(ctx, s.checkAndRepair)
+		s.runAndRecordResult(ctx, func(ctx context.Context) error { return s.backUp(ctx, false) })
+	case s.isDailyBackupDue():
+		s.runAndRecordResult(ctx, func(ctx context.Context) error { return s.backUp(ctx, true) })
+	case !now.Before(s.nextCheck) || !s.isKeyUnchanged():
+		s.runAndRecordResult(ctx, s.checkAndRepair)
 	}
 }
 
-// dailyDue lets the daily backup wait up to a day for a sitting to end, because it
-// reads every file. It is also due if the clock was set back.
-func (s *Scheduler) dailyDue() bool {
+// isDailyBackupDue reports whether the daily backup should run now. That backup reads every file, so it waits up to a
+// day for a meeting in session to end. It is also due if the clock was set back.
+func (s *Scheduler) isDailyBackupDue() bool {
 	age := s.now().Sub(s.series.state.VerifiedAt)
 	if s.sittingActive {
 		return age.Abs() >= 2*dailyInterval
@@ -238,7 +239,7 @@ func (s *Scheduler) dailyDue() bool {
 }
 
 func (s *Scheduler) checkAndRepair(ctx context.Context) error {
-	if err := s.checkNewest(ctx); err != nil {
+	if err := s.verifyNewestBackup(ctx); err != nil {
 		return err
 	}
 	if s.backupDue {
@@ -247,33 +248,33 @@ func (s *Scheduler) checkAndRepair(ctx context.Context) error {
 	return s.markUpToDate()
 }
 
-func (s *Scheduler) keyUnchanged() bool {
+func (s *Scheduler) isKeyUnchanged() bool {
 	key, err := loadKey(s.DataDir)
 	return err == nil && key.Recipient == s.series.key.Recipient
 }
 
-// observeSittings turns the activity in the room into due backups.
+// observeSittings marks a backup as due when the meeting activity in the room requires one.
 func (s *Scheduler) observeSittings() {
 	if s.SittingStatus == nil {
 		return
 	}
 	sitting, breaks := s.SittingStatus()
 	if sitting && !s.sittingActive {
-		s.nextSittingBackup = time.Now().Add(sittingInterval)
+		s.nextSittingBackup = time.Now().Add(intervalDuringSitting)
 	}
 	if breaks != s.lastBreakCount {
-		s.backupDue, s.notBefore = true, time.Time{}
+		s.backupDue, s.nextAttemptAt = true, time.Time{}
 	}
 	s.sittingActive, s.lastBreakCount = sitting, breaks
-	// If the machine is switched off before the backup, the next start makes up for it.
+	// The pending backup is saved, so that it runs at the next start if the machine is switched off first.
 	if saved := s.series.state; (sitting || s.backupDue) && !saved.SittingBackupPending {
 		saved.SittingBackupPending = true
 		_ = saved.save(s.DataDir) // the backup saves the state too, and reports the error
 	}
 }
 
-// openSeries loads the key and lists the backups. It starts a new series if the key has changed, or if a copy of this
-// data folder has written to the directory.
+// openSeries loads the key and lists the backups. It starts a new series (directory of backups) if the key has changed,
+// or if a server with a copy of this data folder has written to the current one.
 func (s *Scheduler) openSeries() (err error) {
 	if s.series.key, err = currentKey(s.DataDir); err != nil {
 		return err
@@ -282,15 +283,15 @@ func (s *Scheduler) openSeries() (err error) {
 		return err
 	}
 	saved := s.series.state
-	if saved.Signer != s.series.key.signer() {
+	if saved.Signer != s.series.key.signerPublicKeyHex() {
 		s.series.startNew(s.RoomID)
 	}
-	rejected, err := s.series.scan()
+	rejected, err := s.series.scanManifests()
 	if len(rejected) > 0 && !slices.Equal(rejected, s.rejectedManifests) {
 		s.Log.Warn("ignoring backup manifests that are damaged or not signed by this room", "folder", s.series.dir(), "files", rejected)
 	}
 	s.rejectedManifests = rejected
-	if slices.ContainsFunc(s.series.backups, func(h manifestHeader) bool { return !saved.wrote(h) }) {
+	if slices.ContainsFunc(s.series.backups, func(h manifestHeader) bool { return !saved.hasWritten(h) }) {
 		s.Log.Warn("a copy of this data folder also writes to the backup directory; continuing in a new one", "folder", s.series.dir())
 		s.series.startNew(s.RoomID)
 	}
@@ -298,21 +299,21 @@ func (s *Scheduler) openSeries() (err error) {
 		saved.Seq, saved.LastBackupName = all[0].Seq, all[0].Name
 	}
 	if len(s.series.backups) == 0 {
-		s.setLast(time.Time{})
+		s.setLastBackupTime(time.Time{})
 	}
 	return err
 }
 
-// checkNewest verifies the newest backup, and asks for a new one if it is gone or damaged.
-func (s *Scheduler) checkNewest(ctx context.Context) error {
+// verifyNewestBackup verifies the newest backup, and asks for a new one if it is gone or damaged.
+func (s *Scheduler) verifyNewestBackup(ctx context.Context) error {
 	if err := s.openSeries(); err != nil {
 		return err
 	}
-	i := s.series.newestIntact(ctx)
+	i := s.series.newestIntactIndex(ctx)
 	if i < 0 {
-		s.setLast(time.Time{})
+		s.setLastBackupTime(time.Time{})
 	} else {
-		s.setLast(s.series.backups[i].Created)
+		s.setLastBackupTime(s.series.backups[i].Created)
 	}
 	if i != 0 || s.series.backups[0].Name != s.series.state.LastBackupName {
 		s.backupDue = true
@@ -336,9 +337,9 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 	full = full || len(s.series.backups) == 0
 	began, now := time.Now(), s.now()
 	r, err := s.write(ctx, now, full)
-	if evictable := len(s.series.backups) - keepOnFull; classifyProblem(err) == Full && !s.hasEvictedBackups && evictable > 0 {
+	if evictable := len(s.series.backups) - minKeptOnFullDisk; classifyProblem(err) == ProblemDiskFull && !s.hasEvictedBackups && evictable > 0 {
 		s.hasEvictedBackups = true
-		oldest := s.series.backups[len(s.series.backups)-min(evictable, evictOnFull):]
+		oldest := s.series.backups[len(s.series.backups)-min(evictable, maxEvictedOnFullDisk):]
 		s.Log.Warn("the disk is full; deleting the oldest backups", "count", len(oldest))
 		if s.series.remove(oldest) == nil && s.series.collectGarbage() == nil {
 			r, err = s.write(ctx, now, full)
@@ -347,15 +348,15 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 	if err != nil {
 		return err
 	}
-	s.setLast(s.series.backups[0].Created)
-	s.backupDue, s.hasEvictedBackups, s.nextSittingBackup = false, false, began.Add(sittingInterval)
+	s.setLastBackupTime(s.series.backups[0].Created)
+	s.backupDue, s.hasEvictedBackups, s.nextSittingBackup = false, false, began.Add(intervalDuringSitting)
 	s.series.state.SittingBackupPending = s.sittingActive
 	if full {
 		s.series.state.VerifiedAt = now
 	}
 	s.logReport(r)
 	// The backup is good even if old ones cannot be deleted.
-	if err := s.prune(ctx, full); err != nil {
+	if err := s.deleteOldBackups(ctx, full); err != nil {
 		s.Log.Warn("cannot delete old backups", "folder", s.series.dir(), "err", err)
 	}
 	return s.markUpToDate()
@@ -385,9 +386,9 @@ func (s *Scheduler) logReport(r Report) {
 	}
 }
 
-// prune applies the retention rules. With full it also drops backups that have been
-// damaged, and deletes unused files.
-func (s *Scheduler) prune(ctx context.Context, full bool) error {
+// deleteOldBackups deletes the backups that the retention rules do not keep. If full is true, it also deletes damaged
+// backups and unused files.
+func (s *Scheduler) deleteOldBackups(ctx context.Context, full bool) error {
 	if full {
 		bad := s.series.damagedSnapshots(ctx)
 		if len(bad) > 0 {
@@ -410,7 +411,7 @@ func (s *Scheduler) removeStaleTemp() error {
 		if !strings.HasPrefix(e.Name(), tempPrefix) {
 			continue
 		}
-		if info, statErr := e.Info(); statErr == nil && s.now().Sub(info.ModTime()) > maxAge {
+		if info, statErr := e.Info(); statErr == nil && s.now().Sub(info.ModTime()) > maxBackupAge {
 			err = errors.Join(err, os.RemoveAll(filepath.Join(s.DataDir, e.Name())))
 		}
 	}

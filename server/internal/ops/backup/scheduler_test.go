@@ -21,22 +21,22 @@ import (
 // testScheduler lets a test simulate sittings and set the wall clock.
 type testScheduler struct {
 	*Scheduler
-	active     atomic.Bool
-	breakCount atomic.Uint64 // number of breaks so far
-	clockSkew  atomic.Int64  // offset of the wall clock, in nanoseconds
-	changes    atomic.Int64
-	fault      atomic.Pointer[func() error] // runs before each backup
+	simulatedSitting atomic.Bool
+	breakCount       atomic.Uint64 // number of breaks so far
+	clockSkew        atomic.Int64  // offset of the wall clock, in nanoseconds
+	onChangeCalls    atomic.Int64
+	injectedFault    atomic.Pointer[func() error] // runs before each backup
 }
 
 func (r *testRoom) scheduler(folder string) *testScheduler {
 	s := &testScheduler{}
 	s.Scheduler = &Scheduler{
-		DataDir: r.data, BackupDir: folder, RoomID: must(r.db.RoomID(r.t.Context())), Log: slog.New(slog.DiscardHandler),
-		SittingStatus: func() (bool, uint64) { return s.active.Load(), s.breakCount.Load() },
-		OnChange:      func() { s.changes.Add(1) },
+		DataDir: r.dataDir, BackupDir: folder, RoomID: must(r.db.RoomID(r.t.Context())), Log: slog.New(slog.DiscardHandler),
+		SittingStatus: func() (bool, uint64) { return s.simulatedSitting.Load(), s.breakCount.Load() },
+		OnChange:      func() { s.onChangeCalls.Add(1) },
 		wallClock:     func() time.Time { return time.Now().Round(0).Add(time.Duration(s.clockSkew.Load())) },
 		beforeWrite: func() error {
-			if fault := s.fault.Load(); fault != nil {
+			if fault := s.injectedFault.Load(); fault != nil {
 				return (*fault)()
 			}
 			return nil
@@ -64,7 +64,7 @@ func (s *testScheduler) run(t *testing.T) (stop func()) {
 	return stop
 }
 
-func (s *testScheduler) failWith(fault func() error) { s.fault.Store(&fault) }
+func (s *testScheduler) failWith(fault func() error) { s.injectedFault.Store(&fault) }
 
 func advance(d time.Duration) { time.Sleep(d); synctest.Wait() }
 
@@ -100,7 +100,7 @@ func TestScheduleFollowsTheSitting(t *testing.T) {
 		r, s := startSchedule(t)
 		advance(2 * time.Hour)
 		s.wantStatus(t, "idle", 1, OK)
-		s.active.Store(true)
+		s.simulatedSitting.Store(true)
 		advance(14 * time.Minute)
 		s.wantStatus(t, "14 minutes into the sitting", 1, OK)
 		advance(32 * time.Minute)
@@ -109,7 +109,7 @@ func TestScheduleFollowsTheSitting(t *testing.T) {
 		advance(fewPolls)
 		s.wantStatus(t, "at the break", 5, OK)
 		r.appendEvents(1)
-		s.active.Store(false)
+		s.simulatedSitting.Store(false)
 		s.breakCount.Add(1)
 		advance(time.Hour)
 		s.wantStatus(t, "after the close", 6, OK)
@@ -142,7 +142,7 @@ func TestScheduleSurvivesFrequentRestarts(t *testing.T) {
 		r, folder := newRoom(t), t.TempDir()
 		runFor := func(d time.Duration, sitting bool) *testScheduler {
 			s := r.scheduler(folder)
-			s.active.Store(sitting)
+			s.simulatedSitting.Store(sitting)
 			defer s.run(t)()
 			advance(d)
 			return s
@@ -159,7 +159,7 @@ func TestScheduleSurvivesFrequentRestarts(t *testing.T) {
 func TestServerThatNeverFinishesABackupWarns(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, folder := newRoom(t), t.TempDir()
-		for _, want := range []Problem{OK, OK, OK, Late} {
+		for _, want := range []Problem{OK, OK, OK, ProblemLate} {
 			s := r.scheduler(folder)
 			stop := s.run(t)
 			advance(pollInterval / 2)
@@ -171,9 +171,9 @@ func TestServerThatNeverFinishesABackupWarns(t *testing.T) {
 
 func TestScheduleReportsFailuresAndRecovers(t *testing.T) {
 	for want, fault := range map[Problem]func() error{
-		Full:   func() error { return blob.ErrNoSpace },
-		Denied: func() error { return os.ErrPermission },
-		Failed: func() error { panic("a bug") },
+		ProblemDiskFull:     func() error { return blob.ErrNoSpace },
+		ProblemAccessDenied: func() error { return os.ErrPermission },
+		ProblemFailed:       func() error { panic("a bug") },
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			_, s := startSchedule(t)
@@ -181,10 +181,10 @@ func TestScheduleReportsFailuresAndRecovers(t *testing.T) {
 			s.breakCount.Add(1)
 			advance(20 * time.Minute)
 			s.wantStatus(t, "failing", 1, want)
-			s.fault.Store(nil)
+			s.injectedFault.Store(nil)
 			advance(retryInterval + fewPolls)
 			s.wantStatus(t, "repaired", 2, OK)
-			if n := s.changes.Load(); n != 2 {
+			if n := s.onChangeCalls.Load(); n != 2 {
 				t.Errorf("%s: the change callback ran %d times, want 2", want, n)
 			}
 		})
@@ -199,8 +199,8 @@ func TestHungShareIsReported(t *testing.T) {
 		s.breakCount.Add(1)
 		advance(stallTimeout + 2*fewPolls)
 		_, problem := s.Status()
-		if problem != Stalled || s.changes.Load() != 1 {
-			t.Errorf("problem %q, %d notifications", problem, s.changes.Load())
+		if problem != ProblemStalled || s.onChangeCalls.Load() != 1 {
+			t.Errorf("problem %q, %d notifications", problem, s.onChangeCalls.Load())
 		}
 		close(release)
 		advance(fewPolls)
@@ -221,13 +221,13 @@ func TestUnmountedDiskIsReported(t *testing.T) {
 		}
 		s.run(t)
 		advance(fewPolls)
-		s.wantStatus(t, "no parent folder", 0, Missing)
+		s.wantStatus(t, "no parent folder", 0, ProblemFolderMissing)
 		noErr(t, os.Mkdir(parent, 0o700))
 		advance(retryInterval + fewPolls)
 		s.wantStatus(t, "mounted", 1, OK)
 		unmounted.Store(true)
 		advance(checkInterval + fewPolls)
-		s.wantStatus(t, "only the mount point", 1, Missing)
+		s.wantStatus(t, "only the mount point", 1, ProblemFolderMissing)
 		unmounted.Store(false)
 		advance(retryInterval + fewPolls)
 		s.wantStatus(t, "mounted again", 1, OK)
@@ -247,7 +247,7 @@ func TestDamagedBackupIsReplaced(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				r, s := startSchedule(t)
 				damage(t, s)
-				if last := must(LatestTime(t.Context(), r.data, s.BackupDir)); !last.IsZero() {
+				if last := must(LatestBackupTime(t.Context(), r.dataDir, s.BackupDir)); !last.IsZero() {
 					t.Errorf("the damaged backup of %v is still reported as the latest", last)
 				}
 				advance(checkInterval + fewPolls)
@@ -275,10 +275,10 @@ func TestIntactCopyOutlivesADamagedSource(t *testing.T) {
 	var damaged []string
 	s.OnDamaged = func(hash string) { damaged = append(damaged, hash) }
 	s.backUpOnce(t, true)
-	flipByte(t, pathOfDocument(r.data, r.documentHash), true)
+	flipByte(t, pathOfDocument(r.dataDir, r.documentHash), true)
 	s.backUpOnce(t, true)
 	r.restore(s.BackupDir).wantDocument()
-	noErr(t, os.Remove(pathOfDocument(r.data, r.documentHash)))
+	noErr(t, os.Remove(pathOfDocument(r.dataDir, r.documentHash)))
 	s.backUpOnce(t, true)
 	r.restore(s.BackupDir).wantDocument()
 	if !slices.Equal(damaged, []string{r.documentHash}) {
@@ -292,7 +292,7 @@ func TestRoomsOnOneShareUseSeparateSeries(t *testing.T) {
 		"restored copy": func(r *testRoom, share string) *testRoom { return r.restore(share) },
 		"copied folder": func(r *testRoom, _ string) *testRoom {
 			data := filepath.Join(r.t.TempDir(), "copy")
-			noErr(r.t, os.CopyFS(data, os.DirFS(r.data)))
+			noErr(r.t, os.CopyFS(data, os.DirFS(r.dataDir)))
 			c := openRoom(r.t, data)
 			c.key, c.seq = r.key, r.seq
 			return c
@@ -306,7 +306,7 @@ func TestRoomsOnOneShareUseSeparateSeries(t *testing.T) {
 			a.upload([]byte("only the first room has this"), 1)
 			first.backUpOnce(t, true)
 			before := readTree(t, first.series.dir())
-			if last := must(LatestTime(t.Context(), b.data, share)); !last.IsZero() && caseName != "copied folder" {
+			if last := must(LatestBackupTime(t.Context(), b.dataDir, share)); !last.IsZero() && caseName != "copied folder" {
 				t.Errorf("the second room counts the first one's backup of %v", last)
 			}
 			b.appendEvents(2)
@@ -315,7 +315,7 @@ func TestRoomsOnOneShareUseSeparateSeries(t *testing.T) {
 			if last, _ := other.Status(); !last.IsZero() {
 				t.Errorf("the second room reports a backup of %v", last)
 			}
-			for range keepLatest + 1 {
+			for range latestBackupsKept + 1 {
 				other.backUpOnce(t, true)
 			}
 			if !maps.EqualFunc(before, readTree(t, first.series.dir()), slices.Equal) {
@@ -335,13 +335,13 @@ func TestForgedManifestsAreIgnored(t *testing.T) {
 	r := newRoom(t)
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, true)
-	dir, genuine := s.series.dir(), must(s.series.manifest(s.series.state.LastBackupName))
+	dir, genuine := s.series.dir(), must(s.series.readOwnManifest(s.series.state.LastBackupName))
 	writeTestFile(t, filepath.Join(s.BackupDir, "phonghop-2099-01-01-0000.backup"), "")
 	writeTestFile(t, filepath.Join(dir, "999998-replayed.json"), string(must(genuine.sign(r.key.serverKey()))))
 	forged := *genuine
 	forged.Name, forged.Seq, forged.Created = "999999-forged", 999999, genuine.Created.AddDate(50, 0, 0)
 	writeTestFile(t, filepath.Join(dir, "999999-forged.json"), string(must(forged.sign(must(createKey(t.TempDir())).serverKey()))))
-	if last := must(LatestTime(t.Context(), r.data, s.BackupDir)); !last.Equal(genuine.Created) {
+	if last := must(LatestBackupTime(t.Context(), r.dataDir, s.BackupDir)); !last.Equal(genuine.Created) {
 		t.Errorf("Latest = %v, want %v", last, genuine.Created)
 	}
 	r.appendEvents(1)
@@ -394,7 +394,7 @@ func TestRetentionKeepsDailyBackups(t *testing.T) {
 	var all []manifestHeader
 	start := time.Date(2026, 1, 1, 1, 0, 0, 0, time.UTC)
 	for n := range 60 * 32 { // 60 days of an 8-hour sitting
-		all = slices.Insert(all, 0, manifestHeader{Created: start.AddDate(0, 0, n/32).Add(time.Duration(n%32) * sittingInterval)})
+		all = slices.Insert(all, 0, manifestHeader{Created: start.AddDate(0, 0, n/32).Add(time.Duration(n%32) * intervalDuringSitting)})
 		drop := expiredBackups(all, time.UTC)
 		all = slices.DeleteFunc(all, func(h manifestHeader) bool { return slices.Contains(drop, h) })
 	}
@@ -402,7 +402,7 @@ func TestRetentionKeepsDailyBackups(t *testing.T) {
 	for _, h := range all {
 		perDay[h.Created.YearDay()]++
 	}
-	if len(perDay) != keepDays || perDay[31] != 1 || perDay[57] != 1 || perDay[58] != 8 || perDay[60] != 14 {
+	if len(perDay) != dailyBackupsKept || perDay[31] != 1 || perDay[57] != 1 || perDay[58] != 8 || perDay[60] != 14 {
 		t.Errorf("backups by day: %v", perDay)
 	}
 }
@@ -418,8 +418,8 @@ func TestGarbageCollectionKeepsWhatIsReferenced(t *testing.T) {
 		writeTestFile(t, filepath.Join(s.series.dir(), name), "")
 	}
 	manual := make(chan string)
-	go func() { file, _ := r.writeFile(); manual <- file }()
-	for range keepLatest - 1 {
+	go func() { file, _ := r.writeBackupFile(); manual <- file }()
+	for range latestBackupsKept - 1 {
 		s.backUpOnce(t, true)
 	}
 	r.restore(<-manual).wantDocument()
@@ -427,7 +427,7 @@ func TestGarbageCollectionKeepsWhatIsReferenced(t *testing.T) {
 		t.Errorf("%d documents while the first backup is kept, want 2", n)
 	}
 	s.backUpOnce(t, true)
-	if files := readTree(t, s.series.dir()); len(files) != 2*keepLatest+2 || files["letter.txt"] == nil {
+	if files := readTree(t, s.series.dir()); len(files) != 2*latestBackupsKept+2 || files["letter.txt"] == nil {
 		t.Errorf("remaining files = %q", slices.Sorted(maps.Keys(files)))
 	}
 }
@@ -447,7 +447,7 @@ func TestFullDiskEvictsFewBackups(t *testing.T) {
 	s.backUpOnce(t, false)
 	limit = 0 // something else has filled the disk
 	for range 5 {
-		if err := s.backUp(t.Context(), false); classifyProblem(err) != Full {
+		if err := s.backUp(t.Context(), false); classifyProblem(err) != ProblemDiskFull {
 			t.Errorf("on a full disk: %v", err)
 		}
 	}
@@ -461,12 +461,12 @@ func TestReplacedKeyStartsANewSeries(t *testing.T) {
 		r, s := startSchedule(t)
 		old := r.key
 		r.appendEvents(1)
-		r.key = must(ReplaceKey(r.data))
+		r.key = must(ReplaceKey(r.dataDir))
 		advance(fewPolls)
 		restoredRoom := r.restore(s.BackupDir)
 		restoredRoom.wantDocument()
 		r.key = old
-		if restoredRoom.countEvents() != 2 || r.restore(s.BackupDir).countEvents() != 1 || s.changes.Load() == 0 {
+		if restoredRoom.countEvents() != 2 || r.restore(s.BackupDir).countEvents() != 1 || s.onChangeCalls.Load() == 0 {
 			t.Error("each key must open its own backups, and the change callback must run")
 		}
 	})

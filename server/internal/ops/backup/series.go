@@ -20,7 +20,8 @@ import (
 
 const (
 	stateFile = "schedule.json"
-	// checkpointBytes is how much an interrupted backup may have to write again.
+	// checkpointBytes is how many bytes a backup writes before it saves its progress. An interrupted backup repeats at
+	// most this amount.
 	checkpointBytes = 64 << 20
 )
 
@@ -63,8 +64,9 @@ func (s *scheduleState) save(dataDir string) error {
 	return nil
 }
 
-// wrote reports whether this data folder wrote the backup, and not a copy of the folder.
-func (s *scheduleState) wrote(h manifestHeader) bool {
+// hasWritten reports whether the server of this data folder wrote the backup. It is false if a server with a copy of
+// the folder wrote it.
+func (s *scheduleState) hasWritten(h manifestHeader) bool {
 	return h.Seq < s.Seq || h.Name == s.LastBackupName || h.Name == s.NameInProgress
 }
 
@@ -76,10 +78,10 @@ type backupSeries struct {
 	state           *scheduleState
 	onProgress      func() // called for each file that is read or written
 
-	backups []manifestHeader        // the authentic ones, newest first
-	cache   map[string]cachedHeader // by file name; manifests can be large
+	backups          []manifestHeader        // the authentic ones, newest first
+	headerByFileName map[string]cachedHeader // by file name; manifests can be large
 
-	// For the backup in progress:
+	// These fields describe the backup in progress.
 	storedDocuments map[string]fileInfo // documents that should already be stored
 	fullCheck       bool
 	unsavedBytes    int64 // bytes since the last checkpoint
@@ -94,20 +96,20 @@ type cachedHeader struct {
 func (s *backupSeries) dir() string { return filepath.Join(s.folder, s.state.Series) }
 func (s *backupSeries) fs() fs.FS   { return os.DirFS(s.dir()) }
 
-// startNew abandons the current directory, leaving its files alone.
+// startNew switches to a new backup directory. The files in the previous directory are kept.
 func (s *backupSeries) startNew(room string) {
 	*s.state = scheduleState{
-		Series: "phonghop-" + room[:min(len(room), 8)] + "-" + randomName(8), Signer: s.key.signer(),
+		Series: "phonghop-" + room[:min(len(room), 8)] + "-" + randomName(8), Signer: s.key.signerPublicKeyHex(),
 		SittingBackupPending: s.state.SittingBackupPending, StartsSinceCheck: s.state.StartsSinceCheck,
 	}
-	s.backups, s.cache = nil, nil
+	s.backups, s.headerByFileName = nil, nil
 }
 
 func randomName(length int) string { return strings.ToLower(rand.Text()[:length]) }
 
-// scan lists the authentic manifests in s.backups, and returns the names of the
-// files that look like manifests but are not.
-func (s *backupSeries) scan() (rejected []string, err error) {
+// scanManifests stores the manifests with a valid signature in s.backups. It returns the names of the manifest files
+// that it rejected.
+func (s *backupSeries) scanManifests() (rejected []string, err error) {
 	entries, err := os.ReadDir(s.dir())
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("list the backups: %w", err)
@@ -118,7 +120,7 @@ func (s *backupSeries) scan() (rejected []string, err error) {
 		if !strings.HasSuffix(e.Name(), manifestSuffix) {
 			continue
 		}
-		h, err := s.header(e)
+		h, err := s.readHeader(e)
 		if err != nil {
 			rejected = append(rejected, e.Name())
 			continue
@@ -126,57 +128,56 @@ func (s *backupSeries) scan() (rejected []string, err error) {
 		cache[e.Name()] = h
 		s.backups = append(s.backups, h.manifestHeader)
 	}
-	s.cache = cache
+	s.headerByFileName = cache
 	slices.SortFunc(s.backups, func(a, b manifestHeader) int { return cmp.Compare(b.Seq, a.Seq) })
 	return rejected, nil
 }
 
-func (s *backupSeries) header(e fs.DirEntry) (cachedHeader, error) {
+func (s *backupSeries) readHeader(e fs.DirEntry) (cachedHeader, error) {
 	info, err := e.Info()
 	if err != nil {
 		return cachedHeader{}, err
 	}
-	if h, ok := s.cache[e.Name()]; ok && h.size == info.Size() && h.modified.Equal(info.ModTime()) {
+	if h, ok := s.headerByFileName[e.Name()]; ok && h.size == info.Size() && h.modified.Equal(info.ModTime()) {
 		return h, nil
 	}
-	m, err := s.manifest(strings.TrimSuffix(e.Name(), manifestSuffix))
+	m, err := s.readOwnManifest(strings.TrimSuffix(e.Name(), manifestSuffix))
 	if err != nil {
 		return cachedHeader{}, err
 	}
 	return cachedHeader{m.manifestHeader, info.Size(), info.ModTime()}, nil
 }
 
-// manifest reads a manifest that this room signed for this directory and name.
-func (s *backupSeries) manifest(name string) (*manifest, error) {
+// readOwnManifest reads a manifest that this room signed for this directory and name.
+func (s *backupSeries) readOwnManifest(name string) (*manifest, error) {
 	s.onProgress()
 	m, err := readManifest(s.fs(), name+manifestSuffix)
 	if err != nil {
 		return nil, err
 	}
-	if m.SignerPublicKey != s.key.signer() || m.Series != s.state.Series || m.Name != name {
+	if m.SignerPublicKey != s.key.signerPublicKeyHex() || m.Series != s.state.Series || m.Name != name {
 		return nil, fmt.Errorf("%w: %s belongs elsewhere", ErrDamaged, name)
 	}
 	return m, nil
 }
 
-// newestIntact returns the index in s.backups of the newest backup whose files match
-// its manifest, or -1.
-func (s *backupSeries) newestIntact(ctx context.Context) int {
+// newestIntactIndex returns the index in s.backups of the newest backup whose files match its manifest, or -1.
+func (s *backupSeries) newestIntactIndex(ctx context.Context) int {
 	return slices.IndexFunc(s.backups, func(h manifestHeader) bool {
-		m, err := s.manifest(h.Name)
+		m, err := s.readOwnManifest(h.Name)
 		for i := 0; err == nil && i < len(m.Documents); i++ {
 			s.onProgress()
-			err = m.Documents[i].recheck(ctx, s.fs(), false)
+			err = m.Documents[i].verifyAgain(ctx, s.fs(), false)
 		}
-		return err == nil && m.Snapshot.recheck(ctx, s.fs(), true) == nil
+		return err == nil && m.Snapshot.verifyAgain(ctx, s.fs(), true) == nil
 	})
 }
 
-// write adds a backup. With full it reads every stored document again.
+// write adds a backup to the series. If full is true, it also verifies every document that is already stored.
 func (s *backupSeries) write(ctx context.Context, now time.Time, full bool) (r Report, err error) {
-	s.loadKnown()
+	s.loadStoredDocuments()
 	s.fullCheck = full
-	j := &job{dataDir: s.dataDir, key: s.key, dest: s, fullCheck: full}
+	j := &backupJob{dataDir: s.dataDir, key: s.key, dest: s, fullCheck: full}
 	m := &j.manifest
 	m.Series, m.Seq, m.Created = s.state.Series, s.state.Seq+1, now.UTC().Truncate(time.Second)
 	m.Name = fmt.Sprintf("%06d-%sz-%s", m.Seq, m.Created.Format("2006-01-02-1504"), randomName(4))
@@ -193,11 +194,11 @@ func (s *backupSeries) write(ctx context.Context, now time.Time, full bool) (r R
 	if err := j.run(ctx, temp); err != nil {
 		return r, err
 	}
-	return j.report, s.commit(m)
+	return j.report, s.writeManifest(m)
 }
 
-// commit writes the manifest, which turns the stored files into a backup.
-func (s *backupSeries) commit(m *manifest) error {
+// writeManifest writes the manifest, which turns the stored files into a backup.
+func (s *backupSeries) writeManifest(m *manifest) error {
 	text, err := m.sign(s.key)
 	if err != nil {
 		return err
@@ -205,7 +206,7 @@ func (s *backupSeries) commit(m *manifest) error {
 	if err := writeAtomic(filepath.Join(s.dir(), m.Name+manifestSuffix), writeBytes(text)); err != nil {
 		return err
 	}
-	if _, err := s.manifest(m.Name); err != nil {
+	if _, err := s.readOwnManifest(m.Name); err != nil {
 		return err
 	}
 	s.backups = slices.Insert(s.backups, 0, m.manifestHeader)
@@ -213,10 +214,10 @@ func (s *backupSeries) commit(m *manifest) error {
 	return nil
 }
 
-func (s *backupSeries) loadKnown() {
+func (s *backupSeries) loadStoredDocuments() {
 	s.storedDocuments = map[string]fileInfo{}
 	for _, h := range s.backups {
-		if m, err := s.manifest(h.Name); err == nil {
+		if m, err := s.readOwnManifest(h.Name); err == nil {
 			for _, f := range m.Documents {
 				s.storedDocuments[f.Name] = f
 			}
@@ -228,11 +229,11 @@ func (s *backupSeries) loadKnown() {
 	}
 }
 
-// reuse implements destination.
-func (s *backupSeries) reuse(ctx context.Context, name string) (fileInfo, bool) {
+// findReusableDocument implements destination.
+func (s *backupSeries) findReusableDocument(ctx context.Context, name string) (fileInfo, bool) {
 	s.onProgress()
 	f, ok := s.storedDocuments[name]
-	if !ok || f.recheck(ctx, s.fs(), s.fullCheck) != nil {
+	if !ok || f.verifyAgain(ctx, s.fs(), s.fullCheck) != nil {
 		return fileInfo{}, false
 	}
 	return f, true
@@ -242,10 +243,10 @@ func (s *backupSeries) reuse(ctx context.Context, name string) (fileInfo, bool) 
 func (s *backupSeries) put(ctx context.Context, f *encryptedFile, write contentWriter) error {
 	s.onProgress()
 	path := filepath.Join(s.dir(), filepath.FromSlash(f.Name))
-	if err := mkdirBelow(s.folder, filepath.Dir(path)); err != nil {
+	if err := mkdirAllBelowRoot(s.folder, filepath.Dir(path)); err != nil {
 		return err
 	}
-	// The backups may share the disk with the database.
+	// The backups may be on the same disk as the database, so they must not fill it.
 	err := writeAtomic(path, func(w io.Writer) error { return write(io.MultiWriter(blob.NewSpaceGuard(s.folder), w)) })
 	if err == nil {
 		err = f.readBack(ctx, s.fs())
@@ -266,13 +267,13 @@ func (s *backupSeries) put(ctx context.Context, f *encryptedFile, write contentW
 	return s.state.save(s.dataDir)
 }
 
-// mkdirBelow durably creates dir and its parents, but never root itself, which may
-// be on a disk that has just been unmounted.
-func mkdirBelow(root, dir string) error {
+// mkdirAllBelowRoot durably creates dir and its parents, but never root itself, which may be on a disk that has just
+// been unmounted.
+func mkdirAllBelowRoot(root, dir string) error {
 	if _, err := os.Stat(dir); err == nil || dir == filepath.Clean(root) {
 		return err
 	}
-	if err := mkdirBelow(root, filepath.Dir(dir)); err != nil {
+	if err := mkdirAllBelowRoot(root, filepath.Dir(dir)); err != nil {
 		return err
 	}
 	if err := os.Mkdir(dir, 0o700); err != nil {
@@ -281,12 +282,12 @@ func mkdirBelow(root, dir string) error {
 	return syncDir(filepath.Dir(dir))
 }
 
-// Retention. The limits count backups, hours and days that have a backup, not
-// elapsed time, so neither a clock jump nor a long shutdown expires everything.
+// These limits define which backups are kept. They count only the hours and days that have a backup, so a clock change
+// or a long shutdown cannot make all backups expire.
 const (
-	keepLatest = 8
-	keepHours  = 24
-	keepDays   = 30
+	latestBackupsKept = 8
+	hourlyBackupsKept = 24
+	dailyBackupsKept  = 30
 )
 
 // expiredBackups returns the backups that retention drops. all is ordered newest first.
@@ -300,9 +301,9 @@ func expiredBackups(all []manifestHeader, zone *time.Location) (drop []manifestH
 		return true
 	}
 	for i, h := range all {
-		hourly := newestOf(hours, h.Created.In(zone).Format("2006-01-02 15"), keepHours)
-		daily := newestOf(days, h.Created.In(zone).Format(time.DateOnly), keepDays)
-		if i >= keepLatest && !hourly && !daily {
+		hourly := newestOf(hours, h.Created.In(zone).Format("2006-01-02 15"), hourlyBackupsKept)
+		daily := newestOf(days, h.Created.In(zone).Format(time.DateOnly), dailyBackupsKept)
+		if i >= latestBackupsKept && !hourly && !daily {
 			drop = append(drop, h)
 		}
 	}
@@ -343,7 +344,7 @@ func (s *backupSeries) collectGarbage() error {
 	}
 	return fs.WalkDir(s.fs(), ".", func(name string, d fs.DirEntry, err error) error {
 		s.onProgress()
-		isBackupFile := documentFilePattern.MatchString(name) || snapshotNamePattern.MatchString(name) || strings.HasSuffix(name, partSuffix)
+		isBackupFile := documentFilePattern.MatchString(name) || snapshotNamePattern.MatchString(name) || strings.HasSuffix(name, tempFileSuffix)
 		if err != nil || d.IsDir() || used[name] || !isBackupFile {
 			return err
 		}
@@ -369,7 +370,7 @@ func (s *backupSeries) usedFiles() (map[string]bool, error) {
 			continue
 		}
 		used[name+snapshotSuffix] = true // even with a bad manifest it can be decrypted by hand
-		if m, err := s.manifest(name); err == nil {
+		if m, err := s.readOwnManifest(name); err == nil {
 			add(m.Documents)
 		} else if !errors.Is(err, ErrDamaged) {
 			return nil, err

@@ -20,23 +20,23 @@ type Problem string
 
 // The problems that a Scheduler reports.
 const (
-	OK      Problem = ""
-	Late    Problem = "late"    // the newest verified backup is more than a day old
-	Missing Problem = "missing" // the backup folder or its disk is absent
-	Full    Problem = "full"    // the backup disk or the data disk is full
-	Denied  Problem = "denied"  // the server may not write to the backup folder
-	Stalled Problem = "stalled" // a disk or share does not respond
-	Failed  Problem = "failed"  // any other error; see the log
+	OK                   Problem = ""
+	ProblemLate          Problem = "late"    // the newest verified backup is more than a day old
+	ProblemFolderMissing Problem = "missing" // the backup folder or its disk is absent
+	ProblemDiskFull      Problem = "full"    // the backup disk or the data disk is full
+	ProblemAccessDenied  Problem = "denied"  // the server may not write to the backup folder
+	ProblemStalled       Problem = "stalled" // a disk or share does not respond
+	ProblemFailed        Problem = "failed"  // any other error; see the log
 )
 
-// remedies is the advice that the log gives for each problem.
-var remedies = map[Problem]string{
-	Late:    "leave the server running, and check the disk or share",
-	Missing: "reconnect the disk or share, or create the folder; the server retries every 5 minutes",
-	Full:    "free some space on the backup disk and on the data disk; the server retries every 5 minutes",
-	Denied:  "give the server's user write access; under systemd add the folder to ReadWritePaths= and restart the service",
-	Stalled: "check the disk or share, and mount it again if it hangs",
-	Failed:  "check the disk; the server retries every 5 minutes",
+// adviceByProblem is the advice that the log gives for each problem.
+var adviceByProblem = map[Problem]string{
+	ProblemLate:          "leave the server running, and check the disk or share",
+	ProblemFolderMissing: "reconnect the disk or share, or create the folder; the server retries every 5 minutes",
+	ProblemDiskFull:      "free some space on the backup disk and on the data disk; the server retries every 5 minutes",
+	ProblemAccessDenied:  "give the server's user write access; under systemd add the folder to ReadWritePaths= and restart the service",
+	ProblemStalled:       "check the disk or share, and mount it again if it hangs",
+	ProblemFailed:        "check the disk; the server retries every 5 minutes",
 }
 
 func classifyProblem(err error) Problem {
@@ -44,25 +44,25 @@ func classifyProblem(err error) Problem {
 	case err == nil:
 		return OK
 	case errors.Is(err, errNoFolder):
-		return Missing
+		return ProblemFolderMissing
 	case errors.Is(err, blob.ErrNoSpace), errors.Is(err, engine.ErrStorageFull), blob.IsDiskFull(err):
-		return Full
+		return ProblemDiskFull
 	case errors.Is(err, fs.ErrPermission), isReadOnlyFS(err):
-		return Denied
+		return ProblemAccessDenied
 	}
-	return Failed
+	return ProblemFailed
 }
 
-// maxAge is one day plus the time that the next backup may take.
-const maxAge = 25 * time.Hour
+// maxBackupAge is the age at which the last backup is overdue: one day, plus an hour for the next backup to finish.
+const maxBackupAge = 25 * time.Hour
 
-// Overdue reports whether a backup made at last is too old. A time that lies far in
-// the future is overdue too, because its real age is unknown.
-func Overdue(last, now time.Time) bool { return now.Sub(last).Abs() > maxAge }
+// IsOverdue reports whether a backup made at last is too old. A time that lies far in the future is overdue too,
+// because its real age is unknown.
+func IsOverdue(last, now time.Time) bool { return now.Sub(last).Abs() > maxBackupAge }
 
-// LatestTime returns the time of the newest intact backup that the Scheduler of a data folder wrote to folder, or the
-// zero time. It changes nothing.
-func LatestTime(ctx context.Context, data, folder string) (time.Time, error) {
+// LatestBackupTime returns the time of the newest intact backup that the Scheduler of a data folder wrote to folder,
+// or the zero time. It changes nothing.
+func LatestBackupTime(ctx context.Context, data, folder string) (time.Time, error) {
 	key, err := loadKey(data)
 	if errors.Is(err, fs.ErrNotExist) {
 		return time.Time{}, nil
@@ -70,17 +70,17 @@ func LatestTime(ctx context.Context, data, folder string) (time.Time, error) {
 		return time.Time{}, err
 	}
 	s := &backupSeries{dataDir: data, folder: folder, key: key, state: loadState(data), onProgress: func() {}}
-	if _, err := s.scan(); err != nil {
+	if _, err := s.scanManifests(); err != nil {
 		return time.Time{}, err
 	}
 	own := s.backups[:0]
 	for _, h := range s.backups {
-		if s.state.wrote(h) {
+		if s.state.hasWritten(h) {
 			own = append(own, h)
 		}
 	}
 	s.backups = own
-	if i := s.newestIntact(ctx); i >= 0 {
+	if i := s.newestIntactIndex(ctx); i >= 0 {
 		return s.backups[i].Created, nil
 	}
 	return time.Time{}, ctx.Err()
@@ -105,8 +105,8 @@ func ListUnencrypted(folders ...string) (paths []string) {
 	return paths
 }
 
-// SameDisk reports whether two folders are on the same file system.
-func SameDisk(a, b string) bool {
+// AreOnSameDisk reports whether two folders are on the same file system.
+func AreOnSameDisk(a, b string) bool {
 	diskA, okA := deviceOf(a)
 	diskB, okB := deviceOf(b)
 	if !okA || !okB {
@@ -117,19 +117,18 @@ func SameDisk(a, b string) bool {
 
 var errNoFolder = errors.New("the backup folder is missing")
 
-// mountMarker is a file in the data folder. It holds the path of the backup folder
-// once that has been seen on a separate disk, so that the empty mount point of a
-// missing disk is not mistaken for the disk.
-const mountMarker = "backups-on-another-disk"
+// separateDiskMarkerFile is the name of a file in the data folder. It records that the backup folder was found on a
+// separate disk. If that disk is later missing, its empty mount point is not mistaken for the disk.
+const separateDiskMarkerFile = "backups-on-another-disk"
 
 // prepareFolder creates the backup folder, but not its parents, which may be a mount point.
 func (s *Scheduler) prepareFolder() error {
 	if info, err := os.Stat(s.BackupDir); err == nil && !info.IsDir() {
 		return fmt.Errorf("%w: %s is a file", errNoFolder, s.BackupDir)
 	}
-	marker := filepath.Join(s.DataDir, mountMarker)
+	marker := filepath.Join(s.DataDir, separateDiskMarkerFile)
 	markedFolder, _ := os.ReadFile(marker) //nolint:gosec // in the data folder; usually absent
-	separate := s.onSeparateDisk()
+	separate := s.isOnSeparateDisk()
 	if string(markedFolder) == s.BackupDir && !separate {
 		return fmt.Errorf("%w: the disk of %s is not mounted. To use the data disk instead, remove %s", errNoFolder, s.BackupDir, marker)
 	}
@@ -144,9 +143,8 @@ func (s *Scheduler) prepareFolder() error {
 	return nil
 }
 
-// onSeparateDisk reports whether the backup folder is certainly neither on the data
-// disk nor on the system disk.
-func (s *Scheduler) onSeparateDisk() bool {
+// isOnSeparateDisk reports whether the backup folder is certainly neither on the data disk nor on the system disk.
+func (s *Scheduler) isOnSeparateDisk() bool {
 	disk := s.deviceOf
 	if disk == nil {
 		disk = deviceOf

@@ -21,8 +21,8 @@ import (
 	"phonghop/server/internal/store/sqlite/ballots"
 )
 
-// tempPrefix begins the directories of a data folder that hold the database copy
-// during a backup. Plaintext is never written to the destination.
+// tempPrefix is the name prefix of the directories in the data folder that hold a copy of the database during a backup.
+// Unencrypted data is never written to the backup destination.
 const tempPrefix = "backup-temp-"
 
 // Report describes a backup that was written.
@@ -35,9 +35,9 @@ type Report struct {
 	// MissingDocuments counts the documents that the database refers to, but that are neither in the data folder nor
 	// in the backup: lost, just deleted, or kept in an S3 store.
 	MissingDocuments int
-	// VoteWasOpen means that a secret vote was open. Its ballots and key are left out, and it must be repeated after a
-	// restore.
-	VoteWasOpen bool
+	// SecretVoteWasOpen means that a secret vote was open. Its ballots and key are left out, and it must be repeated
+	// after a restore.
+	SecretVoteWasOpen bool
 	// BallotsDamaged means that ballots.db is corrupt and was left out.
 	BallotsDamaged bool
 }
@@ -46,12 +46,12 @@ type Report struct {
 type destination interface {
 	// put stores what write produces as f.Name. write fills in the rest of f.
 	put(ctx context.Context, f *encryptedFile, write contentWriter) error
-	// reuse returns a document that an earlier backup stored, if it is intact.
-	reuse(ctx context.Context, name string) (fileInfo, bool)
+	// findReusableDocument returns a document that an earlier backup stored, if it is intact.
+	findReusableDocument(ctx context.Context, name string) (fileInfo, bool)
 }
 
-// job writes the files of one backup.
-type job struct {
+// backupJob writes the files of one backup.
+type backupJob struct {
 	dataDir string
 	key     serverKey
 	dest    destination
@@ -65,8 +65,8 @@ type job struct {
 
 // run stores the snapshot and the documents and fills in the manifest. temp is an
 // empty directory in the data folder.
-func (j *job) run(ctx context.Context, temp string) error {
-	// The database comes first: every document it refers to exists by then.
+func (j *backupJob) run(ctx context.Context, temp string) error {
+	// The database is copied first, so every document that the copy refers to is already on disk.
 	contents, err := j.copyDatabases(ctx, temp)
 	if err != nil {
 		return err
@@ -85,11 +85,11 @@ func (j *job) run(ctx context.Context, temp string) error {
 		}
 	}
 	j.report.DocumentCount = len(j.manifest.Documents)
-	j.manifest.Snapshot, err = j.store(ctx, j.manifest.Name+snapshotSuffix, func(w io.Writer) error { return j.writeSnapshot(ctx, temp, w) })
+	j.manifest.Snapshot, err = j.encryptAndStore(ctx, j.manifest.Name+snapshotSuffix, func(w io.Writer) error { return j.writeSnapshot(ctx, temp, w) })
 	return err
 }
 
-func (j *job) copyDatabases(ctx context.Context, temp string) (c sqlite.Contents, err error) {
+func (j *backupJob) copyDatabases(ctx context.Context, temp string) (c sqlite.Contents, err error) {
 	if info, err := os.Stat(filepath.Join(j.dataDir, sqlite.FileName)); err == nil {
 		// The copy must not take the space that the running meeting needs.
 		if free, _, known := blob.DiskSpace(temp); !blob.HasFreeSpace(temp) || known && free < 2*uint64(info.Size()) { //nolint:gosec // not negative
@@ -101,11 +101,11 @@ func (j *job) copyDatabases(ctx context.Context, temp string) (c sqlite.Contents
 		return c, err
 	}
 	if j.fullCheck {
-		if err := sqlite.Check(ctx, db); err != nil {
+		if err := sqlite.CheckFileIntegrity(ctx, db); err != nil {
 			return c, err
 		}
 	}
-	j.report.VoteWasOpen, err = ballots.Copy(ctx, j.dataDir, temp)
+	j.report.SecretVoteWasOpen, err = ballots.Copy(ctx, j.dataDir, temp)
 	if j.report.BallotsDamaged = errors.Is(err, ballots.ErrDamaged); j.report.BallotsDamaged {
 		err = os.Remove(filepath.Join(temp, ballots.FileName))
 	}
@@ -115,7 +115,7 @@ func (j *job) copyDatabases(ctx context.Context, temp string) (c sqlite.Contents
 	return sqlite.Inspect(ctx, db)
 }
 
-func (j *job) store(ctx context.Context, name string, plain contentWriter) (fileInfo, error) {
+func (j *backupJob) encryptAndStore(ctx context.Context, name string, plain contentWriter) (fileInfo, error) {
 	f := &encryptedFile{fileInfo: fileInfo{Name: name}}
 	if err := j.dest.put(ctx, f, f.encrypt(j.key, plain)); err != nil {
 		return fileInfo{}, fmt.Errorf("write %s: %w", name, err)
@@ -129,8 +129,8 @@ var (
 	certificatePathPattern = regexp.MustCompile(`^(tls|authorities)/[^/\\:]+$`)
 )
 
-// inSnapshot reports whether a snapshot may hold a file of this name.
-func inSnapshot(name string) bool {
+// belongsInSnapshot reports whether a snapshot may hold a file of this name.
+func belongsInSnapshot(name string) bool {
 	return name == sqlite.FileName || name == ballots.FileName || certificatePathPattern.MatchString(name) && fs.ValidPath(name)
 }
 
@@ -155,17 +155,17 @@ func listDocuments(dataDir string) (hashes []string, err error) {
 // backup of everything else.
 var errSourceDamaged = errors.New("the document is damaged in the data folder")
 
-func (j *job) addDocument(ctx context.Context, hash string) (err error) {
-	name := j.key.documentName(hash)
+func (j *backupJob) addDocument(ctx context.Context, hash string) (err error) {
+	name := j.key.documentFileName(hash)
 	source := func(w io.Writer) error { return copyDocument(ctx, j.dataDir, hash, w) }
-	f, stored := j.dest.reuse(ctx, name)
+	f, stored := j.dest.findReusableDocument(ctx, name)
 	switch _, statErr := os.Lstat(pathOfDocument(j.dataDir, hash)); {
 	case errors.Is(statErr, fs.ErrNotExist): // just deleted, lost, or kept in an S3 store
 		if !stored {
 			j.report.MissingDocuments++
 		}
 	case !stored:
-		f, err = j.store(ctx, name, source)
+		f, err = j.encryptAndStore(ctx, name, source)
 		stored = err == nil
 	case j.fullCheck:
 		err = source(io.Discard)
@@ -196,7 +196,7 @@ func copyDocument(ctx context.Context, dataDir, hash string, w io.Writer) error 
 		return fmt.Errorf("%w: %w", errSourceDamaged, err)
 	}
 	defer func() { _ = f.Close() }()
-	sum := newDigest()
+	sum := newHashingWriter()
 	if _, err := io.Copy(io.MultiWriter(w, sum), contextReader{ctx, sourceReader{f}}); err != nil {
 		return err
 	}
@@ -206,7 +206,7 @@ func copyDocument(ctx context.Context, dataDir, hash string, w io.Writer) error 
 	return nil
 }
 
-func (j *job) writeSnapshot(ctx context.Context, temp string, w io.Writer) error {
+func (j *backupJob) writeSnapshot(ctx context.Context, temp string, w io.Writer) error {
 	compressed, err := gzip.NewWriterLevel(w, gzip.BestSpeed)
 	if err != nil {
 		return err
@@ -231,8 +231,8 @@ func (j *job) writeSnapshot(ctx context.Context, temp string, w io.Writer) error
 	return errors.Join(archive.Close(), compressed.Close())
 }
 
-// addToTar adds root/name if that is a regular file that belongs in a snapshot. It
-// skips trusted roots that it may not read, as the signature check does.
+// addToTar adds root/name to the archive if it is a regular file that belongs in a snapshot. It skips trusted CA
+// certificates that it has no permission to read; signature verification skips them too.
 func addToTar(ctx context.Context, archive *tar.Writer, root, name string) error {
 	f, err := os.Open(filepath.Join(root, filepath.FromSlash(name))) //nolint:gosec // in the data folder
 	if errors.Is(err, fs.ErrNotExist) || err != nil && filepath.Dir(name) == "authorities" {
@@ -242,7 +242,7 @@ func addToTar(ctx context.Context, archive *tar.Writer, root, name string) error
 	}
 	defer func() { _ = f.Close() }()
 	info, err := f.Stat()
-	if err != nil || !info.Mode().IsRegular() || !inSnapshot(name) {
+	if err != nil || !info.Mode().IsRegular() || !belongsInSnapshot(name) {
 		return err
 	}
 	if err := archive.WriteHeader(&tar.Header{Name: name, Mode: 0o600, Size: info.Size(), ModTime: info.ModTime()}); err != nil {
@@ -277,9 +277,9 @@ func WriteFile(ctx context.Context, dataDir, file string) (r Report, err error) 
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
 	to := &zipDestination{}
-	j := &job{dataDir: dataDir, key: key, dest: to, fullCheck: true}
+	j := &backupJob{dataDir: dataDir, key: key, dest: to, fullCheck: true}
 	j.manifest.Name, j.manifest.Created = archiveBackupName, time.Now().UTC().Truncate(time.Second)
-	part, err := writePart(file, func(w io.Writer) error {
+	part, err := writeTempFile(file, func(w io.Writer) error {
 		to.zip = zip.NewWriter(io.MultiWriter(blob.NewSpaceGuard(filepath.Dir(file)), w))
 		if err := j.run(ctx, temp); err != nil {
 			return err
@@ -292,7 +292,7 @@ func WriteFile(ctx context.Context, dataDir, file string) (r Report, err error) 
 	if err := to.readBack(ctx, part); err != nil {
 		return r, errors.Join(fmt.Errorf("read the backup back: %w", err), os.Remove(part))
 	}
-	return j.report, commitPart(part, file)
+	return j.report, commitTempFile(part, file)
 }
 
 // zipDestination stores a backup in an uncompressed ZIP archive.
@@ -301,7 +301,9 @@ type zipDestination struct {
 	files []*encryptedFile
 }
 
-func (*zipDestination) reuse(context.Context, string) (fileInfo, bool) { return fileInfo{}, false }
+func (*zipDestination) findReusableDocument(context.Context, string) (fileInfo, bool) {
+	return fileInfo{}, false
+}
 
 func (d *zipDestination) put(_ context.Context, f *encryptedFile, write contentWriter) error {
 	if err := d.add(f.Name, write); err != nil {

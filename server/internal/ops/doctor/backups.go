@@ -31,8 +31,8 @@ func checkBackups(s backupState) Finding {
 		return warningFinding(id, "off")
 	case s.accessDenied:
 		return unknownFinding(id, "hidden")
-	case s.problem == backup.Stalled:
-		return failedFinding(id, keyStuck)
+	case s.problem == backup.ProblemStalled:
+		return failedFinding(id, messageKeyCheckStuck)
 	case s.problem != backup.OK:
 		return failedFinding(id, string(s.problem), s.folder, s.lastBackup)
 	case s.lastBackup.IsZero() && s.serverRunning:
@@ -51,26 +51,26 @@ func (c Config) readBackupState(ctx context.Context) (s backupState) {
 	if s.folder == "" || s.usesPostgres {
 		return s
 	}
-	s.onSeparateDisk = !backup.SameDisk(c.DataDir, s.folder)
+	s.onSeparateDisk = !backup.AreOnSameDisk(c.DataDir, s.folder)
 	if c.Live != nil && c.Live.BackupStatus != nil {
 		s.lastBackup, s.problem = c.Live.BackupStatus()
 		s.serverRunning = true
 		return s
 	}
 	var err error
-	s.lastBackup, err = backup.LatestTime(ctx, c.DataDir, s.folder)
+	s.lastBackup, err = backup.LatestBackupTime(ctx, c.DataDir, s.folder)
 	switch {
 	case errors.Is(err, fs.ErrPermission):
 		s.accessDenied = true
 	case err != nil:
-		s.problem = backup.Failed
-	case !s.lastBackup.IsZero() && backup.Overdue(s.lastBackup, c.Now()):
-		s.problem = backup.Late
+		s.problem = backup.ProblemFailed
+	case !s.lastBackup.IsZero() && backup.IsOverdue(s.lastBackup, c.Now()):
+		s.problem = backup.ProblemLate
 	}
 	return s
 }
 
-// checkRecoverySheet warns while the server still holds the key to its backups.
+// checkRecoverySheet returns a warning if the recovery key for the backups is still stored on the server.
 func checkRecoverySheet(unconfirmed bool) Finding {
 	if !unconfirmed {
 		return Finding{}
@@ -86,15 +86,15 @@ func checkUnencryptedBackups(paths []string) Finding {
 	return warningFinding("plain_backups", "found", len(paths), paths[:min(len(paths), 5)])
 }
 
-// packagedData is the data folder of the Linux packages, which back it up to
-// upgradeBackups before an upgrade.
-const packagedData, upgradeBackups = "/var/lib/phonghop", "/var/backups"
+// packageDataDir is the data folder that the Linux packages use. Before an upgrade, the packages write a backup of it
+// to preUpgradeBackupDir.
+const packageDataDir, preUpgradeBackupDir = "/var/lib/phonghop", "/var/backups"
 
 // backupFolders lists the folders in which earlier versions may have left backups.
 func (c Config) backupFolders() []string {
 	folders := []string{c.BackupDir, filepath.Join(c.DataDir, "backups")}
-	if c.DataDir == packagedData {
-		folders = append(folders, upgradeBackups)
+	if c.DataDir == packageDataDir {
+		folders = append(folders, preUpgradeBackupDir)
 	}
 	return slices.Compact(folders)
 }

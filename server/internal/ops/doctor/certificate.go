@@ -73,8 +73,8 @@ func subjectNames(c *x509.Certificate) string {
 	return strings.Join(out, ", ")
 }
 
-// configuredChain reads from disk the certificate chain that the server would present.
-func (c Config) configuredChain() ([]*x509.Certificate, error) {
+// configuredCertChain reads from disk the certificate chain that the server would present.
+func (c Config) configuredCertChain() ([]*x509.Certificate, error) {
 	if c.CertFile != "" {
 		return readChain(c.CertFile)
 	}

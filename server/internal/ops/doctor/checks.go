@@ -33,7 +33,7 @@ func (c Config) checks() []check {
 			return checkMulticast(c.AnnounceMDNS, probe(), func(room string) bool {
 				ctx, cancel := context.WithTimeout(ctx, mdnsTimeout)
 				defer cancel()
-				return discoversRoom(ctx, room)
+				return canDiscoverRoom(ctx, room)
 			})
 		}, timeoutUnknown},
 		{"wifi", func(context.Context) Finding { return checkWiFi() }, timeoutUnknown},
@@ -42,7 +42,7 @@ func (c Config) checks() []check {
 			elapsed, err := measureWrite(c.DataDir)
 			return checkWriteLatency(elapsed, err, c.Live != nil)
 		}, timeoutBad},
-		{"database", func(ctx context.Context) Finding { return checkDatabase(c.readDBState(ctx), c.damagedDocuments()) }, timeoutBad},
+		{"database", func(ctx context.Context) Finding { return checkDatabase(c.readDBState(ctx), c.countDamagedDocuments()) }, timeoutBad},
 		{"backup", func(ctx context.Context) Finding { return checkBackups(c.readBackupState(ctx)) }, timeoutBad},
 		{"recovery_sheet", func(context.Context) Finding { return checkRecoverySheet(backup.IsKeyUnconfirmed(c.DataDir)) }, timeoutUnknown},
 		{"plain_backups", func(context.Context) Finding {
@@ -53,7 +53,7 @@ func (c Config) checks() []check {
 			synced, known := isClockSynced()
 			return checkClock(c.Now(), c.lastDBWrite(), synced, known)
 		}, timeoutUnknown},
-		{"office", func(context.Context) Finding { return checkConverters(c.converters()) }, timeoutUnknown},
+		{"office", func(context.Context) Finding { return checkConverters(c.converterCapabilities()) }, timeoutUnknown},
 	}
 }
 
@@ -65,7 +65,7 @@ func (c Config) checkFirewall() Finding {
 	return checkFirewall(c.Live != nil && c.Live.HasRemoteClient(), firewallTool(os.DirFS("/")), port)
 }
 
-func (c Config) damagedDocuments() int {
+func (c Config) countDamagedDocuments() int {
 	if c.Live == nil {
 		return 0
 	}
@@ -73,22 +73,23 @@ func (c Config) damagedDocuments() int {
 }
 
 func (c Config) checkCertificate(probe portProbe) Finding {
-	// Report the institution's certificate if there is one, because only it may need attention.
-	if chain, source := c.institutionChain(); len(chain) > 0 {
+	// If the institution has its own certificate, report that one. The room's own certificate is renewed automatically
+	// and needs no attention.
+	if chain, source := c.institutionCertChain(); len(chain) > 0 {
 		f := checkCertificate(chain, false, nil, nil, c.Now())
 		f.variant = source
 		return f
 	}
-	if n := len(probe.chain); n > 0 && probe.isRoomServer() {
-		return checkCertificate(probe.chain, keypin.IsRoomCA(probe.chain[n-1]), nil, c.HostNames, c.Now())
+	if n := len(probe.certChain); n > 0 && probe.isRoomServer() {
+		return checkCertificate(probe.certChain, keypin.IsRoomCA(probe.certChain[n-1]), nil, c.HostNames, c.Now())
 	}
-	chain, err := c.configuredChain()
+	chain, err := c.configuredCertChain()
 	return checkCertificate(chain, c.CertFile == "", err, c.HostNames, c.Now())
 }
 
-// institutionChain returns the institution's certificate that is served in addition to the room's own, and its source
-// ("uploaded" or "renewed"). The running server takes precedence over the file, which may be stale.
-func (c Config) institutionChain() (chain []*x509.Certificate, source string) {
+// institutionCertChain returns the institution's certificate that is served in addition to the room's own, and its
+// source ("uploaded" or "renewed"). The running server takes precedence over the file, which may be stale.
+func (c Config) institutionCertChain() (chain []*x509.Certificate, source string) {
 	if c.CertFile != "" {
 		return nil, ""
 	}
@@ -117,7 +118,7 @@ func (c Config) lastDBWrite() time.Time {
 	return info.ModTime()
 }
 
-func (c Config) converters() office.Capabilities {
+func (c Config) converterCapabilities() office.Capabilities {
 	if c.Live == nil {
 		return office.DetectCapabilities()
 	}

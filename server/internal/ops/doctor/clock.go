@@ -2,14 +2,15 @@ package doctor
 
 import "time"
 
-// earliestValidTime predates this program, so a clock that is earlier is wrong.
+// earliestValidTime is a date before this program was released. A clock that shows an earlier time is wrong.
 var earliestValidTime = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // maxClockSkew is how far in the future the database's modification time may be.
 const maxClockSkew = 5 * time.Minute
 
-// checkClock checks the system time, which appears in minutes and vote results. lastWrite is the last database write, or
-// zero if unknown. synced reports whether the clock is synchronised, and known whether the OS reports that.
+// checkClock checks the system time, which is printed in meeting minutes and vote results. lastWrite is the time of the
+// last database write, or zero if unknown. synced is true if the clock is synchronised. known is false if the OS does
+// not provide that information.
 func checkClock(now, lastWrite time.Time, synced, known bool) Finding {
 	const id = "clock"
 	switch {

@@ -39,8 +39,8 @@ func checkDiskSpaceOf(folder string) Finding {
 
 // Settings of the write latency check. Every action in a meeting waits for a disk sync.
 const (
-	slowWrite    = 100 * time.Millisecond
-	writeSamples = 3
+	slowWriteThreshold = 100 * time.Millisecond
+	writeSamples       = 3
 )
 
 // checkWriteLatency evaluates the result of measureWrite. inServer means that it ran in the server, which must have
@@ -56,7 +56,7 @@ func checkWriteLatency(latency time.Duration, err error, inServer bool) Finding 
 		return failedFinding(id, "full")
 	case err != nil:
 		return failedFinding(id, "fails", err)
-	case latency > slowWrite:
+	case latency > slowWriteThreshold:
 		return warningFinding(id, "slow", latency.Milliseconds())
 	}
 	return okFinding(id, "fast", max(1, latency.Milliseconds()))
@@ -89,7 +89,7 @@ func measureWrite(folder string) (latency time.Duration, err error) {
 func checkDatabase(state dbState, damaged int) Finding {
 	const id = "database"
 	switch {
-	case state.usesPostgres && !state.pinged:
+	case state.usesPostgres && !state.wasPinged:
 		return unknownFinding(id, "apart")
 	case state.usesPostgres && state.err != nil:
 		return failedFinding(id, "away")
@@ -119,7 +119,7 @@ type dbState struct {
 	err       error
 
 	usesPostgres bool
-	pinged       bool // PostgreSQL was queried; err holds the result
+	wasPinged    bool // PostgreSQL was queried; err holds the result
 }
 
 // readDBState inspects the SQLite file, or has the running server ping PostgreSQL.
@@ -131,14 +131,14 @@ func (c Config) readDBState(ctx context.Context) (state dbState) {
 	if c.Live != nil {
 		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 		defer cancel()
-		state.pinged, state.err = true, c.Live.PingDB(ctx)
+		state.wasPinged, state.err = true, c.Live.PingDB(ctx)
 	}
 	return state
 }
 
 // usesPostgres reports whether the room's database is in PostgreSQL.
 func (c Config) usesPostgres() bool {
-	id, err := postgres.ReadMarker(c.DataDir)
+	id, err := postgres.ReadRoomMarkerFile(c.DataDir)
 	return err == nil && id != ""
 }
 

@@ -62,10 +62,10 @@ type Doctor struct {
 	checks func() []check
 	now    func() time.Time
 
-	mu       sync.Mutex
-	last     Result
-	running  chan struct{}   // closed when the current run ends
-	inFlight map[string]bool // checks that have not returned yet, by ID
+	mu              sync.Mutex
+	lastResult      Result
+	currentRunDone  chan struct{}   // closed when the current run ends
+	runningCheckIDs map[string]bool // checks that have not returned yet, by ID
 }
 
 // Result holds the findings of one run of all checks.
@@ -81,14 +81,14 @@ type check struct {
 	timeoutState string // the state to report on timeout
 }
 
-// keyStuck is the message key for a check that did not finish.
-const keyStuck = "stuck"
+// messageKeyCheckStuck is the message key for a check that did not finish.
+const messageKeyCheckStuck = "stuck"
 
 // runSafely runs the check and recovers from a panic, so that a bug in it cannot crash the server.
 func (c check) runSafely(ctx context.Context) (f Finding) {
 	defer func() {
 		if recover() != nil {
-			f = unknownFinding(c.id, keyStuck)
+			f = unknownFinding(c.id, messageKeyCheckStuck)
 		}
 	}()
 	return c.run(ctx)
@@ -96,22 +96,22 @@ func (c check) runSafely(ctx context.Context) (f Finding) {
 
 // New returns a Doctor. It runs no checks yet.
 func New(c Config) *Doctor {
-	return &Doctor{checks: c.checks, now: c.Now, inFlight: map[string]bool{}}
+	return &Doctor{checks: c.checks, now: c.Now, runningCheckIDs: map[string]bool{}}
 }
 
 // RunChecks runs all checks, or returns a result that is less than cacheTTL old. It takes at most runTimeout.
 // Concurrent callers share one run.
 func (d *Doctor) RunChecks(ctx context.Context) (Result, error) {
 	d.mu.Lock()
-	if since := d.now().Sub(d.last.At); d.running == nil && since >= 0 && since < cacheTTL {
+	if since := d.now().Sub(d.lastResult.At); d.currentRunDone == nil && since >= 0 && since < cacheTTL {
 		defer d.mu.Unlock()
-		return d.last, nil
+		return d.lastResult, nil
 	}
-	if d.running == nil {
-		d.running = make(chan struct{})
-		go d.run(context.WithoutCancel(ctx), d.running)
+	if d.currentRunDone == nil {
+		d.currentRunDone = make(chan struct{})
+		go d.run(context.WithoutCancel(ctx), d.currentRunDone)
 	}
-	running := d.running
+	running := d.currentRunDone
 	d.mu.Unlock()
 	select {
 	case <-running:
@@ -120,7 +120,7 @@ func (d *Doctor) RunChecks(ctx context.Context) (Result, error) {
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return d.last, nil
+	return d.lastResult, nil
 }
 
 func (d *Doctor) run(ctx context.Context, done chan struct{}) {
@@ -130,15 +130,15 @@ func (d *Doctor) run(ctx context.Context, done chan struct{}) {
 	found := make(chan Finding, len(all))
 	results, pending := map[string]Finding{}, 0
 	for _, c := range all {
-		results[c.id] = Finding{CheckID: c.id, State: c.timeoutState, messageKey: keyStuck}
-		if !d.begin(c.id) {
+		results[c.id] = Finding{CheckID: c.id, State: c.timeoutState, messageKey: messageKeyCheckStuck}
+		if !d.markCheckRunning(c.id) {
 			continue
 		}
 		pending++
 		go func() {
 			f := c.runSafely(ctx)
 			f.CheckID = c.id // also if there is nothing to report
-			d.end(c.id)
+			d.markCheckFinished(c.id)
 			found <- f
 		}()
 	}
@@ -157,25 +157,25 @@ func (d *Doctor) run(ctx context.Context, done chan struct{}) {
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.last, d.running = out, nil
+	d.lastResult, d.currentRunDone = out, nil
 	close(done)
 }
 
-// begin marks a check as running. It returns false if an earlier run of it is still hanging.
-func (d *Doctor) begin(id string) bool {
+// markCheckRunning marks a check as running. It returns false if an earlier run of it is still hanging.
+func (d *Doctor) markCheckRunning(id string) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.inFlight[id] {
+	if d.runningCheckIDs[id] {
 		return false
 	}
-	d.inFlight[id] = true
+	d.runningCheckIDs[id] = true
 	return true
 }
 
-func (d *Doctor) end(id string) {
+func (d *Doctor) markCheckFinished(id string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	delete(d.inFlight, id)
+	delete(d.runningCheckIDs, id)
 }
 
 // HasFailures reports whether any check has failed. Warnings do not count.

@@ -22,7 +22,7 @@ import (
 
 // newTestDoctor returns a Doctor whose disk check blocks on the disk channel.
 func newTestDoctor(runs *int, disk chan struct{}) *Doctor {
-	return &Doctor{now: time.Now, inFlight: map[string]bool{}, checks: func() []check {
+	return &Doctor{now: time.Now, runningCheckIDs: map[string]bool{}, checks: func() []check {
 		return []check{
 			{"version", func(context.Context) Finding { *runs++; return okFinding("version", "same", "1") }, protocol.CheckUnknown},
 			{"writing", func(context.Context) Finding { <-disk; return okFinding("writing", "fast", 1) }, protocol.CheckBad},
@@ -86,7 +86,7 @@ func TestProbePort(t *testing.T) {
 	}))
 	defer room.Close()
 	a := probePort(t.Context(), room.Listener.Addr().String())
-	if !a.isRoomServer() || a.server.Name != "Phòng họp số 1" || len(a.chain) != 1 {
+	if !a.isRoomServer() || a.server.Name != "Phòng họp số 1" || len(a.certChain) != 1 {
 		t.Errorf("a room's server: %+v", a)
 	}
 	other := httptest.NewTLSServer(http.NotFoundHandler())
@@ -104,7 +104,7 @@ func TestProbePort(t *testing.T) {
 	}
 }
 
-// The server's own results are used, except for checks that need an outside view.
+// Diagnose uses the running server's results, except for the checks that must run in a separate process.
 func TestDiagnosePrefersServerResults(t *testing.T) {
 	room := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/healthz" {
@@ -162,14 +162,14 @@ func TestReadDBState(t *testing.T) {
 	if f := c.readDBState(t.Context()); !f.missing {
 		t.Errorf("documents without a room: %+v", f)
 	}
-	if err := postgres.WriteMarker(dir, "room-4tq"); err != nil {
+	if err := postgres.WriteRoomMarkerFile(dir, "room-4tq"); err != nil {
 		t.Fatal(err)
 	}
-	if f := c.readDBState(t.Context()); f.missing || !f.usesPostgres || f.pinged {
+	if f := c.readDBState(t.Context()); f.missing || !f.usesPostgres || f.wasPinged {
 		t.Errorf("a room in PostgreSQL: %+v", f)
 	}
 	c.Live = &LiveState{PingDB: func(context.Context) error { return postgres.ErrUnavailable }}
-	if f := c.readDBState(t.Context()); !f.pinged || !errors.Is(f.err, postgres.ErrUnavailable) {
+	if f := c.readDBState(t.Context()); !f.wasPinged || !errors.Is(f.err, postgres.ErrUnavailable) {
 		t.Errorf("state of an unreachable PostgreSQL = %+v", f)
 	}
 	if k := c.readBackupState(t.Context()); !k.usesPostgres {
@@ -177,7 +177,7 @@ func TestReadDBState(t *testing.T) {
 	}
 }
 
-// A folder created by the check would have the wrong owner.
+// The check must not create the backup folder, because the folder would have the wrong owner.
 func TestBackupCheckCreatesNoFolder(t *testing.T) {
 	dir := t.TempDir()
 	c := Config{DataDir: dir, BackupDir: filepath.Join(dir, "backups"), Now: func() time.Time { return today }}

@@ -110,9 +110,9 @@ func findingCases() []struct {
 		{checkDatabase(dbState{missing: true}, 0), stateBad, "lost"},
 		{checkDatabase(dbState{}, 0), stateUnknown, "none"},
 		{checkDatabase(dbState{usesPostgres: true}, 0), stateUnknown, "apart"},
-		{checkDatabase(dbState{usesPostgres: true, pinged: true}, 0), stateGood, "served"},
-		{checkDatabase(dbState{usesPostgres: true, pinged: true}, 1), stateBad, "documents"},
-		{checkDatabase(dbState{usesPostgres: true, pinged: true, err: errors.New("refused")}, 0), stateBad, "away"},
+		{checkDatabase(dbState{usesPostgres: true, wasPinged: true}, 0), stateGood, "served"},
+		{checkDatabase(dbState{usesPostgres: true, wasPinged: true}, 1), stateBad, "documents"},
+		{checkDatabase(dbState{usesPostgres: true, wasPinged: true, err: errors.New("refused")}, 0), stateBad, "away"},
 		{checkDatabase(dbState{err: fs.ErrPermission}, 0), stateUnknown, "denied"},
 		{checkDatabase(dbState{err: errors.New("input/output error")}, 0), stateBad, "fails"},
 
@@ -123,12 +123,12 @@ func findingCases() []struct {
 		{checkBackups(backupState{}), stateWarning, "off"},
 		{checkBackups(backupState{usesPostgres: true}), stateUnknown, "others"},
 		{checkBackups(backupState{folder: "/mnt", accessDenied: true}), stateUnknown, "hidden"},
-		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.Late, onSeparateDisk: true}), stateBad, "late"},
-		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.Missing}), stateBad, "missing"},
-		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.Full}), stateBad, "full"},
-		{checkBackups(backupState{folder: "/mnt", problem: backup.Denied}), stateBad, "denied"},
-		{checkBackups(backupState{folder: "/mnt", problem: backup.Failed}), stateBad, "failed"},
-		{checkBackups(backupState{folder: "/mnt", problem: backup.Stalled}), stateBad, keyStuck},
+		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.ProblemLate, onSeparateDisk: true}), stateBad, "late"},
+		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.ProblemFolderMissing}), stateBad, "missing"},
+		{checkBackups(backupState{folder: "/mnt", lastBackup: old, problem: backup.ProblemDiskFull}), stateBad, "full"},
+		{checkBackups(backupState{folder: "/mnt", problem: backup.ProblemAccessDenied}), stateBad, "denied"},
+		{checkBackups(backupState{folder: "/mnt", problem: backup.ProblemFailed}), stateBad, "failed"},
+		{checkBackups(backupState{folder: "/mnt", problem: backup.ProblemStalled}), stateBad, messageKeyCheckStuck},
 		{checkRecoverySheet(true), stateWarning, "unconfirmed"},
 		{checkUnencryptedBackups([]string{"/mnt/phonghop-2026-11-20-0100.backup"}), stateWarning, "found"},
 
@@ -169,12 +169,12 @@ func TestFindings(t *testing.T) {
 // Every finding has text in both languages, every problem has a fix, and no message is unused.
 func TestEveryFindingIsTranslated(t *testing.T) {
 	usedKeys := map[string]bool{}
-	all := []Finding{{CheckID: "office", State: stateUnknown, messageKey: keyStuck}}
+	all := []Finding{{CheckID: "office", State: stateUnknown, messageKey: messageKeyCheckStuck}}
 	for _, v := range findingCases() {
 		all = append(all, v.got)
 	}
 	for _, id := range []string{"disk", "writing", "database", "backup"} {
-		all = append(all, Finding{CheckID: id, State: stateBad, messageKey: keyStuck})
+		all = append(all, Finding{CheckID: id, State: stateBad, messageKey: messageKeyCheckStuck})
 	}
 	for _, f := range all {
 		if f.CheckID == "" {
@@ -193,7 +193,7 @@ func TestEveryFindingIsTranslated(t *testing.T) {
 			t.Errorf("no English message for %s", key)
 		}
 		parts := strings.SplitN(key, ".", 3)
-		if findingKey := strings.Join(parts[:min(2, len(parts))], "."); !usedKeys[findingKey] && parts[0] != "state" && parts[0] != keyStuck && parts[0] != "check" && parts[0] != "never" {
+		if findingKey := strings.Join(parts[:min(2, len(parts))], "."); !usedKeys[findingKey] && parts[0] != "state" && parts[0] != messageKeyCheckStuck && parts[0] != "check" && parts[0] != "never" {
 			t.Errorf("no finding uses the message %s", key)
 		}
 	}
@@ -237,12 +237,12 @@ func TestCertificateAdviceDependsOnSource(t *testing.T) {
 		}
 	}
 	c.Live.InstitutionCert = func() (*x509.Certificate, bool) { return nil, true }
-	if f := c.checkCertificate(portProbe{server: roomProbe.server, chain: institutionCert(today, today.AddDate(1, 0, 0))}); f.messageKey != "institution" {
+	if f := c.checkCertificate(portProbe{server: roomProbe.server, certChain: institutionCert(today, today.AddDate(1, 0, 0))}); f.messageKey != "institution" {
 		t.Errorf("finding when the uploaded certificate is not served = %s", f.messageKey)
 	}
 	c.Live = nil
 	write([]byte("no certificate"))
-	if f := c.checkCertificate(portProbe{server: roomProbe.server, chain: institutionCert(today, today.AddDate(1, 0, 0))}); f.messageKey != "institution" {
+	if f := c.checkCertificate(portProbe{server: roomProbe.server, certChain: institutionCert(today, today.AddDate(1, 0, 0))}); f.messageKey != "institution" {
 		t.Errorf("with a damaged file: %s", f.messageKey)
 	}
 }
@@ -251,7 +251,7 @@ func TestCertificateAdviceDependsOnSource(t *testing.T) {
 func TestStuckChecksHaveNames(t *testing.T) {
 	for _, c := range (Config{DataDir: t.TempDir()}).checks() {
 		for _, lang := range []Language{Vietnamese, English} {
-			if summary := lang.translate(Finding{CheckID: c.id, State: c.timeoutState, messageKey: keyStuck}, ""); strings.Contains(summary, "{") || strings.Contains(summary, "“"+c.id+"”") || strings.Contains(summary, "“”") {
+			if summary := lang.translate(Finding{CheckID: c.id, State: c.timeoutState, messageKey: messageKeyCheckStuck}, ""); strings.Contains(summary, "{") || strings.Contains(summary, "“"+c.id+"”") || strings.Contains(summary, "“”") {
 				t.Error(summary)
 			}
 		}

@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// checkFirewall reports whether another machine has connected since the server started. It does not read the
-// firewall's rules. Until a connection proves the port open, the finding gives the command that opens it with tool
-// (see firewallTool).
+// checkFirewall reports whether another machine has connected since the server started. It does not read the firewall's
+// rules. If no machine has connected, the finding includes the command that opens the port with the given firewall
+// tool.
 func checkFirewall(reached bool, tool, port string) Finding {
 	if reached {
 		return okFinding("firewall", "reached", port)

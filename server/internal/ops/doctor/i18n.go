@@ -68,8 +68,8 @@ func (r Result) Report(program string, lang Language) protocol.HealthReport {
 func (l Language) translate(f Finding, suffix string) string {
 	key := f.CheckID + "." + f.messageKey + suffix
 	text := cmp.Or(l.messages[key+"."+f.variant], l.messages[key+"."+runtime.GOOS], l.messages[key])
-	if f.messageKey == keyStuck && text == "" {
-		text = strings.ReplaceAll(l.messages[keyStuck+suffix], "{0}", l.messages["check."+f.CheckID])
+	if f.messageKey == messageKeyCheckStuck && text == "" {
+		text = strings.ReplaceAll(l.messages[messageKeyCheckStuck+suffix], "{0}", l.messages["check."+f.CheckID])
 	}
 	pairs := make([]string, 0, 2*len(f.args))
 	for i, v := range f.args {

@@ -35,8 +35,8 @@ func checkNetwork(addrs []pki.LocalAddr, isDHCP func(netip.Addr) bool) Finding {
 // checkWiFi always reports "unknown", because Wi-Fi client isolation cannot be detected from a wired host.
 func checkWiFi() Finding { return unknownFinding("wifi", "unknown") }
 
-// discoversRoom reports whether this host receives the room's mDNS announcement before ctx is done.
-func discoversRoom(ctx context.Context, room string) bool {
+// canDiscoverRoom reports whether this host receives the room's mDNS announcement before ctx is done.
+func canDiscoverRoom(ctx context.Context, room string) bool {
 	b := discovery.Browse(ctx, discovery.Options{Probe: func(context.Context, discovery.Room, netip.AddrPort) error { return nil }})
 	defer b.Stop()
 	for {

@@ -17,9 +17,9 @@ import (
 
 // portProbe describes what listens on the server's port on this host.
 type portProbe struct {
-	addr   string // host:port
-	server protocol.Health
-	chain  []*x509.Certificate // the certificates it presented
+	addr      string // host:port
+	server    protocol.Health
+	certChain []*x509.Certificate // the certificates it presented
 
 	awaitingSetup bool // a server that is waiting for first-time setup
 	isFree        bool // nothing listens
@@ -54,7 +54,7 @@ func probePort(ctx context.Context, listen string) portProbe {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	status, body, chain := httpGet(ctx, "https://"+addr+"/healthz")
-	if probe.chain = chain; status == http.StatusOK && json.Unmarshal(body, &probe.server) == nil && probe.isRoomServer() {
+	if probe.certChain = chain; status == http.StatusOK && json.Unmarshal(body, &probe.server) == nil && probe.isRoomServer() {
 		return probe
 	}
 	probe.server = protocol.Health{}

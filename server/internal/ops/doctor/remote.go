@@ -9,7 +9,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// alwaysLocalChecks are run locally even if the server reports them, because it cannot fully check them from inside.
+// alwaysLocalChecks lists the checks that always run in the calling process, because the server cannot fully check its
+// own port and version.
 var alwaysLocalChecks = []string{"port", "version"}
 
 // Diagnose checks a server from a separate process on its host. It uses the running server's own results where they

@@ -9,20 +9,20 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// stateOrder lists the check states, most important first.
-var stateOrder = []string{protocol.CheckBad, protocol.CheckWarning, protocol.CheckUnknown, protocol.CheckGood}
+// statesByImportance lists the check states, most important first.
+var statesByImportance = []string{protocol.CheckBad, protocol.CheckWarning, protocol.CheckUnknown, protocol.CheckGood}
 
 // FormatTable formats a report for a terminal of the given width, most important findings first.
 func (l Language) FormatTable(r protocol.HealthReport, width int) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s, %s\n\n", r.Version, l.formatValue(r.Checked))
 	stateWidth := 0
-	for _, s := range stateOrder {
+	for _, s := range statesByImportance {
 		stateWidth = max(stateWidth, utf8.RuneCountInString(l.messages["state."+s]))
 	}
 	checks := slices.Clone(r.Checks)
 	slices.SortStableFunc(checks, func(a, b protocol.HealthCheck) int {
-		return slices.Index(stateOrder, a.State) - slices.Index(stateOrder, b.State)
+		return slices.Index(statesByImportance, a.State) - slices.Index(statesByImportance, b.State)
 	})
 	margin := strings.Repeat(" ", stateWidth+4)
 	for i, c := range checks {

@@ -100,8 +100,8 @@ func (h *Handler) formatAttr(a slog.Attr) string {
 	return h.group + a.Key + ": " + a.Value.Resolve().String()
 }
 
-// sanitize returns s as one truncated line with e-mail addresses masked. The log holds no names, but another server's
-// reply may repeat a recipient.
+// sanitize returns s as one truncated line with e-mail addresses masked. This program logs no personal names, but a
+// logged reply from a mail server may contain a recipient's address.
 func sanitize(s string, limit int) string {
 	words := strings.Fields(strings.ToValidUTF8(s, "?"))
 	for i, w := range words {
@@ -127,16 +127,16 @@ func (b *buffer) add(entry protocol.LogEntry) {
 		entry.Count += b.entries[index].Count
 		b.entries = slices.Delete(b.entries, index, index+1)
 	}
-	b.limitSimilar(entry)
+	b.dropExcessSimilarEntries(entry)
 	if len(b.entries) >= maxEntries {
 		b.entries = slices.Delete(b.entries, 0, 1)
 	}
 	b.entries = append(b.entries, entry)
 }
 
-// limitSimilar drops the oldest entry with the same message if there are too many, so that variants of one error do
-// not evict the others.
-func (b *buffer) limitSimilar(entry protocol.LogEntry) {
+// dropExcessSimilarEntries drops the oldest entry with the same message if there are too many, so that variants of one
+// error do not evict the others.
+func (b *buffer) dropExcessSimilarEntries(entry protocol.LogEntry) {
 	oldest, n := 0, 0
 	for i, l := range slices.Backward(b.entries) {
 		if l.Message == entry.Message && l.Error == entry.Error {

@@ -35,7 +35,7 @@ func TestRecentWarningsAndErrorsAreBuffered(t *testing.T) {
 	}
 }
 
-// The buffer also stays bounded.
+// The test also checks that the buffer does not exceed its size limit.
 func TestRepeatedErrorDoesNotEvictOthers(t *testing.T) {
 	log := slog.New(logbuffer.New(slog.DiscardHandler))
 	log.Error("the first")

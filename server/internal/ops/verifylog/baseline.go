@@ -11,8 +11,9 @@ import (
 	"phonghop/server/internal/store/codec"
 )
 
-// recordsPerEntry keeps a baseline entry at about 150 kB.
-const recordsPerEntry = 1000
+// recordsPerBaselineEntry is the number of record digests in one entry of the baseline stream. Such an entry has about
+// 150 kB.
+const recordsPerBaselineEntry = 1000
 
 // EnsureBaseline makes the hash chain cover a room's records; later calls do nothing. It rebuilds the
 // meeting and task lists from the events, because earlier versions wrote fewer fields,
@@ -26,22 +27,22 @@ func EnsureBaseline(ctx context.Context, query codec.Query, log engine.Log) erro
 	if err != nil || len(baselines) > 0 {
 		return err
 	}
-	if err := rebuildLists(ctx, query, log); err != nil {
+	if err := rebuildMeetingAndTaskLists(ctx, query, log); err != nil {
 		return err
 	}
 	digests, err := codec.ReadDigests(query, codec.AllRecords())
 	if err != nil {
 		return err
 	}
-	chunks := slices.Collect(slices.Chunk(codec.Diff(nil, digests), recordsPerEntry))
+	chunks := slices.Collect(slices.Chunk(codec.Diff(nil, digests), recordsPerBaselineEntry))
 	if len(chunks) == 0 {
-		chunks = append(chunks, []codec.Change{})
+		chunks = append(chunks, []codec.RecordChange{})
 	}
 	batch := engine.Batch{Owner: codec.RecordsOwner}
 	var seq uint64
 	for _, changes := range chunks {
 		seq++
-		e, err := codec.ChangesEntry(codec.BaselineStream, seq, changes)
+		e, err := codec.NewChangesEntry(codec.BaselineStream, seq, changes)
 		if err != nil {
 			return err
 		}
@@ -50,7 +51,7 @@ func EnsureBaseline(ctx context.Context, query codec.Query, log engine.Log) erro
 	return log.Append(ctx, batch)
 }
 
-func rebuildLists(ctx context.Context, query codec.Query, log engine.Log) error {
+func rebuildMeetingAndTaskLists(ctx context.Context, query codec.Query, log engine.Log) error {
 	summaries, err := readSummaries(query)
 	if err != nil {
 		return err
@@ -62,7 +63,8 @@ func rebuildLists(ctx context.Context, query codec.Query, log engine.Log) error 
 	for _, owner := range owners {
 		batch, err := rebuildListRows(query, owner, summaries)
 		if err != nil {
-			// One unreadable meeting must not keep the room closed. verify-log reports it.
+			// One unreadable meeting must not prevent the server from starting. The verify-log command reports the
+			// meeting.
 			slog.Error("cannot replay events; run phonghop-server verify-log", "owner", owner, "err", err)
 			continue
 		}
@@ -76,8 +78,8 @@ func rebuildLists(ctx context.Context, query codec.Query, log engine.Log) error 
 	return nil
 }
 
-// rebuildListRows replays an owner and returns its rows of the meeting or task list. A meeting's row is left out if
-// the stored one is right.
+// rebuildListRows replays the events of a stream owner (a meeting or a group of tasks) and returns its rows of the
+// meeting list or task list. It omits a meeting's row if the stored row is correct.
 func rebuildListRows(query codec.Query, owner string, stored map[string]engine.Summary) (engine.Batch, error) {
 	batch, replay := engine.Batch{Owner: owner}, engine.NewReplay(owner)
 	if replay == nil {

@@ -19,15 +19,16 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// listRowSet holds the stored rows of the meeting and task lists that no replay has accounted for yet.
-type listRowSet struct {
+// uncheckedListRows holds the stored rows of the meeting list and the task list that have not yet been compared with
+// replayed events.
+type uncheckedListRows struct {
 	meetings map[string]engine.Summary
 	tasks    map[string]engine.TaskRow
 }
 
 func readSummaries(query codec.Query) (map[string]engine.Summary, error) {
 	out := map[string]engine.Summary{}
-	err := query(`SELECT meeting, changed, body FROM summary`, nil, func(scan codec.Scan) error {
+	err := query(`SELECT meeting, changed, body FROM summary`, nil, func(scan codec.ScanFunc) error {
 		var s engine.Summary
 		var changed int64
 		err := scan(&s.MeetingID, &changed, &s.Body)
@@ -38,9 +39,9 @@ func readSummaries(query codec.Query) (map[string]engine.Summary, error) {
 	return out, err
 }
 
-// checkOwners replays the roster, every meeting and every stream of tasks, one at a
-// time so that memory use does not grow with the room's history.
-func (a *verifier) checkOwners() error {
+// checkAllStreamOwners replays the roster, every meeting and every stream of tasks, one at a time so that memory use
+// does not grow with the room's history.
+func (a *verifier) checkAllStreamOwners() error {
 	summaries, err := readSummaries(a.Query)
 	if err != nil {
 		return err
@@ -49,7 +50,7 @@ func (a *verifier) checkOwners() error {
 	if err != nil {
 		return err
 	}
-	unchecked := listRowSet{summaries, map[string]engine.TaskRow{}}
+	unchecked := uncheckedListRows{summaries, map[string]engine.TaskRow{}}
 	for _, row := range rows {
 		unchecked.tasks[row.TaskID] = row
 	}
@@ -59,7 +60,7 @@ func (a *verifier) checkOwners() error {
 		return err
 	}
 	for _, owner := range owners {
-		if err := a.checkOwner(owner, unchecked); err != nil {
+		if err := a.checkStreamOwner(owner, unchecked); err != nil {
 			return fmt.Errorf("replay %q: %w", owner, err)
 		}
 	}
@@ -72,7 +73,7 @@ func (a *verifier) checkOwners() error {
 	return nil
 }
 
-func (a *verifier) checkOwner(owner string, unchecked listRowSet) error {
+func (a *verifier) checkStreamOwner(owner string, unchecked uncheckedListRows) error {
 	replay := engine.NewReplay(owner)
 	if replay == nil {
 		return nil
@@ -91,9 +92,9 @@ func (a *verifier) checkOwner(owner string, unchecked listRowSet) error {
 	return nil
 }
 
-// checkSnapshots applies all entries of an owner, and compares each snapshot when its
-// stream reaches the snapshot's position. Snapshots of another reducer version are
-// skipped: the server does not load them. It returns the entries' times in Unix ms.
+// checkSnapshots replays all log entries of a stream owner, such as a meeting. It compares each snapshot with the
+// replayed state at the same sequence number. It skips snapshots of another reducer version, which the server does not
+// load. It returns the times of the entries in Unix ms.
 func (a *verifier) checkSnapshots(owner string, replay engine.Replay) (times []int64, err error) {
 	all, err := a.LoadSnapshots(owner, replay.ReducerVersion())
 	if err != nil {
@@ -123,7 +124,7 @@ func (a *verifier) checkSnapshots(owner string, replay engine.Replay) (times []i
 	return times, err
 }
 
-func (a *verifier) checkSummary(r *engine.MeetingReplay, times []int64, unchecked listRowSet) {
+func (a *verifier) checkSummary(r *engine.MeetingReplay, times []int64, unchecked uncheckedListRows) {
 	stored, ok := unchecked.meetings[r.ID]
 	delete(unchecked.meetings, r.ID)
 	if !ok {
@@ -135,7 +136,7 @@ func (a *verifier) checkSummary(r *engine.MeetingReplay, times []int64, unchecke
 	}
 }
 
-func (a *verifier) checkTasks(r *engine.TasksReplay, unchecked listRowSet) error {
+func (a *verifier) checkTasks(r *engine.TasksReplay, unchecked uncheckedListRows) error {
 	rows, err := r.Rows()
 	for _, want := range rows {
 		stored, ok := unchecked.tasks[want.TaskID]
@@ -159,13 +160,14 @@ func (a *verifier) checkBallots(r *engine.MeetingReplay) {
 			name := engine.VoteName(r.ID, item, v.ID)
 			stored, err := a.Ballots(name)
 			if errors.Is(err, ballotbox.ErrNoVote) {
-				// A restored room can lack it. Nothing false is served, and the log has the result.
+				// The ballot list can be missing after a restore. That is not an error, because the event log still has
+				// the result of the vote.
 				a.Unchecked = append(a.Unchecked, fmt.Sprintf("the ballots of secret vote %q: they are not stored here", name))
 				continue
 			}
 			a.BallotLists++
 			if err == nil {
-				err = recount(name, v, stored)
+				err = recountBallots(name, v, stored)
 			}
 			if err != nil {
 				a.addProblem("ballots of %q: %v", name, err)
@@ -174,7 +176,7 @@ func (a *verifier) checkBallots(r *engine.MeetingReplay) {
 	}
 }
 
-func recount(name string, v meeting.Voting, stored []ballotbox.Ballot) error {
+func recountBallots(name string, v meeting.Voting, stored []ballotbox.Ballot) error {
 	key, err := base64.StdEncoding.DecodeString(v.Key)
 	if err != nil {
 		return err
@@ -189,8 +191,8 @@ func recount(name string, v meeting.Voting, stored []ballotbox.Ballot) error {
 	return err
 }
 
-// checkNotes compares the snapshots of private notes with their entries. Those entries
-// are not chained, because superseded reading positions are deleted from them.
+// checkNotes compares the snapshots of private notes with their log entries. These entries have no hash chain, because
+// entries with outdated reading positions are deleted.
 func (a *verifier) checkNotes() error {
 	type snapshot struct {
 		book, seq       int64
@@ -198,7 +200,7 @@ func (a *verifier) checkNotes() error {
 	}
 	var all []snapshot
 	const sql = `SELECT b.id, s.seq, b.person, b.meeting FROM note_snapshot s JOIN note_book b ON b.id = s.book WHERE s.reducer = $1 ORDER BY b.id`
-	err := a.Query(sql, []any{notes.ReducerVersion}, func(scan codec.Scan) error {
+	err := a.Query(sql, []any{notes.ReducerVersion}, func(scan codec.ScanFunc) error {
 		var s snapshot
 		err := scan(&s.book, &s.seq, &s.person, &s.meeting)
 		all = append(all, s)
@@ -219,7 +221,7 @@ func (a *verifier) checkNotes() error {
 func checkNotebook(query codec.Query, book, seq int64) error {
 	var state notes.State
 	var last int64
-	err := query(`SELECT seq, at, body FROM note_entry WHERE book = $1 AND seq <= $2 ORDER BY seq`, []any{book, seq}, func(scan codec.Scan) error {
+	err := query(`SELECT seq, at, body FROM note_entry WHERE book = $1 AND seq <= $2 ORDER BY seq`, []any{book, seq}, func(scan codec.ScanFunc) error {
 		var at int64
 		var body []byte
 		if err := scan(&last, &at, &body); err != nil {
@@ -237,7 +239,7 @@ func checkNotebook(query codec.Query, book, seq int64) error {
 	if last != seq {
 		return fmt.Errorf("there is no entry %d", seq)
 	}
-	return query(`SELECT state FROM note_snapshot WHERE book = $1`, []any{book}, func(scan codec.Scan) error {
+	return query(`SELECT state FROM note_snapshot WHERE book = $1`, []any{book}, func(scan codec.ScanFunc) error {
 		var stored []byte
 		if err := scan(&stored); err != nil {
 			return err

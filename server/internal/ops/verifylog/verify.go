@@ -18,14 +18,14 @@ import (
 
 // Report is the result of Verify.
 type Report struct {
-	// Counts of what was compared.
+	// These fields count the compared items of each kind.
 	Snapshots, ListRows, Records, BallotLists, Files int
 	// Problems describes everything that differs from the log. It is empty if nothing was tampered with.
 	Problems []string
 	// Unchecked describes what could not be compared.
 	Unchecked []string
 
-	hashes []string // for CheckFiles
+	fileHashes []string // for CheckFiles
 }
 
 type verifier struct {
@@ -38,7 +38,7 @@ type verifier struct {
 // The error is non-nil only if something cannot be read; findings are in the report.
 func Verify(view codec.View) (Report, error) {
 	a := &verifier{View: view}
-	for _, step := range []func() error{a.checkOwners, a.checkNotes, a.reportSkippedSnapshots, a.checkRecords, a.checkIndexes, a.listFiles} {
+	for _, step := range []func() error{a.checkAllStreamOwners, a.checkNotes, a.reportSkippedSnapshots, a.checkRecords, a.checkIndexes, a.listFiles} {
 		if err := step(); err != nil {
 			return a.Report, err
 		}
@@ -53,7 +53,7 @@ func (r *Report) addProblem(format string, args ...any) {
 // reportSkippedSnapshots reports snapshots that this version ignores, because a server of another version may still be
 // using them.
 func (a *verifier) reportSkippedSnapshots() error {
-	return a.Query(`SELECT (SELECT count(*) FROM snapshot) + (SELECT count(*) FROM note_snapshot)`, nil, func(scan codec.Scan) error {
+	return a.Query(`SELECT (SELECT count(*) FROM snapshot) + (SELECT count(*) FROM note_snapshot)`, nil, func(scan codec.ScanFunc) error {
 		var stored int
 		err := scan(&stored)
 		if skipped := stored - a.Snapshots; skipped > 0 {
@@ -64,14 +64,14 @@ func (a *verifier) reportSkippedSnapshots() error {
 }
 
 func (a *verifier) checkIndexes() error {
-	bad, err := a.BadIndexes()
+	bad, err := a.ListCorruptIndexes()
 	a.Problems = append(a.Problems, bad...)
 	return err
 }
 
 // checkRecords compares the records with the digests in the log, in both directions.
 func (a *verifier) checkRecords() error {
-	logged, covered := codec.Digests{}, false
+	logged, covered := codec.RecordDigests{}, false
 	err := forEachEntry(a.Query, codec.RecordsOwner, func(e engine.Entry) error {
 		baseline := e.Stream == codec.BaselineStream
 		if covered = covered || baseline; !covered {
@@ -111,15 +111,15 @@ func (a *verifier) checkRecords() error {
 	return nil
 }
 
-// listFiles lists the hashes of all documents and originals. checkRecords has tied
-// them to the chain.
+// listFiles collects the hashes of all documents and original files. checkRecords has already verified these hashes
+// against the event log.
 func (a *verifier) listFiles() error {
 	documents, err := queryColumn(a.Query, `SELECT hash FROM document ORDER BY hash`)
 	if err != nil {
 		return err
 	}
 	originals, err := queryColumn(a.Query, `SELECT DISTINCT hash FROM original ORDER BY hash`)
-	a.hashes = slices.Concat(documents, originals)
+	a.fileHashes = slices.Concat(documents, originals)
 	return err
 }
 
@@ -129,11 +129,11 @@ func (a *verifier) listFiles() error {
 // check gets a SHA-256 in hexadecimal, and returns an error that wraps blob.ErrDamaged or
 // fs.ErrNotExist if that file is wrong or missing. It may be nil if the files are not available.
 func (r *Report) CheckFiles(check func(hash string) error) error {
-	if check == nil && len(r.hashes) > 0 {
-		r.Unchecked = append(r.Unchecked, fmt.Sprintf("%d document files: give --data or --files as for serve", len(r.hashes)))
+	if check == nil && len(r.fileHashes) > 0 {
+		r.Unchecked = append(r.Unchecked, fmt.Sprintf("%d document files: give --data or --files as for serve", len(r.fileHashes)))
 		return nil
 	}
-	for _, hash := range r.hashes {
+	for _, hash := range r.fileHashes {
 		r.Files++
 		switch err := check(hash); {
 		case errors.Is(err, fs.ErrNotExist):
@@ -149,7 +149,7 @@ func (r *Report) CheckFiles(check func(hash string) error) error {
 
 // queryColumn returns the single text column of a query's result.
 func queryColumn(query codec.Query, sql string, args ...any) (out []string, err error) {
-	err = query(sql, args, func(scan codec.Scan) error {
+	err = query(sql, args, func(scan codec.ScanFunc) error {
 		out = append(out, "")
 		return scan(&out[len(out)-1])
 	})
@@ -160,7 +160,7 @@ func queryColumn(query codec.Query, sql string, args ...any) (out []string, err 
 func forEachEntry(query codec.Query, owner string, do func(engine.Entry) error) error {
 	const sql = `SELECT s.name, e.seq, e.at, e.by, e."for", e.body
 		FROM owner o JOIN stream s ON s.owner = o.id JOIN entry e ON e.stream = s.id WHERE o.name = $1 ORDER BY e.id`
-	return query(sql, []any{owner}, func(scan codec.Scan) error {
+	return query(sql, []any{owner}, func(scan codec.ScanFunc) error {
 		var e engine.Entry
 		var at int64
 		if err := scan(&e.Stream, &e.Seq, &at, &e.By, &e.For, &e.Body); err != nil {

@@ -18,7 +18,7 @@ import (
 var (
 	// ErrTooLarge means that the content exceeds the size limit.
 	ErrTooLarge = errors.New("the content is too large")
-	// ErrNoSpace means that the disk is full, or only its reserve is left.
+	// ErrNoSpace means that the disk is full, or that only the space reserved for the event log is free.
 	ErrNoSpace = errors.New("no space is left on the disk")
 	// ErrBadHash means that a hash is not 64 lower-case hexadecimal digits.
 	ErrBadHash = errors.New("not a SHA-256")
@@ -37,8 +37,8 @@ type Store struct {
 	partialDir   string      // holds interrupted uploads
 	hasFreeSpace func() bool // reports whether more than the reserve is free
 
-	partials uploadLocks
-	verified verifyCache
+	partialUploadLocks uploadLocks
+	verifiedFiles      verifyCache
 }
 
 // Open opens the store at root, creating it if needed. It deletes the temporary files of an earlier run but keeps
@@ -182,7 +182,7 @@ func (s *Store) Delete(hash string) error {
 	if err := os.Remove(s.filePath(hash)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	s.verified.evict(hash)
+	s.verifiedFiles.evict(hash)
 	return nil
 }
 

@@ -145,7 +145,7 @@ func TestOpenRemovesTemporaryFiles(t *testing.T) {
 }
 
 // A truncated file is replaced by the next upload of the same content.
-func TestDamagedIsReplaced(t *testing.T) {
+func TestDamagedFileIsReplaced(t *testing.T) {
 	t.Parallel()
 	s := open(t)
 	for range 2 {

@@ -44,12 +44,12 @@ type Cache struct {
 	remote   Remote
 	maxBytes int64 // bytes in the folder
 
-	mu      sync.Mutex
-	entries map[string]*cacheEntry // by hash
-	fetches map[string]*fetch      // running downloads, by hash
+	mu              sync.Mutex
+	entries         map[string]*cacheEntry     // by hash
+	downloadsByHash map[string]*activeDownload // running downloads, by hash
 }
 
-type fetch struct {
+type activeDownload struct {
 	done chan struct{}
 	err  error
 }
@@ -65,7 +65,7 @@ func OpenCache(dir string, remote Remote) (*Cache, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &Cache{local: local, remote: remote, maxBytes: maxCacheBytes, entries: map[string]*cacheEntry{}, fetches: map[string]*fetch{}}
+	c := &Cache{local: local, remote: remote, maxBytes: maxCacheBytes, entries: map[string]*cacheEntry{}, downloadsByHash: map[string]*activeDownload{}}
 	found, err := filepath.Glob(filepath.Join(dir, "[0-9a-f][0-9a-f]", "*"))
 	if err != nil {
 		return nil, fmt.Errorf("list cached documents: %w", err)
@@ -100,8 +100,8 @@ func (c *Cache) ResumeUpload(ctx context.Context, key string, from, size int64, 
 	return c.upload(ctx, info)
 }
 
-// upload copies a local file to the Remote, even if it was cached: the cache does not
-// prove that the Remote has it. On failure a file that was not cached before is removed.
+// upload copies a local file to the Remote. It does so even for a cached file, because the Remote may have lost its
+// copy. If the upload fails, a file that was not cached before is removed.
 func (c *Cache) upload(ctx context.Context, info Info) (Info, error) {
 	f, err := c.local.Open(info.Hash)
 	if err != nil {
@@ -110,8 +110,8 @@ func (c *Cache) upload(ctx context.Context, info Info) (Info, error) {
 	defer func() { _ = f.Close() }() // nothing was written
 	if err := c.remote.Put(ctx, f, info); err != nil {
 		err = fmt.Errorf("store a document: %w", err)
-		if !c.touch(info.Hash) {
-			err = errors.Join(err, f.Close(), c.Uncache(info.Hash)) // Windows cannot remove an open file
+		if !c.markUsed(info.Hash) {
+			err = errors.Join(err, f.Close(), c.RemoveLocalCopy(info.Hash)) // Windows cannot remove an open file
 		}
 		return Info{}, err
 	}
@@ -125,16 +125,16 @@ func (c *Cache) add(info Info) {
 	c.entries[info.Hash] = &cacheEntry{info.SizeBytes, time.Now()}
 }
 
-// Uncache removes the local copy of a file. The Remote keeps its own.
-func (c *Cache) Uncache(hash string) error {
+// RemoveLocalCopy removes the local copy of a file. The Remote keeps its own.
+func (c *Cache) RemoveLocalCopy(hash string) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	delete(c.entries, hash)
 	return c.local.Delete(hash)
 }
 
-// touch marks a file as used, and reports whether it is cached.
-func (c *Cache) touch(hash string) bool {
+// markUsed marks a file as used, and reports whether it is cached.
+func (c *Cache) markUsed(hash string) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	e := c.entries[hash]
@@ -168,7 +168,7 @@ func (c *Cache) Path(hash string) (string, error) {
 		return c.local.Path(hash)
 	}
 	if err == nil {
-		c.touch(hash)
+		c.markUsed(hash)
 	}
 	return path, err
 }
@@ -182,8 +182,7 @@ func (c *Cache) Open(hash string) (*os.File, error) {
 	return os.Open(path) //nolint:gosec // a path in the cache folder
 }
 
-// Check returns nil if the Remote has a file, whatever is cached, and fs.ErrNotExist
-// if it does not.
+// Check returns nil if the Remote has the file, and fs.ErrNotExist if it does not. It ignores the local cache.
 func (c *Cache) Check(ctx context.Context, hash string) error {
 	if !ValidHash(hash) {
 		return ErrBadHash
@@ -207,10 +206,10 @@ func (c *Cache) fetch(hash string) error {
 // joinOrDownload waits for the running download of a file, or else runs one.
 func (c *Cache) joinOrDownload(hash string) (joined bool, err error) {
 	c.mu.Lock()
-	f, running := c.fetches[hash]
+	f, running := c.downloadsByHash[hash]
 	if !running {
-		f = &fetch{done: make(chan struct{})}
-		c.fetches[hash] = f
+		f = &activeDownload{done: make(chan struct{})}
+		c.downloadsByHash[hash] = f
 	}
 	c.mu.Unlock()
 	if running {
@@ -221,7 +220,7 @@ func (c *Cache) joinOrDownload(hash string) (joined bool, err error) {
 		f.err = fmt.Errorf("fetch a document from the store: %w", f.err)
 	}
 	c.mu.Lock()
-	delete(c.fetches, hash)
+	delete(c.downloadsByHash, hash)
 	c.mu.Unlock()
 	close(f.done)
 	return false, f.err
@@ -241,7 +240,7 @@ func (c *Cache) download(hash string) error {
 		return err
 	}
 	if info.Hash != hash {
-		return errors.Join(ErrDamaged, c.Uncache(info.Hash))
+		return errors.Join(ErrDamaged, c.RemoveLocalCopy(info.Hash))
 	}
 	c.add(info)
 	return nil
@@ -257,7 +256,7 @@ func (c *Cache) Delete(hash string) error {
 	if err := c.remote.Delete(ctx, hash); err != nil {
 		return fmt.Errorf("remove a document from the store: %w", err)
 	}
-	return c.Uncache(hash)
+	return c.RemoveLocalCopy(hash)
 }
 
 // evict removes the least recently used files while the cache is over its limit or

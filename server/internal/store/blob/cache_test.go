@@ -75,18 +75,18 @@ func TestCacheIsBounded(t *testing.T) {
 	}
 }
 
-// recoveringRemote fails its first download when outage is closed.
-type recoveringRemote struct {
+// failOnceRemote is a Remote whose first download blocks until a channel is closed, and then fails.
+type failOnceRemote struct {
 	folderRemote
-	outage chan struct{}
+	failFirstDownload chan struct{}
 }
 
-func (r *recoveringRemote) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
+func (r *failOnceRemote) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
 	if r.downloads > 0 {
 		return r.folderRemote.Get(ctx, hash)
 	}
 	r.downloads++
-	<-r.outage
+	<-r.failFirstDownload
 	return nil, errors.New("unreachable")
 }
 
@@ -100,7 +100,7 @@ func TestReadersDoNotInheritAnEarlierFailedDownload(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		remote := &recoveringRemote{folderRemote{store: store}, make(chan struct{})}
+		remote := &failOnceRemote{folderRemote{store: store}, make(chan struct{})}
 		c, err := OpenCache(t.TempDir(), remote)
 		if err != nil {
 			t.Fatal(err)
@@ -113,7 +113,7 @@ func TestReadersDoNotInheritAnEarlierFailedDownload(t *testing.T) {
 			}()
 			synctest.Wait()
 		}
-		close(remote.outage)
+		close(remote.failFirstDownload)
 		synctest.Wait()
 	})
 }

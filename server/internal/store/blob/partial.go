@@ -16,14 +16,14 @@ import (
 
 // Limits on stored partial uploads.
 const (
-	maxPartials = 64             // files; the oldest is deleted first
-	partialTTL  = 24 * time.Hour // since the last write
+	maxPartialUploads = 64             // files; the oldest is deleted first
+	partialUploadTTL  = 24 * time.Hour // since the last write
 )
 
 // Errors of ResumeUpload.
 var (
-	// ErrOffset means that the resume offset differs from the number of bytes received so far.
-	ErrOffset = errors.New("wrong resume offset")
+	// ErrWrongResumeOffset means that the resume offset differs from the number of bytes received so far.
+	ErrWrongResumeOffset = errors.New("wrong resume offset")
 	// ErrIncomplete means that the content ended early. The bytes received are kept.
 	ErrIncomplete = errors.New("the upload was cut off")
 )
@@ -34,7 +34,7 @@ type uploadLocks struct {
 	active map[string]*activeUpload
 }
 
-// activeUpload is a request's exclusive use of one upload.
+// activeUpload represents the request that currently holds the lock on an upload.
 type activeUpload struct {
 	stop func() // asks the request to stop; must not block
 	done chan struct{}
@@ -75,8 +75,8 @@ func hashFile(ctx context.Context, f *os.File) (Info, error) {
 }
 
 // ResumeUpload appends r to the upload with the given key, starting at offset from. size is the total length (at most
-// limit), or -1 if unknown. A complete upload is stored as by Put. It returns ErrOffset if from is neither 0 nor the
-// number of bytes received.
+// limit), or -1 if unknown. A complete upload is stored as by Put. It returns ErrWrongResumeOffset if from is neither
+// 0 nor the number of bytes received.
 //
 // If r ends early or fails, the received bytes are kept for a day, also across restarts. A new attempt cancels a
 // stalled one by calling its interrupt, which must unblock r and must not block.
@@ -110,7 +110,7 @@ func (s *Store) ResumeUpload(ctx context.Context, key string, from, size int64, 
 		return Info{}, wrapIOError("write partial upload", err)
 	}
 	if received != from {
-		return Info{}, fmt.Errorf("%w: %d bytes received so far", ErrOffset, received)
+		return Info{}, fmt.Errorf("%w: %d bytes received so far", ErrWrongResumeOffset, received)
 	}
 	n, err := io.Copy(writerOnly{io.MultiWriter(&spaceGuard{hasFreeSpace: s.hasFreeSpace}, f)}, &contextReader{ctx: ctx, r: io.LimitReader(r, limit+1-from)})
 	if err != nil {
@@ -173,23 +173,23 @@ func (s *Store) lockUpload(ctx context.Context, key string, stop func()) (unlock
 	}
 	upload := &activeUpload{stop: stop, done: make(chan struct{})}
 	for {
-		s.partials.mu.Lock()
-		holder := s.partials.active[key]
+		s.partialUploadLocks.mu.Lock()
+		holder := s.partialUploadLocks.active[key]
 		if holder == nil {
-			if s.partials.active == nil {
-				s.partials.active = map[string]*activeUpload{}
+			if s.partialUploadLocks.active == nil {
+				s.partialUploadLocks.active = map[string]*activeUpload{}
 			}
-			s.partials.active[key] = upload
-			s.partials.mu.Unlock()
+			s.partialUploadLocks.active[key] = upload
+			s.partialUploadLocks.mu.Unlock()
 			return func() {
-				s.partials.mu.Lock()
-				delete(s.partials.active, key)
-				s.partials.mu.Unlock()
+				s.partialUploadLocks.mu.Lock()
+				delete(s.partialUploadLocks.active, key)
+				s.partialUploadLocks.mu.Unlock()
 				close(upload.done)
 			}, nil
 		}
 		holder.stop() // under the lock: later, its connection may be serving another request
-		s.partials.mu.Unlock()
+		s.partialUploadLocks.mu.Unlock()
 		select {
 		case <-holder.done:
 		case <-ctx.Done():
@@ -198,17 +198,17 @@ func (s *Store) lockUpload(ctx context.Context, key string, stop func()) (unlock
 	}
 }
 
-// removeStalePartials removes expired partial uploads, and the oldest ones beyond maxPartials. Active uploads and the
-// path keep are spared.
+// removeStalePartials removes expired partial uploads, and the oldest ones beyond maxPartialUploads. Active uploads
+// and the path keep are spared.
 func (s *Store) removeStalePartials(keep string) {
-	s.partials.mu.Lock()
-	defer s.partials.mu.Unlock()
+	s.partialUploadLocks.mu.Lock()
+	defer s.partialUploadLocks.mu.Unlock()
 	entries, err := os.ReadDir(s.partialDir)
 	if err != nil {
 		return // the next upload reports the error
 	}
 	busy := map[string]bool{keep: true}
-	for key := range s.partials.active {
+	for key := range s.partialUploadLocks.active {
 		busy[s.partialPath(key)] = true
 	}
 	type part struct {
@@ -222,13 +222,13 @@ func (s *Store) removeStalePartials(keep string) {
 		if err != nil || busy[path] {
 			continue
 		}
-		if time.Since(info.ModTime()) > partialTTL {
+		if time.Since(info.ModTime()) > partialUploadTTL {
 			_ = os.Remove(path) // on failure, the next sweep retries
 			continue
 		}
 		remaining = append(remaining, part{path, info.ModTime()})
 	}
-	for len(remaining)+len(busy) > maxPartials && len(remaining) > 0 {
+	for len(remaining)+len(busy) > maxPartialUploads && len(remaining) > 0 {
 		oldest := 0
 		for i, p := range remaining {
 			if p.modTime.Before(remaining[oldest].modTime) {

@@ -30,16 +30,16 @@ func openAt(t testing.TB, dir string) *Store {
 	return s
 }
 
-var errUnplugged = errors.New("unplugged")
+var errConnectionLost = errors.New("unplugged")
 
-// failAfter returns a reader that yields b and then fails.
-func failAfter(b []byte) io.Reader {
+// readerFailingAfter returns a reader that yields b and then fails.
+func readerFailingAfter(b []byte) io.Reader {
 	return io.MultiReader(bytes.NewReader(b), failingReader{})
 }
 
 type failingReader struct{}
 
-func (failingReader) Read([]byte) (int, error) { return 0, errUnplugged }
+func (failingReader) Read([]byte) (int, error) { return 0, errConnectionLost }
 
 // The stored file is intact after any number of interruptions and restarts.
 func TestUploadResumesAfterInterruptions(t *testing.T) {
@@ -61,8 +61,8 @@ func TestUploadResumesAfterInterruptions(t *testing.T) {
 				rt.Fatalf("%+v %v", progress, err)
 			}
 			more := rapid.IntRange(0, len(content)-int(progress.SizeBytes)).Draw(rt, "more")
-			_, err = s.ResumeUpload(ctx, "a", progress.SizeBytes, size, failAfter(content[progress.SizeBytes:int(progress.SizeBytes)+more]), 1<<20, nil)
-			if !errors.Is(err, errUnplugged) {
+			_, err = s.ResumeUpload(ctx, "a", progress.SizeBytes, size, readerFailingAfter(content[progress.SizeBytes:int(progress.SizeBytes)+more]), 1<<20, nil)
+			if !errors.Is(err, errConnectionLost) {
 				rt.Fatal(err)
 			}
 			if rapid.Bool().Draw(rt, "restart") {
@@ -82,20 +82,20 @@ func TestUploadResumesAfterInterruptions(t *testing.T) {
 
 func TestResumeUploadRejectsWrongOffsetOrSize(t *testing.T) {
 	s, ctx := openAt(t, t.TempDir()), context.Background()
-	_, _ = s.ResumeUpload(ctx, "a", 0, 10, failAfter([]byte("01234")), 100, nil)
+	_, _ = s.ResumeUpload(ctx, "a", 0, 10, readerFailingAfter([]byte("01234")), 100, nil)
 	for name, c := range map[string]struct {
 		from, size int64
 		body       string
 		want       error
 	}{
-		"offset too high":               {6, 10, "6789", ErrOffset},
-		"offset too low":                {4, 10, "456789", ErrOffset},
+		"offset too high":               {6, 10, "6789", ErrWrongResumeOffset},
+		"offset too low":                {4, 10, "456789", ErrWrongResumeOffset},
 		"longer than the declared size": {5, 7, "56789", ErrTooLarge},
 		"declared size over the limit":  {0, 200, "", ErrTooLarge},
 		"endless":                       {0, -1, string(make([]byte, 101)), ErrTooLarge},
 	} {
 		if name == "longer than the declared size" {
-			_, _ = s.ResumeUpload(ctx, "a", 0, 10, failAfter([]byte("01234")), 100, nil)
+			_, _ = s.ResumeUpload(ctx, "a", 0, 10, readerFailingAfter([]byte("01234")), 100, nil)
 		}
 		if _, err := s.ResumeUpload(ctx, "a", c.from, c.size, bytes.NewReader([]byte(c.body)), 100, nil); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v", name, err)
@@ -120,7 +120,7 @@ func TestNewAttemptCancelsStalledUpload(t *testing.T) {
 	r, w := io.Pipe()
 	first := make(chan error)
 	go func() {
-		_, err := s.ResumeUpload(ctx, "a", 0, 10, r, 100, func() { _ = w.CloseWithError(errUnplugged) }) // interrupts r, even during a blocked read
+		_, err := s.ResumeUpload(ctx, "a", 0, 10, r, 100, func() { _ = w.CloseWithError(errConnectionLost) }) // interrupts r, even during a blocked read
 		first <- err
 	}()
 	if _, err := w.Write([]byte("012")); err != nil {
@@ -130,7 +130,7 @@ func TestNewAttemptCancelsStalledUpload(t *testing.T) {
 	if err != nil || progress.SizeBytes != 3 {
 		t.Fatalf("%+v %v", progress, err)
 	}
-	if err := <-first; !errors.Is(err, errUnplugged) && !errors.Is(err, errSuperseded) {
+	if err := <-first; !errors.Is(err, errConnectionLost) && !errors.Is(err, errSuperseded) {
 		t.Error(err)
 	}
 	if _, err := s.ResumeUpload(ctx, "a", 3, 10, bytes.NewReader([]byte("3456789")), 100, nil); err != nil {
@@ -141,14 +141,14 @@ func TestNewAttemptCancelsStalledUpload(t *testing.T) {
 func TestStalePartialUploadsAreRemoved(t *testing.T) {
 	dir := t.TempDir()
 	s, ctx := openAt(t, dir), context.Background()
-	for i := range maxPartials + 10 {
-		_, _ = s.ResumeUpload(ctx, fmt.Sprint(i), 0, 10, failAfter([]byte("012")), 100, nil)
+	for i := range maxPartialUploads + 10 {
+		_, _ = s.ResumeUpload(ctx, fmt.Sprint(i), 0, 10, readerFailingAfter([]byte("012")), 100, nil)
 	}
 	files, _ := os.ReadDir(filepath.Join(dir, "partial"))
-	if len(files) > maxPartials {
+	if len(files) > maxPartialUploads {
 		t.Errorf("%d partial files remain, want at most maxPartials", len(files))
 	}
-	old := time.Now().Add(-2 * partialTTL)
+	old := time.Now().Add(-2 * partialUploadTTL)
 	if err := os.Chtimes(s.partialPath("70"), old, old); err != nil {
 		t.Fatal(err)
 	}
@@ -167,7 +167,7 @@ func TestRejectedUploadLeavesNoPartialFile(t *testing.T) {
 	if _, err := s.ResumeUpload(ctx, "large", 0, -1, bytes.NewReader(make([]byte, 101)), 100, nil); !errors.Is(err, ErrTooLarge) {
 		t.Errorf("too large: %v", err)
 	}
-	_, _ = s.ResumeUpload(ctx, "kept", 0, 10, failAfter([]byte("012")), 100, nil)
+	_, _ = s.ResumeUpload(ctx, "kept", 0, 10, readerFailingAfter([]byte("012")), 100, nil)
 	s.hasFreeSpace = func() bool { return false }
 	if _, err := s.ResumeUpload(ctx, "kept", 3, 10, bytes.NewReader([]byte("3456789")), 100, nil); !errors.Is(err, ErrNoSpace) {
 		t.Errorf("ResumeUpload on a full disk: %v", err)
@@ -177,7 +177,7 @@ func TestRejectedUploadLeavesNoPartialFile(t *testing.T) {
 	}
 }
 
-func TestActiveUploadIsNotSwept(t *testing.T) {
+func TestActiveUploadIsNotRemovedAsStale(t *testing.T) {
 	s, ctx := openAt(t, t.TempDir()), context.Background()
 	r, w := io.Pipe()
 	done := make(chan error)
@@ -188,12 +188,12 @@ func TestActiveUploadIsNotSwept(t *testing.T) {
 	if _, err := w.Write([]byte("012")); err != nil {
 		t.Fatal(err)
 	}
-	old := time.Now().Add(-2 * partialTTL)
+	old := time.Now().Add(-2 * partialUploadTTL)
 	if err := os.Chtimes(s.partialPath("slow"), old, old); err != nil {
 		t.Fatal(err)
 	}
-	for i := range maxPartials + 1 {
-		_, _ = s.ResumeUpload(ctx, fmt.Sprint(i), 0, 10, failAfter([]byte("012")), 100, nil)
+	for i := range maxPartialUploads + 1 {
+		_, _ = s.ResumeUpload(ctx, fmt.Sprint(i), 0, 10, readerFailingAfter([]byte("012")), 100, nil)
 	}
 	if _, err := w.Write([]byte("345")); err != nil {
 		t.Fatal(err)

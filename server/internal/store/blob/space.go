@@ -5,18 +5,18 @@ import (
 	"io"
 )
 
-// Disk space reserved for the event log, which shares the disk: reserveBytes, or 1/reserveDivisor of a small disk. An
-// upload can be repeated later, but a live meeting cannot.
+// Disk space reserved for the event log, which shares the disk: reserveBytes, or 1/smallDiskReserveDivisor of a small
+// disk. An upload can be repeated later, but a live meeting cannot.
 const (
-	reserveBytes    = 256 << 20
-	reserveDivisor  = 20
-	spaceCheckBytes = 8 << 20 // bytes written between two checks of free space
+	reserveBytes            = 256 << 20
+	smallDiskReserveDivisor = 20
+	bytesBetweenSpaceChecks = 8 << 20 // bytes written between two checks of free space
 )
 
 // HasFreeSpace reports whether a directory's disk has more than the reserve free. It returns true if that is unknown.
 func HasFreeSpace(dir string) bool {
 	free, total, ok := diskSpace(dir)
-	return !ok || free > min(reserveBytes, total/reserveDivisor)
+	return !ok || free > min(reserveBytes, total/smallDiskReserveDivisor)
 }
 
 // DiskSpace returns the bytes available to this user on a directory's disk, and the disk's size. ok is false if they
@@ -34,14 +34,14 @@ func IsDiskFull(err error) bool { return isDiskFull(err) }
 
 // spaceGuard checks free disk space on the first write and then periodically.
 type spaceGuard struct {
-	hasFreeSpace func() bool
-	untilCheck   int // bytes until the next check
+	hasFreeSpace    func() bool
+	bytesUntilCheck int // bytes until the next check
 }
 
 // Write implements io.Writer.
 func (t *spaceGuard) Write(p []byte) (int, error) {
-	if t.untilCheck -= len(p); t.untilCheck <= 0 {
-		t.untilCheck = spaceCheckBytes
+	if t.bytesUntilCheck -= len(p); t.bytesUntilCheck <= 0 {
+		t.bytesUntilCheck = bytesBetweenSpaceChecks
 		if !t.hasFreeSpace() {
 			return 0, fmt.Errorf("%w: the remaining space is reserved for meetings", ErrNoSpace)
 		}

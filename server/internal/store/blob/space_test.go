@@ -15,11 +15,11 @@ func TestDiskReserveIsPreserved(t *testing.T) {
 	}
 	checks := 0
 	s.hasFreeSpace = func() bool { checks++; return checks <= 2 }
-	large := bytes.NewReader(make([]byte, 4*spaceCheckBytes))
+	large := bytes.NewReader(make([]byte, 4*bytesBetweenSpaceChecks))
 	if _, err := s.Put(t.Context(), large, 1<<30); !errors.Is(err, ErrNoSpace) {
 		t.Fatalf("Put() error = %v, want ErrNoSpace", err)
 	}
-	if consumed := 4*spaceCheckBytes - large.Len(); consumed < spaceCheckBytes || consumed > 3*spaceCheckBytes {
+	if consumed := 4*bytesBetweenSpaceChecks - large.Len(); consumed < bytesBetweenSpaceChecks || consumed > 3*bytesBetweenSpaceChecks {
 		t.Errorf("Put consumed %d bytes before failing, want 1 to 3 check intervals", consumed)
 	}
 	if left := listFiles(t, s); len(left) > 0 {

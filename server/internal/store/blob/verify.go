@@ -52,7 +52,7 @@ func (s *verifyCache) evict(hash string) {
 }
 
 // MarkUnverified forces a file to be hashed again before its next use.
-func (s *Store) MarkUnverified(hash string) { s.verified.evict(hash) }
+func (s *Store) MarkUnverified(hash string) { s.verifiedFiles.evict(hash) }
 
 // Verify hashes a file of the store at root without opening the store, so it is safe
 // while a server uses that folder. Errors are as with Store.Path.
@@ -69,7 +69,7 @@ func (s *Store) verify(hash string) error {
 		return err
 	}
 	defer func() { _ = f.Close() }() // nothing was written
-	last := s.verified.entry(hash)
+	last := s.verifiedFiles.entry(hash)
 	last.Lock()
 	defer last.Unlock()
 	info, err := f.Stat()

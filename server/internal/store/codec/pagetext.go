@@ -96,20 +96,20 @@ func DecodePageText(packed []byte) (text document.Text, err error) {
 	if len(raw) < 2 || raw[0] != textFormatV1 && raw[0] != textFormatV2 {
 		return document.Text{}, errCorruptText
 	}
-	r := textDecoder{rest: raw[2:]}
+	r := textDecoder{unread: raw[2:]}
 	text.Truncated = raw[1] == 1
-	for range r.count() {
-		line := document.Line{Words: r.words()}
+	for range r.readCount() {
+		line := document.Line{Words: r.readWords()}
 		if raw[0] == textFormatV2 {
-			s := r.flags()
+			s := r.readFlags()
 			line.Bold, line.LegacyEncoded = s&flagBold != 0, s&flagLegacyEncoded != 0
 		}
 		text.Lines = append(text.Lines, line)
 	}
 	if raw[0] == textFormatV2 {
-		text.Links = r.links()
+		text.Links = r.readLinks()
 	}
-	if r.failed || len(r.rest) > 0 {
+	if r.failed || len(r.unread) > 0 {
 		return document.Text{}, errCorruptText
 	}
 	return text, nil
@@ -117,30 +117,30 @@ func DecodePageText(packed []byte) (text document.Text, err error) {
 
 // textDecoder reads encoded page text. After an error it returns zero values.
 type textDecoder struct {
-	rest   []byte
+	unread []byte
 	failed bool
 }
 
-// count reads the length of a list whose elements take at least one byte each.
-func (r *textDecoder) count() int {
-	n, size := binary.Uvarint(r.rest)
-	if size <= 0 || n > uint64(len(r.rest)-size) {
-		r.rest, r.failed = nil, true
+// readCount reads the length of a list whose elements take at least one byte each.
+func (r *textDecoder) readCount() int {
+	n, size := binary.Uvarint(r.unread)
+	if size <= 0 || n > uint64(len(r.unread)-size) {
+		r.unread, r.failed = nil, true
 		return 0
 	}
-	r.rest = r.rest[size:]
+	r.unread = r.unread[size:]
 	return int(n) //nolint:gosec // bounded by the remaining length
 }
 
-func (r *textDecoder) words() []document.Word {
-	n := r.count()
+func (r *textDecoder) readWords() []document.Word {
+	n := r.readCount()
 	if n == 0 {
 		return nil
 	}
 	out := make([]document.Word, 0, n)
 	for range n {
-		w := document.Word{Text: r.text()}
-		w.Box = r.box()
+		w := document.Word{Text: r.readString()}
+		w.Box = r.readBox()
 		if r.failed {
 			return nil
 		}
@@ -149,10 +149,10 @@ func (r *textDecoder) words() []document.Word {
 	return out
 }
 
-func (r *textDecoder) links() (out []document.Link) {
-	for range r.count() {
-		l := document.Link{Page: r.pageNumber(), URI: r.text()}
-		l.Box = r.box()
+func (r *textDecoder) readLinks() (out []document.Link) {
+	for range r.readCount() {
+		l := document.Link{Page: r.readPageNumber(), URI: r.readString()}
+		l.Box = r.readBox()
 		if r.failed {
 			return nil
 		}
@@ -161,39 +161,39 @@ func (r *textDecoder) links() (out []document.Link) {
 	return out
 }
 
-// take consumes the next n bytes.
-func (r *textDecoder) take(n int) []byte {
-	if r.failed || len(r.rest) < n {
-		r.rest, r.failed = nil, true
+// readBytes consumes the next n bytes.
+func (r *textDecoder) readBytes(n int) []byte {
+	if r.failed || len(r.unread) < n {
+		r.unread, r.failed = nil, true
 		return nil
 	}
-	out := r.rest[:n]
-	r.rest = r.rest[n:]
+	out := r.unread[:n]
+	r.unread = r.unread[n:]
 	return out
 }
 
-func (r *textDecoder) text() string { return string(r.take(r.count())) }
+func (r *textDecoder) readString() string { return string(r.readBytes(r.readCount())) }
 
-func (r *textDecoder) flags() byte {
-	if b := r.take(1); b != nil {
+func (r *textDecoder) readFlags() byte {
+	if b := r.readBytes(1); b != nil {
 		return b[0]
 	}
 	return 0
 }
 
-func (r *textDecoder) pageNumber() int {
-	n, size := binary.Uvarint(r.rest)
+func (r *textDecoder) readPageNumber() int {
+	n, size := binary.Uvarint(r.unread)
 	if size <= 0 || n > math.MaxInt32 {
-		r.rest, r.failed = nil, true
+		r.unread, r.failed = nil, true
 		return 0
 	}
-	r.rest = r.rest[size:]
+	r.unread = r.unread[size:]
 	return int(n)
 }
 
-func (r *textDecoder) box() (out document.Box) {
+func (r *textDecoder) readBox() (out document.Box) {
 	const boxBytes = 16
-	raw := r.take(boxBytes)
+	raw := r.readBytes(boxBytes)
 	if raw == nil {
 		return out
 	}

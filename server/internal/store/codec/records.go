@@ -18,84 +18,89 @@ import (
 // document's metadata or the text of a page. Every change of a record appends its digest to the event log in the same
 // transaction, so the hash chain covers it.
 
-// Names of the records' entries in the event log. No client can subscribe to them.
+// These are the owner and stream names under which the event log stores record digests. No client can subscribe to
+// these streams.
 const (
 	RecordsOwner = "records"
-	// BaselineStream lists the records that existed before the chain covered them. It
-	// is written once, and its presence marks the room as covered.
+	// BaselineStream lists the records that existed before record digests were added to the event log. It is written
+	// once. If it exists, the hash chain covers all records of the room.
 	BaselineStream = "records/baseline"
-	// ChangesStream lists every later change.
+	// ChangesStream lists every change of a record after BaselineStream was written.
 	ChangesStream = "records/changes"
 )
 
-// Scan copies the columns of the current row, as sql.Rows.Scan does.
-type Scan func(dest ...any) error
+// ScanFunc copies the columns of the current row, as sql.Rows.Scan does.
+type ScanFunc func(dest ...any) error
 
 // Query runs a SELECT with $1-style parameters and calls row for each result. The SQL
 // must be valid in SQLite and PostgreSQL. row must not run another query.
-type Query func(sql string, args []any, row func(Scan) error) error
+type Query func(sql string, args []any, row func(ScanFunc) error) error
 
-// Scope selects a set of records.
-type Scope struct {
-	kind           string
-	sql            string // selects the key and then the content
-	contentColumns int    // number of columns after the key
-	args           []any
+// RecordSelector selects a set of records.
+type RecordSelector struct {
+	kind               string
+	sql                string // selects the key and then the content
+	contentColumnCount int    // number of columns after the key
+	args               []any
 }
 
 const (
-	pageKey = `d.hash || '/' || CAST(p.number AS text)`
-	// The other files in the key-value store are secrets or statistics, and are not part of any document.
+	pageKeySQL = `d.hash || '/' || CAST(p.number AS text)`
+	// Only templates and passages are selected. The other files in the key-value store are secrets or statistics, and
+	// do not affect any document.
 	templatesAndPassagesSQL = `(name LIKE '` + kvstore.TemplatePrefix + `%' OR name LIKE '` + kvstore.PassagePrefix + `%')`
 )
 
 var (
-	kvFileScope   = Scope{kind: "drawer", contentColumns: 4, sql: `SELECT name, title, by, at, data FROM drawer WHERE ` + templatesAndPassagesSQL}
-	documentScope = Scope{kind: "document", contentColumns: 3, sql: `SELECT d.hash, d.bytes, d.pages, d.info FROM document d WHERE true`}
-	originalScope = Scope{kind: "original", contentColumns: 3, sql: `SELECT d.hash, o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE true`}
-	pageScope     = Scope{kind: "page", contentColumns: 2, sql: `SELECT ` + pageKey + `, p.edition, p.words FROM document d JOIN page p ON p.document = d.id WHERE true`}
+	kvFileSelector       = RecordSelector{kind: "drawer", contentColumnCount: 4, sql: `SELECT name, title, by, at, data FROM drawer WHERE ` + templatesAndPassagesSQL}
+	documentSelector     = RecordSelector{kind: "document", contentColumnCount: 3, sql: `SELECT d.hash, d.bytes, d.pages, d.info FROM document d WHERE true`}
+	originalFileSelector = RecordSelector{kind: "original", contentColumnCount: 3, sql: `SELECT d.hash, o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE true`}
+	pageTextSelector     = RecordSelector{kind: "page", contentColumnCount: 2, sql: `SELECT ` + pageKeySQL + `, p.edition, p.words FROM document d JOIN page p ON p.document = d.id WHERE true`}
 )
 
-func (s Scope) where(condition string, args ...any) Scope {
+func (s RecordSelector) where(condition string, args ...any) RecordSelector {
 	s.sql, s.args = s.sql+" AND "+condition, args
 	return s
 }
 
 // AllRecords selects every record of a room.
-func AllRecords() []Scope { return []Scope{kvFileScope, documentScope, originalScope, pageScope} }
+func AllRecords() []RecordSelector {
+	return []RecordSelector{kvFileSelector, documentSelector, originalFileSelector, pageTextSelector}
+}
 
 // KVRecord selects a file in the key-value store. It selects nothing unless the file is a template or holds edited passages.
-func KVRecord(name string) []Scope { return []Scope{kvFileScope.where(`name = $1`, name)} }
+func KVRecord(name string) []RecordSelector {
+	return []RecordSelector{kvFileSelector.where(`name = $1`, name)}
+}
 
 // DocumentRecord selects a document's metadata and the reference to its original file.
-func DocumentRecord(hash string) []Scope {
-	return []Scope{documentScope.where(`d.hash = $1`, hash), originalScope.where(`d.hash = $1`, hash)}
+func DocumentRecord(hash string) []RecordSelector {
+	return []RecordSelector{documentSelector.where(`d.hash = $1`, hash), originalFileSelector.where(`d.hash = $1`, hash)}
 }
 
 // PageRecord selects the text of one page, numbered from 1.
-func PageRecord(hash string, page int) []Scope {
-	return []Scope{pageScope.where(`d.hash = $1 AND p.number = $2`, hash, page)}
+func PageRecord(hash string, page int) []RecordSelector {
+	return []RecordSelector{pageTextSelector.where(`d.hash = $1 AND p.number = $2`, hash, page)}
 }
 
 // DocumentRecords selects everything that is deleted with a document.
-func DocumentRecords(hash string) []Scope {
-	return append(DocumentRecord(hash), pageScope.where(`d.hash = $1`, hash))
+func DocumentRecords(hash string) []RecordSelector {
+	return append(DocumentRecord(hash), pageTextSelector.where(`d.hash = $1`, hash))
 }
 
-// Digests maps the key of a record, such as "drawer/form/minutes", to the SHA-256 of
-// its content in hexadecimal.
-type Digests map[string]string
+// RecordDigests maps the key of a record, such as "drawer/form/minutes", to the SHA-256 of its content in hexadecimal.
+type RecordDigests map[string]string
 
 // ReadDigests returns the digests of the records in the scopes.
-func ReadDigests(query Query, scopes []Scope) (Digests, error) {
-	out := Digests{}
+func ReadDigests(query Query, scopes []RecordSelector) (RecordDigests, error) {
+	out := RecordDigests{}
 	for _, s := range scopes {
 		var key string
-		values, dest := make([]any, s.contentColumns), []any{&key}
+		values, dest := make([]any, s.contentColumnCount), []any{&key}
 		for i := range values {
 			dest = append(dest, &values[i])
 		}
-		err := query(s.sql, s.args, func(scan Scan) error {
+		err := query(s.sql, s.args, func(scan ScanFunc) error {
 			err := scan(dest...)
 			out[s.kind+"/"+key] += digest(values) // two rows with one key must match nothing
 			return err
@@ -128,30 +133,30 @@ func digest(values []any) string {
 	return hex.EncodeToString(sum.Sum(nil))
 }
 
-// Change is one change of a record. An empty digest means that the record is absent.
-type Change struct {
+// RecordChange is one change of a record. An empty digest means that the record is absent.
+type RecordChange struct {
 	Key string `json:"key"`
-	// OldDigest is the digest of the row that was overwritten. Without it, a legitimate edit of a tampered row would
-	// carry the tampering into the chain unnoticed.
+	// OldDigest is the digest of the row that was overwritten. It reveals tampering even if a user later edits the
+	// tampered row normally.
 	OldDigest string `json:"old,omitempty"`
 	NewDigest string `json:"new,omitempty"`
 }
 
 // Diff returns the changes that lead from before to after, sorted by key.
-func Diff(before, after Digests) (out []Change) {
+func Diff(before, after RecordDigests) (out []RecordChange) {
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(before)), maps.Keys(after))
 	slices.Sort(keys)
 	for _, key := range slices.Compact(keys) {
 		if before[key] != after[key] {
-			out = append(out, Change{key, before[key], after[key]})
+			out = append(out, RecordChange{key, before[key], after[key]})
 		}
 	}
 	return out
 }
 
-// Track runs write and returns how it changed the records in the scopes. query must
-// read inside write's transaction.
-func Track(query Query, scopes []Scope, write func() error) ([]Change, error) {
+// TrackRecordChanges runs write and returns how it changed the records in the scopes. query must read inside write's
+// transaction.
+func TrackRecordChanges(query Query, scopes []RecordSelector, write func() error) ([]RecordChange, error) {
 	before, err := ReadDigests(query, scopes)
 	if err != nil {
 		return nil, err
@@ -164,19 +169,19 @@ func Track(query Query, scopes []Scope, write func() error) ([]Change, error) {
 }
 
 type changesBody struct {
-	Kind    string   `json:"kind"`
-	Version int      `json:"v"`
-	Data    []Change `json:"data"`
+	Kind    string         `json:"kind"`
+	Version int            `json:"v"`
+	Data    []RecordChange `json:"data"`
 }
 
-// ChangesEntry returns the log entry for changes, dated now.
-func ChangesEntry(stream string, seq uint64, changes []Change) (engine.Entry, error) {
+// NewChangesEntry returns the log entry for changes, dated now.
+func NewChangesEntry(stream string, seq uint64, changes []RecordChange) (engine.Entry, error) {
 	body, err := json.Marshal(changesBody{"records.changed", 1, changes})
 	return engine.Entry{Stream: stream, Seq: seq, At: time.Now().UTC().Truncate(time.Millisecond), Body: body}, err
 }
 
-// ReadChanges decodes the body of an entry made by ChangesEntry.
-func ReadChanges(body []byte) ([]Change, error) {
+// ReadChanges decodes the body of an entry made by NewChangesEntry.
+func ReadChanges(body []byte) ([]RecordChange, error) {
 	var b changesBody
 	err := json.Unmarshal(body, &b)
 	return b.Data, err

@@ -12,13 +12,14 @@ import (
 // ChainReport is the result of verifying the hash chain of a log.
 type ChainReport struct {
 	EntryCount int
-	// LegacyEntries counts the entries written before hash chains existed. A change to them is detected but cannot be
-	// located.
+	// LegacyEntries counts the entries that were written before hash chains existed. Verification detects a change to
+	// these entries, but cannot tell which one changed.
 	LegacyEntries int
 	HeadHash      string // hash of the last entry; "" if there is none
 	FirstBreak    *ChainBreak
-	// FoundHeads maps each requested head that was found to the number of entries it covers.
-	FoundHeads map[string]int
+	// EntryCountByFoundHead maps each requested head hash that was found in the chain to the number of entries up to
+	// that hash.
+	EntryCountByFoundHead map[string]int
 }
 
 // ChainBreak identifies the first entry that was modified or that follows a missing one.
@@ -44,7 +45,8 @@ type Verifier struct {
 	knownHeads   []string
 }
 
-// NewVerifier returns a verifier at the start of a chain. knownHeads lists previously recorded heads to look for.
+// NewVerifier returns a verifier at the start of a chain. knownHeads lists hashes that were once the last hash of the
+// chain; the verifier looks for them.
 func NewVerifier(knownHeads []string) *Verifier { return &Verifier{knownHeads: knownHeads} }
 
 // StartAfter starts the chain after the given hash of a pruned entry. Nil starts it at the first entry.
@@ -61,8 +63,8 @@ func (v *Verifier) AddEvent(e EventRow) error {
 // AddAuditRow checks the next audit log entry. The caller must stop reading on error.
 func (v *Verifier) AddAuditRow(row AuditRow) error {
 	if -64 <= row.At && row.At < 64 {
-		// A time that encodes to one byte could be the first letter of an event's owner. The row could then have the
-		// same hash as an event, and make a recorded head of a rewritten event log appear valid.
+		// Reject a timestamp that encodes to one byte, because that byte could also start the owner name of an event. A
+		// forged audit row could then have the same hash as an event, and a rewritten event log would appear valid.
 		row.Hash = nil
 	}
 	return v.addEntry(row.ComputeHash(v.lastHash, &v.hasher), row.Hash, row.At, fmt.Sprintf("number %d", row.ID))
@@ -90,17 +92,17 @@ func (v *Verifier) addEntry(want ChainHash, stored []byte, at int64, description
 	v.lastHash = want
 	if len(v.knownHeads) > 0 && v.chainStarted {
 		if head := hex.EncodeToString(want[:]); slices.Contains(v.knownHeads, head) {
-			v.recordSeen(head)
+			v.recordHeadIfKnown(head)
 		}
 	}
 	return nil
 }
 
-func (v *Verifier) recordSeen(head string) {
-	if v.report.FoundHeads == nil {
-		v.report.FoundHeads = map[string]int{}
+func (v *Verifier) recordHeadIfKnown(head string) {
+	if v.report.EntryCountByFoundHead == nil {
+		v.report.EntryCountByFoundHead = map[string]int{}
 	}
-	v.report.FoundHeads[head] = v.report.EntryCount
+	v.report.EntryCountByFoundHead[head] = v.report.EntryCount
 }
 
 // Finish returns the report. err is the error that ended the reading, if any.

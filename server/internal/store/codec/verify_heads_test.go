@@ -10,8 +10,9 @@ import (
 	"phonghop/server/internal/store/codec"
 )
 
-// Both chains use the same hash, and a recorded head may be in either. An event disguised as an audit row must not
-// make its head appear valid after the event log was rewritten.
+// The event log and the audit log use the same hash function, and a recorded head hash may belong to either. An
+// attacker who rewrites the event log must not be able to keep its old head hash valid by inserting an event as an
+// audit row.
 func TestEventCannotPassAsAuditRow(t *testing.T) {
 	previous := codec.ChainHash{1}
 	event := codec.EventRow{Owner: "room", Stream: "room", Seq: 1, Command: strings.Repeat("c", 64), At: 1_800_000_000_000, By: strings.Repeat("p", 31), Body: []byte("{}")}
@@ -23,7 +24,7 @@ func TestEventCannotPassAsAuditRow(t *testing.T) {
 	}
 	v := codec.NewVerifier([]string{hex.EncodeToString(head[:])})
 	v.StartAfter(previous[:])
-	if chain, err := v.Finish(v.AddAuditRow(forged)); err != nil || chain.FirstBreak == nil || len(chain.FoundHeads) > 0 {
+	if chain, err := v.Finish(v.AddAuditRow(forged)); err != nil || chain.FirstBreak == nil || len(chain.EntryCountByFoundHead) > 0 {
 		t.Errorf("got %+v, %v; want a broken chain without that head", chain, err)
 	}
 }

@@ -14,9 +14,9 @@ type View struct {
 	LoadSnapshots func(owner string, reducer int) ([]engine.Snapshot, error)
 	// Tasks returns every row of the task list.
 	Tasks func() ([]engine.TaskRow, error)
-	// BadIndexes describes the rows of store-specific lookup tables and columns that
-	// disagree with the data they index.
-	BadIndexes func() ([]string, error)
+	// ListCorruptIndexes returns a description of each row in a lookup table or index column that does not match the
+	// data it was derived from.
+	ListCorruptIndexes func() ([]string, error)
 	// Ballots returns the ballots of a closed secret vote, or ballotbox.ErrNoVote
 	// if they are not in this database.
 	Ballots func(vote string) ([]ballotbox.Ballot, error)

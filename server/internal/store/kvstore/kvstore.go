@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// Name prefixes of the files that shape official documents. The event log's hash chain
-// covers these, and no others.
+// These name prefixes mark the files that affect the text of official documents. The event log's hash chain covers only
+// these files.
 const (
 	TemplatePrefix = "form/" // custom DOCX templates
 	PassagePrefix  = "text/" // passages edited by hand

@@ -26,7 +26,7 @@ func (b backend) View(ctx context.Context, f func(sqlcommon.Querier) error) erro
 }
 
 func (b backend) Update(ctx context.Context, f func(sqlcommon.Tx) error) error {
-	return b.db.submit(ctx, func(tx *txn) error { return f(tx) })
+	return b.db.submitWrite(ctx, func(tx *txn) error { return f(tx) })
 }
 
 func (backend) SanitizeText(s string) string { return sanitizeText(s) }
@@ -93,16 +93,16 @@ func (c *txn) AddReceipts(owner string, receipts []engine.Receipt) error {
 	if err := c.queueReceipts(&batch, owner, receipts); err != nil {
 		return err
 	}
-	return c.send(&batch)
+	return c.sendBatch(&batch)
 }
 
 // LogChanges implements sqlcommon.Tx.
-func (c *txn) LogChanges(changes []codec.Change) error {
+func (c *txn) LogChanges(changes []codec.RecordChange) error {
 	stream, err := c.streamHead(codec.RecordsOwner, codec.ChangesStream)
 	if err != nil {
 		return err
 	}
-	entry, err := codec.ChangesEntry(codec.ChangesStream, stream.seq+1, changes)
+	entry, err := codec.NewChangesEntry(codec.ChangesStream, stream.seq+1, changes)
 	if err != nil {
 		return err
 	}
@@ -110,5 +110,5 @@ func (c *txn) LogChanges(changes []codec.Change) error {
 	if err := c.queueEntry(&batch, codec.RecordsOwner, entry); err != nil {
 		return err
 	}
-	return c.send(&batch)
+	return c.sendBatch(&batch)
 }

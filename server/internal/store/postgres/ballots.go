@@ -24,35 +24,35 @@ type BallotStore struct {
 	db   *DB
 	keys *keyring.Ring
 
-	addMu     sync.Mutex
-	nextWrite time.Time // earliest time of the next ballot write
+	addMu              sync.Mutex
+	nextWriteAllowedAt time.Time // earliest time of the next ballot write
 }
 
 // BallotStore returns the store for secret ballots.
 func (db *DB) BallotStore(keys *keyring.Ring) *BallotStore { return &BallotStore{db: db, keys: keys} }
 
-// Purposes for which a vote's key encrypts data.
+// These labels name the kinds of data that are encrypted with a vote's key.
 const (
-	purposePrivateKey = "private key"
-	purposeBallots    = "ballots"
-	purposeClaim      = "claim"
+	encryptionPurposePrivateKey = "private key"
+	encryptionPurposeBallots    = "ballots"
+	encryptionPurposeClaim      = "claim"
 )
 
-// maxBoxBytesPerSecond limits the write rate of ballot boxes. In a vote of 1,000 people, ballots are therefore batched
-// over about 0.3 s.
-const maxBoxBytesPerSecond = 1 << 20
+// maxBallotBoxBytesPerSecond limits the write rate of ballot boxes. In a vote of 1,000 people, ballots are therefore
+// batched over about 0.3 s.
+const maxBallotBoxBytesPerSecond = 1 << 20
 
-// boxRow is the database row of a ballot box.
-type boxRow struct {
+// ballotBoxRow is the database row of a ballot box.
+type ballotBoxRow struct {
 	ballotbox.Box
-	keyName    string // "" once the vote is closed
-	privateKey []byte
-	layout     codec.BallotBlock
-	capacity   int
-	ballots    []byte
+	keyName        string // "" once the vote is closed
+	privateKey     []byte
+	layout         codec.BallotBlock
+	ballotCapacity int
+	ballots        []byte
 }
 
-const boxColumns = `key, private, public, poll, size, room`
+const ballotBoxColumns = `key, private, public, poll, size, room`
 
 // rowQuerier is a transaction or the read pool.
 type rowQuerier interface {
@@ -75,15 +75,15 @@ func (s *BallotStore) WaitForKeys(ctx context.Context) error {
 }
 
 // find reads a box. It includes the ballots only if ballots is set.
-func (s *BallotStore) find(ctx context.Context, q rowQuerier, vote string, ballots bool) (boxRow, error) {
+func (s *BallotStore) find(ctx context.Context, q rowQuerier, vote string, ballots bool) (ballotBoxRow, error) {
 	b, err := findBox(ctx, q, vote, ballots)
 	return b, s.db.mapError(err)
 }
 
-func findBox(ctx context.Context, q rowQuerier, vote string, ballots bool) (b boxRow, err error) {
+func findBox(ctx context.Context, q rowQuerier, vote string, ballots bool) (b ballotBoxRow, err error) {
 	b.Vote = vote
-	err = q.QueryRow(ctx, `SELECT `+boxColumns+`, CASE WHEN $2 THEN ballots ELSE '' END FROM ballot_box WHERE vote = $1`, vote, ballots).
-		Scan(&b.keyName, &b.privateKey, &b.PublicKey, &b.PollJSON, &b.layout, &b.capacity, &b.ballots)
+	err = q.QueryRow(ctx, `SELECT `+ballotBoxColumns+`, CASE WHEN $2 THEN ballots ELSE '' END FROM ballot_box WHERE vote = $1`, vote, ballots).
+		Scan(&b.keyName, &b.privateKey, &b.PublicKey, &b.PollJSON, &b.layout, &b.ballotCapacity, &b.ballots)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return b, fmt.Errorf("%s: %w", vote, ballotbox.ErrNoVote)
 	}
@@ -95,15 +95,15 @@ func findBox(ctx context.Context, q rowQuerier, vote string, ballots bool) (b bo
 }
 
 // findAndDecrypt reads a box and decrypts it if the vote is still open.
-func (s *BallotStore) findAndDecrypt(ctx context.Context, q rowQuerier, vote string, ballots bool) (b boxRow, key keyring.Key, err error) {
+func (s *BallotStore) findAndDecrypt(ctx context.Context, q rowQuerier, vote string, ballots bool) (b ballotBoxRow, key keyring.Key, err error) {
 	if b, err = s.find(ctx, q, vote, ballots); err != nil || b.Sealed {
 		return b, key, err
 	}
 	if key, err = s.keys.Key(b.keyName); err == nil {
-		b.PrivateKey, err = key.Decrypt(purposePrivateKey, b.privateKey)
+		b.PrivateKey, err = key.Decrypt(encryptionPurposePrivateKey, b.privateKey)
 	}
 	if err == nil && len(b.ballots) > 0 {
-		b.ballots, err = key.Decrypt(purposeBallots, b.ballots)
+		b.ballots, err = key.Decrypt(encryptionPurposeBallots, b.ballots)
 	}
 	if err != nil {
 		err = fmt.Errorf("%s: %w", vote, err)
@@ -117,21 +117,21 @@ func (s *BallotStore) Create(ctx context.Context, b ballotbox.Box) (ballotbox.Bo
 	if err != nil {
 		return b, err
 	}
-	private, err := key.Encrypt(purposePrivateKey, b.PrivateKey)
+	private, err := key.Encrypt(encryptionPurposePrivateKey, b.PrivateKey)
 	if err != nil {
 		return b, errors.Join(err, s.keys.Destroy(name))
 	}
-	var out boxRow
+	var out ballotBoxRow
 	err = s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) (err error) {
-		_, err = tx.Exec(ctx, `INSERT INTO ballot_box (vote, `+boxColumns+`, ballots) VALUES ($1, $2, $3, $4, '', 0, 0, '') ON CONFLICT (vote) DO NOTHING`,
+		_, err = tx.Exec(ctx, `INSERT INTO ballot_box (vote, `+ballotBoxColumns+`, ballots) VALUES ($1, $2, $3, $4, '', 0, 0, '') ON CONFLICT (vote) DO NOTHING`,
 			b.Vote, name, private, b.PublicKey)
 		if err == nil {
 			out, _, err = s.findAndDecrypt(ctx, tx, b.Vote, false)
 		}
 		return err
 	})
-	// After an error the box may still have been stored, so keep the key. The keyring destroys keys that no box
-	// references for a while.
+	// After an error, the ballot box may still have been stored, so its key is kept. The keyring later destroys keys
+	// that no ballot box uses.
 	if err == nil && out.keyName != name {
 		err = s.keys.Destroy(name)
 	}
@@ -152,7 +152,7 @@ func (s *BallotStore) Allocate(ctx context.Context, vote string, poll []byte, ma
 			return err
 		}
 		layout := codec.BallotBlockFor(marks)
-		empty, err := key.Encrypt(purposeBallots, make([]byte, int(layout)*voters))
+		empty, err := key.Encrypt(encryptionPurposeBallots, make([]byte, int(layout)*voters))
 		if err != nil {
 			return err
 		}
@@ -174,7 +174,7 @@ func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []
 	if err != nil {
 		return nil, err
 	}
-	ciphertext, err := key.Encrypt(purposeClaim, blinded)
+	ciphertext, err := key.Encrypt(encryptionPurposeClaim, blinded)
 	if err != nil {
 		return nil, err
 	}
@@ -199,7 +199,7 @@ func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []
 	if err != nil {
 		return nil, s.db.mapError(err)
 	}
-	return key.Decrypt(purposeClaim, found)
+	return key.Decrypt(encryptionPurposeClaim, found)
 }
 
 // Add implements ballotbox.Store.
@@ -207,14 +207,14 @@ func (s *BallotStore) Add(ctx context.Context, batch []ballotbox.Ballot) ([]erro
 	s.addMu.Lock()
 	defer s.addMu.Unlock()
 	select {
-	case <-time.After(time.Until(s.nextWrite)):
+	case <-time.After(time.Until(s.nextWriteAllowedAt)):
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
 	results := make([]error, len(batch))
 	written := 0
 	err := s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		w := batchWriter{store: s, tx: tx, boxes: map[string]*loadedBox{}}
+		w := ballotBatchWriter{store: s, tx: tx, boxes: map[string]*loadedBallotBox{}}
 		for i, b := range batch {
 			var err error
 			if results[i], err = w.add(ctx, b); err != nil {
@@ -225,25 +225,25 @@ func (s *BallotStore) Add(ctx context.Context, batch []ballotbox.Ballot) ([]erro
 		written, err = w.flush(ctx)
 		return err
 	})
-	s.nextWrite = time.Now().Add(time.Duration(written) * time.Second / maxBoxBytesPerSecond)
+	s.nextWriteAllowedAt = time.Now().Add(time.Duration(written) * time.Second / maxBallotBoxBytesPerSecond)
 	return results, err
 }
 
-// loadedBox is a decrypted and possibly modified box.
-type loadedBox struct {
-	boxRow
+// loadedBallotBox is a decrypted and possibly modified box.
+type loadedBallotBox struct {
+	ballotBoxRow
 	key     keyring.Key
 	changed bool
 }
 
-// batchWriter adds one batch of ballots within a transaction.
-type batchWriter struct {
+// ballotBatchWriter adds one batch of ballots within a transaction.
+type ballotBatchWriter struct {
 	store *BallotStore
 	tx    pgx.Tx
-	boxes map[string]*loadedBox // nil if the box does not exist or has no poll yet
+	boxes map[string]*loadedBallotBox // nil if the box does not exist or has no poll yet
 }
 
-func (w *batchWriter) box(ctx context.Context, vote string) (*loadedBox, error) {
+func (w *ballotBatchWriter) loadBallotBox(ctx context.Context, vote string) (*loadedBallotBox, error) {
 	if b, ok := w.boxes[vote]; ok {
 		return b, nil
 	}
@@ -254,13 +254,13 @@ func (w *batchWriter) box(ctx context.Context, vote string) (*loadedBox, error) 
 	if err != nil || len(found.PollJSON) == 0 {
 		w.boxes[vote] = nil
 	} else {
-		w.boxes[vote] = &loadedBox{boxRow: found, key: key}
+		w.boxes[vote] = &loadedBallotBox{ballotBoxRow: found, key: key}
 	}
 	return w.boxes[vote], nil
 }
 
-func (w *batchWriter) add(ctx context.Context, ballot ballotbox.Ballot) (rejection, err error) {
-	b, err := w.box(ctx, ballot.Vote)
+func (w *ballotBatchWriter) add(ctx context.Context, ballot ballotbox.Ballot) (rejection, err error) {
+	b, err := w.loadBallotBox(ctx, ballot.Vote)
 	if err != nil {
 		return nil, err
 	}
@@ -277,16 +277,16 @@ func (w *batchWriter) add(ctx context.Context, ballot ballotbox.Ballot) (rejecti
 	if b.Sealed {
 		return ballotbox.ErrVoteEnded, nil
 	}
-	b.ballots, b.changed = b.layout.Insert(b.ballots, record, b.capacity), true
+	b.ballots, b.changed = b.layout.Insert(b.ballots, record, b.ballotCapacity), true
 	return nil, nil
 }
 
-func (w *batchWriter) flush(ctx context.Context) (written int, err error) {
+func (w *ballotBatchWriter) flush(ctx context.Context) (written int, err error) {
 	for vote, b := range w.boxes {
 		if b == nil || !b.changed {
 			continue
 		}
-		ciphertext, err := b.key.Encrypt(purposeBallots, b.ballots)
+		ciphertext, err := b.key.Encrypt(encryptionPurposeBallots, b.ballots)
 		if err == nil {
 			_, err = w.tx.Exec(ctx, `UPDATE ballot_box SET ballots = $2 WHERE vote = $1`, vote, ciphertext)
 		}
@@ -309,7 +309,7 @@ func (s *BallotStore) Count(ctx context.Context, vote string) (int, error) {
 
 // Seal implements ballotbox.Store.
 func (s *BallotStore) Seal(ctx context.Context, vote string) (out []ballotbox.Ballot, err error) {
-	var b boxRow
+	var b ballotBoxRow
 	err = s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) (err error) {
 		if b, _, err = s.findAndDecrypt(ctx, tx, vote, true); err != nil || b.Sealed {
 			return err
@@ -317,7 +317,7 @@ func (s *BallotStore) Seal(ctx context.Context, vote string) (out []ballotbox.Ba
 		if len(b.PollJSON) > 0 {
 			b.ballots = b.ballots[:b.layout.Len(b.ballots)*int(b.layout)]
 		}
-		if _, err = tx.Exec(ctx, `UPDATE ballot_box SET key = '', private = '', ballots = $2 WHERE vote = $1`, vote, sqlcommon.NonNil(b.ballots)); err != nil {
+		if _, err = tx.Exec(ctx, `UPDATE ballot_box SET key = '', private = '', ballots = $2 WHERE vote = $1`, vote, sqlcommon.EmptyIfNil(b.ballots)); err != nil {
 			return err
 		}
 		_, err = tx.Exec(ctx, `DELETE FROM ballot_claim WHERE vote = $1`, vote)
@@ -332,7 +332,7 @@ func (s *BallotStore) Seal(ctx context.Context, vote string) (out []ballotbox.Ba
 	return b.decodeBallots()
 }
 
-func (b *boxRow) decodeBallots() ([]ballotbox.Ballot, error) {
+func (b *ballotBoxRow) decodeBallots() ([]ballotbox.Ballot, error) {
 	if len(b.PollJSON) == 0 {
 		return nil, nil
 	}
@@ -341,11 +341,11 @@ func (b *boxRow) decodeBallots() ([]ballotbox.Ballot, error) {
 
 // Ballots implements ballotbox.Store.
 func (s *BallotStore) Ballots(ctx context.Context, vote string) ([]ballotbox.Ballot, error) {
-	batch, err := closedBallots(ctx, s.db.reader, vote)
+	batch, err := readBallotsOfClosedVote(ctx, s.db.reader, vote)
 	return batch, s.db.mapError(err)
 }
 
-func closedBallots(ctx context.Context, q rowQuerier, vote string) ([]ballotbox.Ballot, error) {
+func readBallotsOfClosedVote(ctx context.Context, q rowQuerier, vote string) ([]ballotbox.Ballot, error) {
 	b, err := findBox(ctx, q, vote, true)
 	if err != nil {
 		return nil, err
@@ -387,8 +387,8 @@ func (s *BallotStore) ImportClosed(ctx context.Context, b ballotbox.Box, batch [
 		list = layout.Insert(list, record, 1)
 	}
 	return s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		_, err := tx.Exec(ctx, `INSERT INTO ballot_box (vote, `+boxColumns+`, ballots) VALUES ($1, '', '', $2, $3, $4, $5, $6) ON CONFLICT (vote) DO NOTHING`,
-			b.Vote, b.PublicKey, sqlcommon.NonNil(b.PollJSON), int(layout), len(batch), list)
+		_, err := tx.Exec(ctx, `INSERT INTO ballot_box (vote, `+ballotBoxColumns+`, ballots) VALUES ($1, '', '', $2, $3, $4, $5, $6) ON CONFLICT (vote) DO NOTHING`,
+			b.Vote, b.PublicKey, sqlcommon.EmptyIfNil(b.PollJSON), int(layout), len(batch), list)
 		return err
 	})
 }

@@ -22,7 +22,7 @@ import (
 	"phonghop/server/internal/vote/keyring"
 )
 
-const vote = "m/i/v"
+const testVoteID = "m/i/v"
 
 // startKeyring runs a node's keyring until the test ends or stop is called.
 func startKeyring(t *testing.T, url, dir string) (r *keyring.Ring, stop func()) {
@@ -72,21 +72,21 @@ func TestBallotsSurviveNodeFailure(t *testing.T) {
 	keys, stop := startKeyring(t, url, firstDir)
 	secondKeys, stopSecond := startKeyring(t, url, secondDir)
 	first := openInCluster(t, url, "a").BallotStore(keys)
-	storetest.CreateBox(t, first, vote, 1, 20)
-	if _, err := first.Claim(t.Context(), vote, "anh", []byte("blinded")); err != nil {
+	storetest.CreateBox(t, first, testVoteID, 1, 20)
+	if _, err := first.Claim(t.Context(), testVoteID, "anh", []byte("blinded")); err != nil {
 		t.Fatal(err)
 	}
-	ballots := []ballotbox.Ballot{storetest.NewBallot(vote, 0, 0), storetest.NewBallot(vote, 1, 1), storetest.NewBallot(vote, 2, 2)}
+	ballots := []ballotbox.Ballot{storetest.NewBallot(testVoteID, 0, 0), storetest.NewBallot(testVoteID, 1, 1), storetest.NewBallot(testVoteID, 2, 2)}
 	storetest.AddBallots(t, first, ballots[:2]...)
 
 	second := openInCluster(t, url, "a").BallotStore(secondKeys)
 	if _, err := first.Add(t.Context(), ballots[2:]); !errors.Is(err, postgres.ErrOwnershipLost) {
 		t.Errorf("write by the previous owner: %v", err)
 	}
-	if _, err := first.Seal(t.Context(), vote); !errors.Is(err, postgres.ErrOwnershipLost) {
+	if _, err := first.Seal(t.Context(), testVoteID); !errors.Is(err, postgres.ErrOwnershipLost) {
 		t.Errorf("Seal by the previous owner: %v", err)
 	}
-	if got, err := second.Claim(t.Context(), vote, "anh", []byte("other")); string(got) != "blinded" || err != nil {
+	if got, err := second.Claim(t.Context(), testVoteID, "anh", []byte("other")); string(got) != "blinded" || err != nil {
 		t.Errorf("repeated Claim = %s, %v, want the first claim", got, err)
 	}
 	for i, err := range storetest.AddBallots(t, second, ballots...) {
@@ -104,14 +104,14 @@ func TestBallotsSurviveNodeFailure(t *testing.T) {
 	}
 	secondKeys, stopSecond = startKeyring(t, url, secondDir)
 	third := openInCluster(t, url, "a").BallotStore(secondKeys)
-	if n, err := third.Count(t.Context(), vote); n != len(ballots) || err != nil {
+	if n, err := third.Count(t.Context(), testVoteID); n != len(ballots) || err != nil {
 		t.Errorf("%d ballots, %v", n, err)
 	}
 	newNodeKeys, _ := startKeyring(t, url, t.TempDir())
 	if _, _, err := newNodeKeys.NewKey(t.Context(), "room_b"); err != nil { // by then the new node has the existing keys too
 		t.Fatal(err)
 	}
-	list, err := third.Seal(t.Context(), vote)
+	list, err := third.Seal(t.Context(), testVoteID)
 	if err != nil || len(list) != len(ballots) {
 		t.Fatalf("%d ballots, %v", len(list), err)
 	}
@@ -136,8 +136,8 @@ func readBoxRow(t *testing.T, url, room string) (key string, ballots []byte) {
 	return key, ballots
 }
 
-// An open box has a constant length and shares no bytes with its previous version. Its plaintext, like a closed box,
-// is independent of the casting order.
+// While a vote is open, its encrypted ballot box keeps the same length, and every write changes all of its bytes.
+// Neither the decrypted box nor the closed box depends on the order of casting.
 func TestDatabaseHidesCastingOrder(t *testing.T) {
 	url := pgtest.Database(t)
 	keys, _ := startKeyring(t, url, t.TempDir())
@@ -149,10 +149,10 @@ func TestDatabaseHidesCastingOrder(t *testing.T) {
 	for run := range 4 {
 		name := fmt.Sprint("order", run)
 		s := openInCluster(t, url, name).BallotStore(keys)
-		storetest.CreateBox(t, s, vote, 1, len(order))
+		storetest.CreateBox(t, s, testVoteID, 1, len(order))
 		key, before := readBoxRow(t, url, name)
 		for _, n := range order {
-			storetest.AddBallots(t, s, storetest.NewBallot(vote, n, n%3))
+			storetest.AddBallots(t, s, storetest.NewBallot(testVoteID, n, n%3))
 			_, now := readBoxRow(t, url, name)
 			if len(now) != len(before) || countEqualBytes(now, before) > len(now)/50 {
 				t.Fatalf("box changed from %d to %d bytes with %d equal bytes, want the same length and new content", len(before), len(now), countEqualBytes(now, before))
@@ -167,7 +167,7 @@ func TestDatabaseHidesCastingOrder(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := s.Seal(t.Context(), vote); err != nil {
+		if _, err := s.Seal(t.Context(), testVoteID); err != nil {
 			t.Fatal(err)
 		}
 		_, list := readBoxRow(t, url, name)
@@ -189,19 +189,19 @@ func countEqualBytes(a, b []byte) (n int) {
 	return n
 }
 
-// The database and its WAL hold no plaintext ballots, claims or keys of an open vote. A closed vote has its ballot
-// list.
+// While a vote is open, the database and its WAL contain no unencrypted ballots, voter claims or keys. After the vote
+// is closed, its ballot list is stored unencrypted.
 func TestOpenVoteIsEncryptedAtRest(t *testing.T) {
 	server := pgtest.Start(t)
 	url := server.Database(t)
 	keys, _ := startKeyring(t, url, t.TempDir())
 	_, _ = startKeyring(t, url, t.TempDir()) // a second node that also holds the key
 	s := openInCluster(t, url, "a").BallotStore(keys)
-	storetest.CreateBox(t, s, vote, 1, 20)
-	if _, err := s.Claim(t.Context(), vote, "person-anh", []byte("blinded-by-anh")); err != nil {
+	storetest.CreateBox(t, s, testVoteID, 1, 20)
+	if _, err := s.Claim(t.Context(), testVoteID, "person-anh", []byte("blinded-by-anh")); err != nil {
 		t.Fatal(err)
 	}
-	b := storetest.NewBallot(vote, 1, 1)
+	b := storetest.NewBallot(testVoteID, 1, 1)
 	storetest.AddBallots(t, s, b)
 	name, _ := readBoxRow(t, url, "a")
 	key, err := keys.Key(name)
@@ -229,7 +229,7 @@ func TestOpenVoteIsEncryptedAtRest(t *testing.T) {
 	if found := findSecrets(); len(found) != 1 || found["name"] == "" {
 		t.Errorf("data files of an open vote contain %v, want only the key name", found)
 	}
-	if _, err := s.Seal(t.Context(), vote); err != nil {
+	if _, err := s.Seal(t.Context(), testVoteID); err != nil {
 		t.Fatal(err)
 	}
 	if found := findSecrets(); len(found) != 3 || found["token"] == "" || found["signature"] == "" {

@@ -18,21 +18,20 @@ import (
 	"phonghop/server/internal/store/blob"
 )
 
-// chunkBytes is the size of a row of blob_chunk. Each is one job of the writer, so a
-// meeting's commands wait for at most one chunk of each running upload. It must not
-// change: a repeated upload replaces the chunks by their offsets.
+// chunkBytes is the size of one row of blob_chunk. Each chunk is a separate write, so a meeting's commands wait for at
+// most one chunk per upload. The size must never change, because a repeated upload replaces chunks by their offsets.
 const chunkBytes = 256 << 10
 
 var errDeletedConcurrently = errors.New("the document was deleted during its upload; upload it again")
 
-// Blobs implements blob.Remote in the room's tables. It holds one chunk in memory for
-// each transfer. Writes go through the room's writer, so they are fenced and replicated
-// like all others. A DB must have only one Blobs at a time.
+// Blobs implements blob.Remote in the room's tables. It holds one chunk in memory for each transfer. Like all other
+// writes, its writes are replicated, and fail if this server no longer owns the room. A DB must have only one Blobs at
+// a time.
 type Blobs struct {
 	db *DB
 
-	mu        sync.Mutex
-	uploading []string // hashes, once for each running Put
+	mu              sync.Mutex
+	uploadingHashes []string // hashes, once for each running Put
 }
 
 // Blobs returns the store of the documents' contents, after removing the chunks of
@@ -48,7 +47,7 @@ func (db *DB) Blobs(ctx context.Context) (*Blobs, error) {
 // deleteUnfinished deletes incomplete blobs that no Put is writing.
 func (b *Blobs) deleteUnfinished(ctx context.Context, tx pgx.Tx) error {
 	b.mu.Lock()
-	running := append([]string{}, b.uploading...) // nil would be NULL
+	running := append([]string{}, b.uploadingHashes...) // nil would be NULL
 	b.mu.Unlock()
 	_, err := tx.Exec(ctx, `DELETE FROM blob WHERE NOT complete AND hash <> ALL($1)`, running)
 	return err
@@ -58,12 +57,12 @@ func (b *Blobs) deleteUnfinished(ctx context.Context, tx pgx.Tx) error {
 // the database is unreachable, by the next Put or the next call of DB.Blobs.
 func (b *Blobs) Put(ctx context.Context, f *os.File, info blob.Info) error {
 	b.mu.Lock()
-	b.uploading = append(b.uploading, info.Hash)
+	b.uploadingHashes = append(b.uploadingHashes, info.Hash)
 	b.mu.Unlock()
 	err := b.write(ctx, f, info)
 	b.mu.Lock()
-	i := slices.Index(b.uploading, info.Hash)
-	b.uploading = slices.Delete(b.uploading, i, i+1)
+	i := slices.Index(b.uploadingHashes, info.Hash)
+	b.uploadingHashes = slices.Delete(b.uploadingHashes, i, i+1)
 	b.mu.Unlock()
 	if err != nil && !errors.Is(err, ErrUnavailable) {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), outageTimeout)
@@ -78,8 +77,8 @@ func (b *Blobs) Put(ctx context.Context, f *os.File, info blob.Info) error {
 	return err
 }
 
-// write stores all chunks even if the blob exists. That repairs damaged chunks, and
-// does not rewrite intact ones.
+// write sends all chunks even if the blob exists. The database replaces damaged chunks and leaves intact ones
+// unchanged.
 func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.Info) error {
 	err := b.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		if err := b.deleteUnfinished(ctx, tx); err != nil {
@@ -160,8 +159,8 @@ func (b *Blobs) Delete(ctx context.Context, hash string) error {
 	})
 }
 
-// Newest returns the hashes of at most limit documents, the newest first.
-func (d *Documents) Newest(ctx context.Context, limit int) ([]string, error) {
+// NewestHashes returns the hashes of at most limit documents, the newest first.
+func (d *Documents) NewestHashes(ctx context.Context, limit int) ([]string, error) {
 	rows, _ := d.db.reader.Query(ctx, `SELECT hash FROM document ORDER BY id DESC LIMIT $1`, limit) // a query error is reported through rows
 	hashes, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if err != nil {

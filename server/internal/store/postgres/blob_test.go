@@ -84,16 +84,16 @@ func wantContent(t *testing.T, c *blob.Cache, hash string, want []byte) {
 	}
 }
 
-// An acknowledged upload survives the loss of the primary and of the node's cache.
-// Without the standby an upload is not acknowledged, even of a cached file.
+// An acknowledged upload survives the loss of the primary database and of the node's cache. While the standby is
+// unreachable, no upload is acknowledged, even if the file is already cached.
 func TestUploadSurvivesFailover(t *testing.T) {
 	p := startPair(t)
 	db, data := openAt(t, p.multiHostURL), randomBytes(3<<20+1)
 	cache := cachedBlobs(t, db, t.TempDir())
 	hash := upload(t, cache, data)
-	p.standby.Disconnect(t)
+	p.standby.StopReplication(t)
 	done := runAsync(func() error { _, err := cache.Put(t.Context(), bytes.NewReader(data), 4<<20); return err })
-	p.interrupt(t, "pg_cancel_backend")
+	p.interruptWaitingCommit(t, "pg_cancel_backend")
 	p.primary.Kill()
 	wantContent(t, cache, hash, data) // from the cache, while there is no primary
 	p.standby.Promote(t)

@@ -15,19 +15,19 @@ const (
 	// connectTimeout is the default and the maximum of the URL's connect_timeout. It
 	// covers one attempt at one host, including TLS and authentication.
 	connectTimeout = 5 * time.Second
-	// dialTimeout bounds the TCP handshake. A new attempt notices a returning host
-	// sooner than the kernel's growing retransmission intervals do.
+	// dialTimeout limits the TCP handshake. The kernel retransmits at growing intervals, so a new attempt reaches a
+	// recovered host sooner than a long wait does.
 	dialTimeout = 2 * time.Second
-	// silenceTimeout is how long a connection survives a peer that acknowledges nothing.
-	silenceTimeout = 5 * time.Second
+	// unresponsivePeerTimeout is how long a peer may send no TCP acknowledgement before the connection fails.
+	unresponsivePeerTimeout = 5 * time.Second
 )
 
-// dialer detects a silent peer on every platform by keepalives. Those stop while
-// sent data is unacknowledged; Linux covers that case with TCP_USER_TIMEOUT, other
-// systems with their default retransmission limit and the callers' deadlines.
+// dialer uses TCP keepalives to detect an unresponsive peer. No keepalives are sent while data is unacknowledged. Linux
+// handles that case with TCP_USER_TIMEOUT; other systems rely on their retransmission limit and on the callers'
+// deadlines.
 var dialer = net.Dialer{
 	Timeout:         dialTimeout,
-	KeepAliveConfig: net.KeepAliveConfig{Enable: true, Idle: silenceTimeout - 3*time.Second, Interval: time.Second, Count: 3},
+	KeepAliveConfig: net.KeepAliveConfig{Enable: true, Idle: unresponsivePeerTimeout - 3*time.Second, Interval: time.Second, Count: 3},
 	Control:         setUserTimeout,
 }
 
@@ -42,9 +42,9 @@ const sessionSettingsSQL = `
 	SELECT set_config('synchronous_commit',
 		CASE current_setting('synchronous_commit') WHEN 'remote_apply' THEN 'remote_apply' ELSE 'on' END, false)`
 
-// replicationBarrierSQL writes an empty WAL record, so that the commit of its transaction waits for the synchronous
-// standby; a transaction that wrote no WAL does not wait. WAL is replicated in order, so that commit also confirms
-// everything visible before it.
+// replicationBarrierSQL writes an empty WAL record, which makes the commit wait for the synchronous standby. A
+// transaction that writes no WAL would not wait. WAL is replicated in order, so after this commit the standby also has
+// all earlier commits.
 const replicationBarrierSQL = `SELECT pg_logical_emit_message(true, 'phonghop', '')`
 
 // parseConfig parses a database URL. Every connection must be made from its result.
@@ -72,9 +72,9 @@ func parseConfig(url string) (*pgxpool.Config, error) {
 	return config, nil
 }
 
-// closeOnLocalCommit makes a commit fail whose wait for the standby was cancelled.
-// PostgreSQL reports success for it, with only a warning. Closing the connection
-// turns that into the case that all callers handle: the outcome is unknown.
+// closeOnLocalCommit closes the connection when PostgreSQL warns that a commit stopped waiting for the standby.
+// PostgreSQL would report that commit as successful, although it may not be replicated. The caller instead sees a lost
+// connection and treats the outcome as unknown.
 func closeOnLocalCommit(conn *pgconn.PgConn, n *pgconn.Notice) {
 	if n.Routine == "SyncRepWaitForLSN" { // the message text depends on the locale
 		slog.Warn("PostgreSQL stopped waiting for its synchronous standby; the commit is not acknowledged")

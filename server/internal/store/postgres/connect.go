@@ -11,13 +11,13 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// roomLock is the advisory lock ID for a single-room database ("PhgH").
-const roomLock = 0x50686748
+// roomAdvisoryLockID is the advisory lock ID for a single-room database ("PhgH").
+const roomAdvisoryLockID = 0x50686748
 
 // lockID returns the ID of the room's advisory lock. In a cluster it is derived from the schema name.
 func (r Room) lockID() int64 {
 	if r.Schema == "" {
-		return roomLock
+		return roomAdvisoryLockID
 	}
 	sum := sha256.Sum256([]byte("phonghop " + r.Schema))
 	return int64(binary.BigEndian.Uint64(sum[:])) //nolint:gosec // any 64 bits will do
@@ -33,14 +33,14 @@ func (db *DB) waitUntilReachable(ctx context.Context, config *pgx.ConnConfig) er
 		if err == nil {
 			return conn.Close(ctx)
 		}
-		if !errors.Is(db.mapError(err), ErrUnavailable) || time.Since(start) > db.outageTimeout || ctx.Err() != nil || !db.waitRetry() {
+		if !errors.Is(db.mapError(err), ErrUnavailable) || time.Since(start) > db.outageTimeout || ctx.Err() != nil || !db.sleepBeforeRetry() {
 			return err
 		}
 	}
 }
 
-// waitRetry waits before a retry. It returns false when the server shuts down.
-func (db *DB) waitRetry() bool {
+// sleepBeforeRetry waits before a retry. It returns false when the server shuts down.
+func (db *DB) sleepBeforeRetry() bool {
 	select {
 	case <-db.shutdownCtx.Done():
 		return false
@@ -65,7 +65,7 @@ func (w *writer) connect(ctx context.Context) error {
 		w.pid = conn.PgConn().PID() // it may get the lock even if the answer is lost
 		_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, w.db.room.lockID())
 	}
-	if sqlState(err) == lockNotAvailable {
+	if sqlState(err) == sqlStateLockNotAvailable {
 		err = ErrLocked
 	}
 	if err != nil {
@@ -75,8 +75,8 @@ func (w *writer) connect(ctx context.Context) error {
 	return nil
 }
 
-// resumeOwnership checks that this server still holds the room, and terminates the backend of the previous connection,
-// which may not have noticed that it was lost.
+// resumeOwnership checks that this server still owns the room. It also terminates the PostgreSQL process of the
+// previous connection, which may not have noticed the disconnect.
 func (w *writer) resumeOwnership(ctx context.Context, conn *pgx.Conn) error {
 	var holder string
 	if err := conn.QueryRow(ctx, `SELECT holder FROM hold`).Scan(&holder); err != nil {
@@ -85,26 +85,28 @@ func (w *writer) resumeOwnership(ctx context.Context, conn *pgx.Conn) error {
 	if holder != w.db.fencingToken {
 		return w.stop(errRoomTaken)
 	}
-	// After a restart the pid may belong to another room, so the lock is compared too.
-	_, err := conn.Exec(ctx, terminateHolderSQL+` AND pid = $2`, w.db.room.lockID(), int64(w.pid))
+	// After a database restart, the pid may belong to another room's connection, so the query also checks which lock
+	// the process holds.
+	_, err := conn.Exec(ctx, terminateLockHolderSQL+` AND pid = $2`, w.db.room.lockID(), int64(w.pid))
 	return err
 }
 
-// terminateHolderSQL terminates the backend that holds a room's lock.
-const terminateHolderSQL = `SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND granted AND objsubid = 1
+// terminateLockHolderSQL terminates the backend that holds a room's lock.
+const terminateLockHolderSQL = `SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND granted AND objsubid = 1
 	AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
 	AND (classid::bigint << 32 | objid::bigint) = $1 AND pid <> pg_backend_pid()`
 
-// lockClaimSQL locks the room's registry row if its owner and term are unchanged.
-const lockClaimSQL = `SELECT true FROM ` + registrySchema + `.room WHERE name = $1 AND owner = $2 AND term = $3 FOR SHARE`
+// lockRoomRegistryRowSQL locks the room's registry row if the room has not changed owner (same owner and same term
+// number).
+const lockRoomRegistryRowSQL = `SELECT true FROM ` + registrySchema + `.room WHERE name = $1 AND owner = $2 AND term = $3 FOR SHARE`
 
-// fencePreviousOwner fences the room's previous owner, which may be paused in the middle of a write: its later writes
-// are refused. No other node can take the room meanwhile.
+// fencePreviousOwner makes all later writes of the room's previous owner fail. That node may be paused in the middle of
+// a write. No other node can take the room while this function runs.
 func (w *writer) fencePreviousOwner(ctx context.Context, conn *pgx.Conn) error {
 	return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
 		var claimValid, hasTables bool
 		claim, lock := w.db.room.Claim, w.db.room.lockID()
-		err := tx.QueryRow(ctx, lockClaimSQL, claim.Name, claim.OwnerID, claim.OwnershipTerm).Scan(&claimValid)
+		err := tx.QueryRow(ctx, lockRoomRegistryRowSQL, claim.Name, claim.OwnerID, claim.OwnershipTerm).Scan(&claimValid)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return errRoomTaken
 		}
@@ -114,18 +116,18 @@ func (w *writer) fencePreviousOwner(ctx context.Context, conn *pgx.Conn) error {
 		if err != nil || !hasTables {
 			return err
 		}
-		if _, err = tx.Exec(ctx, terminateHolderSQL, lock); err == nil {
+		if _, err = tx.Exec(ctx, terminateLockHolderSQL, lock); err == nil {
 			_, err = tx.Exec(ctx, `UPDATE hold SET holder = $1`, w.db.fencingToken)
 		}
 		if err == nil { // it may have reconnected meanwhile
-			_, err = tx.Exec(ctx, terminateHolderSQL, lock)
+			_, err = tx.Exec(ctx, terminateLockHolderSQL, lock)
 		}
 		return err
 	})
 }
 
-// reconnect replaces a lost connection, and returns the number of the last write that
-// the host has. That write may not be replicated yet.
+// reconnect replaces a lost connection, and returns the number of the last write stored on the database host. That
+// write may not be replicated yet.
 func (w *writer) reconnect() (writes int64, err error) {
 	_ = w.close() // already broken
 	ctx, cancel := context.WithTimeout(context.Background(), 2*connectTimeout)

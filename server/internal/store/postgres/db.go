@@ -22,16 +22,16 @@ import (
 	"phonghop/server/internal/store/sqlcommon"
 )
 
-// ownershipCheckInterval is how often an idle server checks that it still owns the room. Otherwise its clients would
-// see stale data.
+// ownershipCheckInterval is how often an idle server checks that it still owns the room. Without this check, a server
+// that has lost the room would keep showing stale data.
 const ownershipCheckInterval = 5 * time.Second
 
 // Room selects the room to open in a database.
 type Room struct {
 	// Schema is the room's schema, which must exist. If empty, the URL's default schema is used.
 	Schema string
-	// Claim is the registry entry under which this node acquired the room; any previous owner is fenced. If nil, Open
-	// fails when another server has the room.
+	// Claim is the registry entry with which this node acquired the room. Writes of any previous owner then fail. If
+	// Claim is nil, Open fails when another server owns the room.
 	Claim *cluster.Room
 	// SharedDirectory is the cluster's shared directory, or nil for a standalone room.
 	SharedDirectory *SharedDirectory
@@ -41,13 +41,13 @@ type Room struct {
 type DB struct {
 	sqlcommon.Stores
 
-	room          Room
-	reader        *reader
-	fencingToken  string // identifies this server's ownership of the room
-	outageTimeout time.Duration
-	checkInterval time.Duration // how often Monitor checks ownership
+	room                   Room
+	reader                 *reader
+	fencingToken           string // identifies this server's ownership of the room
+	outageTimeout          time.Duration
+	ownershipCheckInterval time.Duration // how often Monitor checks ownership
 
-	jobs          chan *job       // received by the writer when it is idle
+	jobs          chan *writeJob  // received by the writer when it is idle
 	shutdownCtx   context.Context // done when the server shuts down
 	beginShutdown func()
 	quit          chan struct{} // closed by Close
@@ -84,7 +84,7 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 		configureClusterNode(config, r.Schema)
 		config.MaxConns, config.MaxConnIdleTime = maxClusterReaders, time.Minute
 	}
-	db := &DB{room: r, fencingToken: rand.Text(), outageTimeout: outageTimeout, checkInterval: ownershipCheckInterval, jobs: make(chan *job), quit: make(chan struct{}), writerDone: make(chan struct{}), writerErr: make(chan error, 1)}
+	db := &DB{room: r, fencingToken: rand.Text(), outageTimeout: outageTimeout, ownershipCheckInterval: ownershipCheckInterval, jobs: make(chan *writeJob), quit: make(chan struct{}), writerDone: make(chan struct{}), writerErr: make(chan error, 1)}
 	db.Stores = sqlcommon.NewStores(backend{db})
 	db.shutdownCtx, db.beginShutdown = context.WithCancel(context.Background())
 	if err := db.waitUntilReachable(ctx, config.ConnConfig); err != nil {
@@ -95,12 +95,12 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 		return nil, fmt.Errorf("open the database: %w", db.mapError(err))
 	}
 	config.BeforeConnect, config.AfterConnect = db.waitUntilReachable, setReadOnly
-	db.reader = &reader{db: db, state: replicationState{lastWrite: w.lastWrite, changed: make(chan struct{})}}
+	db.reader = &reader{db: db, state: replicationState{lastReplicatedWrite: w.lastWriteNumber, changed: make(chan struct{})}}
 	if db.reader.pool, err = pgxpool.NewWithConfig(ctx, config); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), w.close())
 	}
 	go w.run()
-	if err := db.initSettings(ctx, w.instance); err != nil {
+	if err := db.initSettings(ctx, w.instanceFingerprint); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), db.Close())
 	}
 	if r.SharedDirectory != nil {
@@ -111,21 +111,21 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 	return db, nil
 }
 
-// settingInstance is the name of the setting that holds the last instanceFingerprint.
-const settingInstance = "place"
+// settingInstanceFingerprint is the name of the setting that holds the last instanceFingerprint.
+const settingInstanceFingerprint = "place"
 
-// initSettings gives a new database its room ID and first epoch, and starts a new epoch if the instance fingerprint has
-// changed.
+// initSettings gives a new database its room ID and first epoch (the ID of its event history). It starts a new epoch if
+// the database was restored or a standby was promoted.
 func (db *DB) initSettings(ctx context.Context, instance string) error {
 	var previous string
-	err := db.submit(ctx, func(c *txn) error {
+	err := db.submitWrite(ctx, func(c *txn) error {
 		if err := sqlcommon.InitSettings(c); err != nil {
 			return err
 		}
-		if _, err := c.Exec(`INSERT INTO setting (name, value) VALUES ($1, $2) ON CONFLICT (name) DO NOTHING`, settingInstance, instance); err != nil {
+		if _, err := c.Exec(`INSERT INTO setting (name, value) VALUES ($1, $2) ON CONFLICT (name) DO NOTHING`, settingInstanceFingerprint, instance); err != nil {
 			return err
 		}
-		return c.tx.QueryRow(c.ctx, `SELECT value FROM setting WHERE name = $1`, settingInstance).Scan(&previous)
+		return c.tx.QueryRow(c.ctx, `SELECT value FROM setting WHERE name = $1`, settingInstanceFingerprint).Scan(&previous)
 	})
 	if err != nil || previous == instance {
 		return err
@@ -133,7 +133,7 @@ func (db *DB) initSettings(ctx context.Context, instance string) error {
 	if _, err := db.Log().RenewEpoch(ctx); err != nil {
 		return err
 	}
-	return db.SetSetting(ctx, settingInstance, instance)
+	return db.SetSetting(ctx, settingInstanceFingerprint, instance)
 }
 
 // setReadOnly makes a pooled connection read-only, with one snapshot per transaction.
@@ -163,11 +163,11 @@ func (db *DB) isClosed() bool {
 	}
 }
 
-// Monitor blocks until ctx is done or the DB is closed, or returns ErrOwnershipLost when this server no longer owns
-// the room. After it returns, writes no longer wait for an unreachable database.
+// Monitor returns ErrOwnershipLost when this server no longer owns the room. It also returns when ctx is done or the DB
+// is closed. After Monitor returns, writes no longer wait for an unreachable database.
 func (db *DB) Monitor(ctx context.Context) error {
 	defer db.beginShutdown()
-	ticker := time.NewTicker(db.checkInterval)
+	ticker := time.NewTicker(db.ownershipCheckInterval)
 	defer ticker.Stop()
 	for {
 		select {
@@ -178,7 +178,7 @@ func (db *DB) Monitor(ctx context.Context) error {
 		case <-db.quit:
 			return nil
 		case <-ticker.C:
-			if err := db.reader.do(ctx, func(*pgxpool.Conn) error { return nil }); errors.Is(err, errRoomTaken) {
+			if err := db.reader.withConn(ctx, func(*pgxpool.Conn) error { return nil }); errors.Is(err, errRoomTaken) {
 				return err
 			}
 		}
@@ -187,7 +187,7 @@ func (db *DB) Monitor(ctx context.Context) error {
 
 // view runs f in a read-only transaction, on a consistent snapshot.
 func (db *DB) view(ctx context.Context, f func(ctx context.Context, tx pgx.Tx) error) error {
-	return db.mapError(db.reader.do(ctx, func(conn *pgxpool.Conn) error {
+	return db.mapError(db.reader.withConn(ctx, func(conn *pgxpool.Conn) error {
 		return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error { return f(ctx, tx) })
 	}))
 }
@@ -195,14 +195,14 @@ func (db *DB) view(ctx context.Context, f func(ctx context.Context, tx pgx.Tx) e
 // update runs f atomically and commits. On error nothing is saved, unless the error is ErrOutcomeUnknown or
 // ErrOwnershipLost. ctx limits only the wait for the writer; f gets its own context.
 func (db *DB) update(ctx context.Context, f func(ctx context.Context, tx pgx.Tx) error) error {
-	return db.submit(ctx, func(c *txn) error { return f(c.ctx, c.tx) })
+	return db.submitWrite(ctx, func(c *txn) error { return f(c.ctx, c.tx) })
 }
 
-func (db *DB) submit(ctx context.Context, f func(*txn) error) error {
+func (db *DB) submitWrite(ctx context.Context, f func(*txn) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	j := &job{run: f, done: make(chan error, 1)}
+	j := &writeJob{run: f, done: make(chan error, 1)}
 	select {
 	case db.jobs <- j:
 		return db.mapError(<-j.done)

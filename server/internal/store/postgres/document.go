@@ -36,7 +36,7 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 		return fmt.Errorf("save page %d of %s: %w", page, hash, err)
 	}
 	plain := text.String()
-	err = d.db.submit(ctx, func(c *txn) error {
+	err = d.db.submitWrite(ctx, func(c *txn) error {
 		return sqlcommon.TrackRecords(c, codec.PageRecord(hash, page), func() error {
 			saved, err := c.Exec(`INSERT INTO page (document, number, blank, words, edition) SELECT id, $1, $2, $3, $4 FROM document WHERE hash = $5
 				ON CONFLICT (document, number) DO UPDATE SET blank = excluded.blank, words = excluded.words, edition = excluded.edition`,

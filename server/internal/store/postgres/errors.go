@@ -38,15 +38,15 @@ var errRoomTaken = fmt.Errorf("%w: another server has taken the room", ErrOwners
 
 // PostgreSQL SQLSTATE codes and classes.
 const (
-	uniqueViolation     = "23505"
-	diskFull            = "53100"
-	lockNotAvailable    = "55P03"
-	readOnlyTransaction = "25006" // the host has become a standby
-	undefinedTable      = "42P01"
-	undefinedSchema     = "3F000"
-	idleInTransaction   = "25P03" // see configureClusterNode
-	connectionClass     = "08"
-	shutdownClass       = "57P" // the server is shutting down, has crashed or is starting
+	sqlStateUniqueViolation     = "23505"
+	sqlStateDiskFull            = "53100"
+	sqlStateLockNotAvailable    = "55P03"
+	sqlStateReadOnlyTransaction = "25006" // the host has become a standby
+	sqlStateUndefinedTable      = "42P01"
+	sqlStateUndefinedSchema     = "3F000"
+	sqlStateIdleInTransaction   = "25P03" // see configureClusterNode
+	sqlStateClassConnection     = "08"
+	sqlStateClassShutdown       = "57P" // the server is shutting down, has crashed or is starting
 )
 
 // sqlState returns the SQLSTATE of err, or "".
@@ -59,7 +59,7 @@ func sqlState(err error) string {
 }
 
 // isDuplicateKey reports whether err is a unique or primary key violation.
-func isDuplicateKey(err error) bool { return sqlState(err) == uniqueViolation }
+func isDuplicateKey(err error) bool { return sqlState(err) == sqlStateUniqueViolation }
 
 // mapError converts a database error to one of this package's errors. Other errors are returned unchanged.
 func (db *DB) mapError(err error) error {
@@ -80,9 +80,9 @@ func mapPgError(err error) error {
 	switch {
 	case needsNoMapping(err), errors.Is(err, ErrUnavailable):
 		return err
-	case c == diskFull:
+	case c == sqlStateDiskFull:
 		return fmt.Errorf("%w: %w", engine.ErrStorageFull, err)
-	case c == idleInTransaction, c == readOnlyTransaction, strings.HasPrefix(c, connectionClass), strings.HasPrefix(c, shutdownClass), c == "" && isConnectionError(err):
+	case c == sqlStateIdleInTransaction, c == sqlStateReadOnlyTransaction, strings.HasPrefix(c, sqlStateClassConnection), strings.HasPrefix(c, sqlStateClassShutdown), c == "" && isConnectionError(err):
 		return fmt.Errorf("%w: %w", ErrUnavailable, err)
 	}
 	return err

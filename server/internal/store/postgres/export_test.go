@@ -13,7 +13,7 @@ import (
 // SetOutageTimeout sets how long writes wait for an unreachable database.
 func (db *DB) SetOutageTimeout(d time.Duration) { db.outageTimeout = d }
 
-// Dial connects as the connections to the database at url do.
+// Dial connects to address with the dialer that is configured for the database at url.
 func Dial(ctx context.Context, url, address string) (net.Conn, error) {
 	config, err := parseConfig(url)
 	if err != nil {
@@ -22,8 +22,8 @@ func Dial(ctx context.Context, url, address string) (net.Conn, error) {
 	return config.ConnConfig.DialFunc(ctx, "tcp", address)
 }
 
-// Show returns a setting of the writer's session.
-func (db *DB) Show(ctx context.Context, name string) (value string, err error) {
+// ShowSetting returns a setting of the writer's session.
+func (db *DB) ShowSetting(ctx context.Context, name string) (value string, err error) {
 	err = db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		return tx.QueryRow(ctx, `SELECT current_setting($1)`, name).Scan(&value)
 	})
@@ -31,7 +31,7 @@ func (db *DB) Show(ctx context.Context, name string) (value string, err error) {
 }
 
 // SetCheckInterval sets how often Monitor checks ownership.
-func (db *DB) SetCheckInterval(d time.Duration) { db.checkInterval = d }
+func (db *DB) SetCheckInterval(d time.Duration) { db.ownershipCheckInterval = d }
 
 // BeginHeartbeat sends a heartbeat that is not committed until commit is called.
 func (r *Registry) BeginHeartbeat(ctx context.Context, m cluster.Member) (commit func() error, err error) {
@@ -47,19 +47,19 @@ func (r *Registry) BeginHeartbeat(ctx context.Context, m cluster.Member) (commit
 
 // BackendPID returns the process ID of the writer's backend.
 func (db *DB) BackendPID(ctx context.Context) (pid uint32, err error) {
-	err = db.submit(ctx, func(c *txn) error { pid = c.writer.pid; return nil })
+	err = db.submitWrite(ctx, func(c *txn) error { pid = c.writer.pid; return nil })
 	return pid, err
 }
 
 // DropConnection closes the write connection and records pid as its backend.
 func (db *DB) DropConnection(ctx context.Context, pid uint32) error {
-	return db.submit(ctx, func(c *txn) error {
+	return db.submitWrite(ctx, func(c *txn) error {
 		c.writer.pid = pid
 		return c.writer.conn.Close(ctx)
 	})
 }
 
-// Write runs f in the middle of a write.
-func (db *DB) Write(ctx context.Context, f func()) error {
+// RunDuringWrite runs f in the middle of a write.
+func (db *DB) RunDuringWrite(ctx context.Context, f func()) error {
 	return db.update(ctx, func(context.Context, pgx.Tx) error { f(); return nil })
 }

@@ -31,18 +31,18 @@ func startPair(t *testing.T) replicatedPair {
 	t.Helper()
 	p := replicatedPair{primary: pgtest.Start(t)}
 	p.primaryURL = p.primary.Database(t)
-	p.standby = p.primary.Standby(t)
-	p.multiHostURL = pgtest.Hosts(t, p.primaryURL, p.primary, p.standby)
+	p.standby = p.primary.StartStandby(t)
+	p.multiHostURL = pgtest.MultiHostURL(t, p.primaryURL, p.primary, p.standby)
 	return p
 }
 
 const waitingCommitsSQL = ` FROM pg_stat_activity WHERE wait_event = 'SyncRep'`
 
-// interrupt waits for a commit that hangs, and ends its wait with pg_cancel_backend
-// or pg_terminate_backend. The commit is then visible on the primary only.
-func (p replicatedPair) interrupt(t *testing.T, function string) {
+// interruptWaitingCommit waits for a commit that hangs, and ends its wait with pg_cancel_backend or
+// pg_terminate_backend. The commit is then visible on the primary only.
+func (p replicatedPair) interruptWaitingCommit(t *testing.T, function string) {
 	t.Helper()
-	p.primary.Await(t, `(SELECT count(`+function+`(pid)) > 0`+waitingCommitsSQL+`)`)
+	p.primary.WaitUntilTrue(t, `(SELECT count(`+function+`(pid)) > 0`+waitingCommitsSQL+`)`)
 }
 
 func (p replicatedPair) failover(t *testing.T) {
@@ -68,8 +68,8 @@ func awaitResult(t *testing.T, done <-chan error) error {
 	}
 }
 
-// shortContext returns a context for a call that must not succeed, however long it waits.
-func shortContext(t *testing.T) context.Context {
+// shortTimeoutContext returns a context with a short timeout, for a call that is expected to block.
+func shortTimeoutContext(t *testing.T) context.Context {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 	t.Cleanup(cancel)
 	return ctx
@@ -82,14 +82,14 @@ func mustAppend(t *testing.T, l engine.Log, seq uint64) {
 	}
 }
 
-// A commit that only the primary has is neither acknowledged nor readable, however
-// its wait for the standby ended. After a failover it is reported as not written.
+// A commit that has not reached the standby is neither acknowledged nor readable, regardless of why PostgreSQL stopped
+// waiting for the standby. After a failover, the write is reported as failed.
 func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 	for name, endWait := range map[string]func(*testing.T, replicatedPair){
-		"cancelled":  func(t *testing.T, p replicatedPair) { p.interrupt(t, "pg_cancel_backend") },
-		"terminated": func(t *testing.T, p replicatedPair) { p.interrupt(t, "pg_terminate_backend") },
+		"cancelled":  func(t *testing.T, p replicatedPair) { p.interruptWaitingCommit(t, "pg_cancel_backend") },
+		"terminated": func(t *testing.T, p replicatedPair) { p.interruptWaitingCommit(t, "pg_terminate_backend") },
 		"primary restarted": func(t *testing.T, p replicatedPair) {
-			p.primary.Await(t, `EXISTS (SELECT`+waitingCommitsSQL+`)`)
+			p.primary.WaitUntilTrue(t, `EXISTS (SELECT`+waitingCommitsSQL+`)`)
 			p.primary.Kill()
 			if err := p.primary.Run(); err != nil {
 				t.Fatal(err)
@@ -101,13 +101,13 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 			p.primary.Exec(t, "postgres", `ALTER ROLE phonghop SET client_min_messages = error`) // hides the warning
 			l := openAt(t, p.multiHostURL).Log()
 			mustAppend(t, l, 1)
-			p.standby.Disconnect(t)
+			p.standby.StopReplication(t)
 			done := runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
 			endWait(t, p)
-			if _, found, _ := l.Receipt(shortContext(t), "meeting/m", singleEntryBatch("meeting/m", 2).Receipts[0].CommandKey); found {
+			if _, found, _ := l.Receipt(shortTimeoutContext(t), "meeting/m", singleEntryBatch("meeting/m", 2).Receipts[0].CommandKey); found {
 				t.Error("a repeated command would be answered from the local commit")
 			}
-			if saved, _ := l.Load(shortContext(t), "meeting/m", 1); len(saved.Entries) > 1 {
+			if saved, _ := l.Load(shortTimeoutContext(t), "meeting/m", 1); len(saved.Entries) > 1 {
 				t.Error("the local commit was loaded")
 			}
 			p.failover(t)
@@ -122,20 +122,20 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 	}
 }
 
-// The writer's own commit timeout does not turn a local commit into a success. The
-// write is acknowledged once the standby is back.
+// If the writer's commit times out before the standby has it, the write is not reported as successful. It is
+// acknowledged when the standby is reachable again.
 func TestTimedOutCommitWaitsForStandby(t *testing.T) {
 	p := startPair(t)
 	l := openAt(t, p.primaryURL).Log()
-	p.standby.Disconnect(t)
+	p.standby.StopReplication(t)
 	done := runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) })
-	p.primary.Await(t, `EXISTS (SELECT`+waitingCommitsSQL+` AND query <> 'commit')`) // the commit timed out, and the writer is checking its outcome
+	p.primary.WaitUntilTrue(t, `EXISTS (SELECT`+waitingCommitsSQL+` AND query <> 'commit')`) // the commit timed out, and the writer is checking its outcome
 	select {
 	case err := <-done:
 		t.Fatalf("answered without the standby: %v", err)
 	default:
 	}
-	p.standby.Follow(t, p.primary)
+	p.standby.ReplicateFrom(t, p.primary)
 	if err := awaitResult(t, done); err != nil {
 		t.Fatal(err)
 	}
@@ -150,26 +150,26 @@ func TestReadsContinueWithoutStandby(t *testing.T) {
 	p := startPair(t)
 	l := openAt(t, p.multiHostURL).Log()
 	mustAppend(t, l, 1)
-	p.standby.Disconnect(t)
+	p.standby.StopReplication(t)
 	done := runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
-	p.primary.Await(t, `EXISTS (SELECT`+waitingCommitsSQL+`)`)
+	p.primary.WaitUntilTrue(t, `EXISTS (SELECT`+waitingCommitsSQL+`)`)
 	if n := countEntries(t, l, "meeting/m"); n != 1 {
 		t.Errorf("%d entries, want 1", n)
 	}
-	p.standby.Follow(t, p.primary)
+	p.standby.ReplicateFrom(t, p.primary)
 	if err := awaitResult(t, done); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// A server that starts, or takes a room over, could load local commits of its
-// predecessor. It does not open the room until its own commit is replicated.
+// A server that opens a room could read commits of the previous owner that are not replicated. So it waits until its
+// own first commit is replicated.
 func TestOpenWaitsForStandby(t *testing.T) {
 	p := startPair(t)
 	if err := openAt(t, p.primaryURL).Close(); err != nil {
 		t.Fatal(err)
 	}
-	p.standby.Disconnect(t)
+	p.standby.StopReplication(t)
 	done := runAsync(func() error {
 		db, err := postgres.Open(t.Context(), p.primaryURL)
 		if err == nil {
@@ -185,8 +185,8 @@ func TestOpenWaitsForStandby(t *testing.T) {
 	}
 }
 
-// PINs and sessions of a cluster do not go through the writer. Neither a cancelled
-// commit nor its repetition, which finds nothing left to do, is acknowledged.
+// In a cluster, PINs and sessions are written without the room's writer. A commit that was cancelled while waiting for
+// the standby is not acknowledged. Its retry is not acknowledged either, although it has nothing left to write.
 func TestSharedWritesWaitForStandby(t *testing.T) {
 	p := startPair(t)
 	registry, err := postgres.OpenRegistry(t.Context(), p.primaryURL)
@@ -205,14 +205,14 @@ func TestSharedWritesWaitForStandby(t *testing.T) {
 	if _, err := accounts.AddSession(ctx, session, "old", 5); err != nil {
 		t.Fatal(err)
 	}
-	p.standby.Disconnect(t)
+	p.standby.StopReplication(t)
 	for _, c := range []struct {
 		name string
 		call func() error
 	}{
 		{"claim an id", func() error { _, err := directory.Claim(ctx, "p2"); return err }},
 		{"add a room", func() error { return registry.AddRoom(ctx, added) }},
-		{"prepare it again", func() error { return registry.Prepare(ctx, added) }},
+		{"prepare it again", func() error { return registry.PrepareRoom(ctx, added) }},
 		{"sign out", func() error { _, err := accounts.EndSession(ctx, token); return err }},
 		{"look up the ended session", func() error { _, err := accounts.Session(ctx, token); return err }},
 		{"change the PIN", func() error { _, err := accounts.ChangeSecret(ctx, "p1", "old", "new", token); return err }},
@@ -239,18 +239,18 @@ func TestSynchronousCommitCannotBeWeakened(t *testing.T) {
 	}
 	defer registry.Close()
 	l := openAt(t, p.primaryURL).Log()
-	p.primary.Set(t, "synchronous_commit", "local") // after the writer has connected
-	p.standby.Disconnect(t)
+	p.primary.SetConfig(t, "synchronous_commit", "local") // after the writer has connected
+	p.standby.StopReplication(t)
 	writes := []<-chan error{
 		runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) }),
-		runAsync(func() error { return registry.Prepare(t.Context(), cluster.Room{Name: "a", Port: 1}) }),
+		runAsync(func() error { return registry.PrepareRoom(t.Context(), cluster.Room{Name: "a", Port: 1}) }),
 	}
 	for !p.primary.IsTrue(t, `(SELECT count(*) = 2`+waitingCommitsSQL+`)`) {
 		if len(writes[0])+len(writes[1]) > 0 {
 			t.Fatal("a write returned without the standby")
 		}
 	}
-	p.standby.Follow(t, p.primary)
+	p.standby.ReplicateFrom(t, p.primary)
 	for _, done := range writes {
 		if err := awaitResult(t, done); err != nil {
 			t.Error(err)
@@ -265,9 +265,9 @@ func TestWritesLeaveIsolatedPrimary(t *testing.T) {
 	db := openAt(t, p.multiHostURL)
 	l := db.Log()
 	mustAppend(t, l, 1)
-	p.standby.Disconnect(t)
+	p.standby.StopReplication(t)
 	done := runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
-	p.primary.Await(t, `EXISTS (SELECT`+waitingCommitsSQL+`)`)
+	p.primary.WaitUntilTrue(t, `EXISTS (SELECT`+waitingCommitsSQL+`)`)
 	p.standby.Promote(t)
 	promoted := time.Now()
 	if err := awaitResult(t, done); !errors.Is(err, postgres.ErrUnavailable) {
@@ -285,7 +285,8 @@ func TestWritesLeaveIsolatedPrimary(t *testing.T) {
 	mustAppend(t, openAt(t, p.multiHostURL+"&application_name=restarted").Log(), 4)
 }
 
-// A silent first host delays no connection. The log shows how long all took.
+// If the first host in the URL does not respond, connections to the primary are not delayed. The test logs the total
+// connection time.
 func TestSilentFirstHost(t *testing.T) {
 	u, err := url.Parse(pgtest.Database(t))
 	if err != nil {

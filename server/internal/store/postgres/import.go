@@ -18,10 +18,10 @@ type ImportSource interface {
 	ExportRows(ctx context.Context, table string, columns []string, each func(row []any) error) error
 }
 
-// errHasRoom means that the target database already contains a room.
-var errHasRoom = errors.New("the database has a room already")
+// errDatabaseHasRoom means that the target database already contains a room.
+var errDatabaseHasRoom = errors.New("the database has a room already")
 
-// settingImporting exists while an import is incomplete.
+// settingImporting is the name of a setting that exists only while an import is incomplete.
 const settingImporting = "filling"
 
 // tableImport describes how one table is imported. Cache tables are not imported but rebuilt.
@@ -61,7 +61,7 @@ var importTables = []tableImport{
 
 func addFileColumn(row []any) []any {
 	body, _ := row[7].([]byte)
-	return append(row, attachedHash(body))
+	return append(row, attachedDocumentHash(body))
 }
 
 // lastColumnToBool converts the last column from an integer to a boolean.
@@ -164,11 +164,12 @@ func (db *DB) IsImporting(ctx context.Context) (bool, error) {
 // prepareImport empties the tables for an import. It fails if the database already has a room.
 func prepareImport(ctx context.Context, tx pgx.Tx) error {
 	var hasRoom bool
-	// A server that was started but never set up has written only the baseline of records.
+	// A server that was started but never set up has written only codec.BaselineStream, so entries of that stream are
+	// ignored.
 	err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM entry e JOIN stream s ON s.id = e.stream WHERE s.name <> $2)
 		AND NOT EXISTS (SELECT 1 FROM setting WHERE name = $1)`, settingImporting, codec.BaselineStream).Scan(&hasRoom)
 	if err == nil && hasRoom {
-		err = errHasRoom
+		err = errDatabaseHasRoom
 	}
 	if err != nil {
 		return err
@@ -186,7 +187,7 @@ func prepareImport(ctx context.Context, tx pgx.Tx) error {
 	if _, err := tx.Exec(ctx, `TRUNCATE `+strings.Join(tables, ", ")); err != nil {
 		return err
 	}
-	_, err = tx.Exec(ctx, `DELETE FROM setting WHERE name <> $1`, settingInstance)
+	_, err = tx.Exec(ctx, `DELETE FROM setting WHERE name <> $1`, settingInstanceFingerprint)
 	if err == nil {
 		_, err = tx.Exec(ctx, `INSERT INTO setting (name, value) VALUES ($1, '')`, settingImporting)
 	}

@@ -65,7 +65,7 @@ func (e *KeyExchange) Announce(ctx context.Context, self keyring.Node) (nodes []
 func (e *KeyExchange) Put(ctx context.Context, copies []keyring.EncryptedKeyCopy) error {
 	return e.applyAndNotify(ctx, copies, func(batch *pgx.Batch, c keyring.EncryptedKeyCopy) {
 		batch.Queue(`INSERT INTO keyring_copy (key, server, closed) SELECT $1, id, $3 FROM keyring_server WHERE id = $2
-			ON CONFLICT (key, server) DO UPDATE SET closed = excluded.closed`, c.KeyName, c.NodeID, sqlcommon.NonNil(c.Ciphertext))
+			ON CONFLICT (key, server) DO UPDATE SET closed = excluded.closed`, c.KeyName, c.NodeID, sqlcommon.EmptyIfNil(c.Ciphertext))
 	})
 }
 
@@ -96,7 +96,7 @@ func (e *KeyExchange) KeysInUse(ctx context.Context, room string, held []string)
 	}
 	rows, _ := e.conn.Query(ctx, `SELECT key FROM `+pgx.Identifier{room, "ballot_box"}.Sanitize()+` WHERE key <> ''`) // a query error is reported through rows
 	found, err := pgx.CollectRows(rows, pgx.RowTo[string])
-	if c := sqlState(err); c == undefinedTable || c == undefinedSchema { // the room was deleted
+	if c := sqlState(err); c == sqlStateUndefinedTable || c == sqlStateUndefinedSchema { // the room was deleted
 		found, err = nil, nil
 	}
 	if err == nil && slices.ContainsFunc(held, func(key string) bool { return !slices.Contains(found, key) }) {

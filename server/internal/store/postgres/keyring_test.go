@@ -24,8 +24,8 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 	secondKeys, _ := startKeyring(t, p.multiHostURL, t.TempDir())
 	db := openInCluster(t, p.multiHostURL, "a")
 	first := db.BallotStore(keys)
-	storetest.CreateBox(t, first, vote, 1, 20)
-	ballots := []ballotbox.Ballot{storetest.NewBallot(vote, 0, 0), storetest.NewBallot(vote, 1, 1), storetest.NewBallot(vote, 2, 2)}
+	storetest.CreateBox(t, first, testVoteID, 1, 20)
+	ballots := []ballotbox.Ballot{storetest.NewBallot(testVoteID, 0, 0), storetest.NewBallot(testVoteID, 1, 1), storetest.NewBallot(testVoteID, 2, 2)}
 	storetest.AddBallots(t, first, ballots[:2]...)
 	name, _ := readBoxRow(t, p.primaryURL, "a")
 	key, err := keys.Key(name)
@@ -62,7 +62,7 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 	if got, err := newcomer.Key(name); got != key || err != nil {
 		t.Errorf("a node that joins after the failover has no key: %v", err)
 	}
-	if list, err := second.Seal(t.Context(), vote); len(list) != len(ballots) || err != nil {
+	if list, err := second.Seal(t.Context(), testVoteID); len(list) != len(ballots) || err != nil {
 		t.Errorf("%d ballots, %v", len(list), err)
 	}
 }
@@ -74,19 +74,19 @@ func TestKeyOutlivesUnreplicatedEndOfVote(t *testing.T) {
 	keys, _ := startKeyring(t, p.multiHostURL, t.TempDir())
 	_, _ = startKeyring(t, p.multiHostURL, t.TempDir())
 	boxes := openInCluster(t, p.multiHostURL, "a").BallotStore(keys)
-	storetest.CreateBox(t, boxes, vote, 1, 20)
-	storetest.AddBallots(t, boxes, storetest.NewBallot(vote, 0, 0))
+	storetest.CreateBox(t, boxes, testVoteID, 1, 20)
+	storetest.AddBallots(t, boxes, storetest.NewBallot(testVoteID, 0, 0))
 	const pollWait = 3 * time.Second // the nodes poll every second; a shorter wait only weakens the test
 	time.Sleep(pollWait)
-	p.standby.Disconnect(t)
-	done := runAsync(func() error { _, err := boxes.Seal(t.Context(), vote); return err })
-	p.interrupt(t, "pg_cancel_backend")
+	p.standby.StopReplication(t)
+	done := runAsync(func() error { _, err := boxes.Seal(t.Context(), testVoteID); return err })
+	p.interruptWaitingCommit(t, "pg_cancel_backend")
 	time.Sleep(pollWait)
 	p.failover(t)
 	if err := awaitResult(t, done); !errors.Is(err, postgres.ErrUnavailable) {
 		t.Fatalf("Seal without the standby: %v, want ErrUnavailable", err)
 	}
-	if list, err := boxes.Seal(t.Context(), vote); len(list) != 1 || err != nil {
+	if list, err := boxes.Seal(t.Context(), testVoteID); len(list) != 1 || err != nil {
 		t.Errorf("Seal after the failover: %d ballots, %v", len(list), err)
 	}
 }
@@ -100,7 +100,7 @@ func TestNoSecretVoteOnOneNodeOfReplicatedCluster(t *testing.T) {
 	if _, _, err := keys.NewKey(ctx, "room_a"); !errors.Is(err, keyring.ErrNotReplicated) {
 		t.Errorf("NewKey: %v, want ErrNotReplicated", err)
 	}
-	p.primary.Set(t, "synchronous_standby_names", "") // the operator accepts running on one host
+	p.primary.SetConfig(t, "synchronous_standby_names", "") // the operator accepts running on one host
 	if _, _, err := keys.NewKey(t.Context(), "room_a"); err != nil {
 		t.Errorf("NewKey without replication: %v", err)
 	}

@@ -28,7 +28,7 @@ func (db *DB) Log() *Log { return &Log{sqlcommon.NewLog(backend{db}), db} }
 
 // Append implements engine.Log.
 func (l *Log) Append(ctx context.Context, b engine.Batch) error {
-	err := l.db.submit(ctx, func(c *txn) error {
+	err := l.db.submitWrite(ctx, func(c *txn) error {
 		var batch pgx.Batch // sent in one round trip
 		if err := c.queueBatch(&batch, b); err != nil {
 			return err
@@ -38,7 +38,7 @@ func (l *Log) Append(ctx context.Context, b engine.Batch) error {
 				return err
 			}
 		}
-		return c.send(&batch)
+		return c.sendBatch(&batch)
 	})
 	if err != nil {
 		return fmt.Errorf("append to %s: %w", b.Owner, err)
@@ -63,7 +63,7 @@ func (c *txn) queueBatch(batch *pgx.Batch, b engine.Batch) error {
 	}
 	if s := b.Summary; s != nil {
 		batch.Queue(`INSERT INTO summary (meeting, changed, body) VALUES ($1, $2, $3)
-			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`, s.MeetingID, s.ChangedAt.UnixMilli(), sqlcommon.NonNil(s.Body))
+			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`, s.MeetingID, s.ChangedAt.UnixMilli(), sqlcommon.EmptyIfNil(s.Body))
 		if shared := c.writer.db.room.SharedDirectory; shared != nil {
 			return shared.queueIndexUpdate(batch, *s)
 		}
@@ -71,8 +71,8 @@ func (c *txn) queueBatch(batch *pgx.Batch, b engine.Batch) error {
 	return nil
 }
 
-// send executes the queued statements. A duplicate key becomes engine.ErrConflict.
-func (c *txn) send(batch *pgx.Batch) error {
+// sendBatch executes the queued statements. A duplicate key becomes engine.ErrConflict.
+func (c *txn) sendBatch(batch *pgx.Batch) error {
 	if batch.Len() == 0 {
 		return nil
 	}
@@ -111,21 +111,21 @@ func (c *txn) queueEntry(batch *pgx.Batch, owner string, e engine.Entry) error {
 		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, s.seq, e.Seq)
 	}
 	tail := &c.writer.tail
-	row := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.CommandID, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.NonNil(e.Body)}
+	row := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.CommandID, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.EmptyIfNil(e.Body)}
 	tail.hash = row.ComputeHash(tail.hash, &tail.hasher)
 	tail.id++
 	s.seq++
 	hash := tail.hash // copy, because the batch is sent later
 	batch.Queue(`INSERT INTO entry (id, stream, seq, command, at, by, "for", body, hash, file) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
-		tail.id, s.id, row.Seq, row.Command, row.At, row.By, row.For, row.Body, hash[:], attachedHash(row.Body))
+		tail.id, s.id, row.Seq, row.Command, row.At, row.By, row.For, row.Body, hash[:], attachedDocumentHash(row.Body))
 	return nil
 }
 
 // documentEventPrefix is the start of the JSON of every document event.
 var documentEventPrefix = []byte(`{"kind":"document.`)
 
-// attachedHash returns the hash of the document that an event attaches, or nil.
-func attachedHash(body []byte) *string {
+// attachedDocumentHash returns the hash of the document that an event attaches, or nil.
+func attachedDocumentHash(body []byte) *string {
 	if !bytes.HasPrefix(body, documentEventPrefix) {
 		return nil
 	}
@@ -140,9 +140,9 @@ func attachedHash(body []byte) *string {
 	return event.Data.Hash
 }
 
-// ownerID returns the row ID of an owner, inserting it if needed.
+// ownerID returns the row ID of a stream owner, such as a meeting. It inserts the row if needed.
 func (c *txn) ownerID(name string) (id int64, err error) {
-	if id, ok := c.writer.owners[name]; ok {
+	if id, ok := c.writer.ownerIDByName[name]; ok {
 		return id, nil
 	}
 	err = c.tx.QueryRow(c.ctx, `SELECT id FROM owner WHERE name = $1`, name).Scan(&id)
@@ -150,7 +150,7 @@ func (c *txn) ownerID(name string) (id int64, err error) {
 		err = c.tx.QueryRow(c.ctx, `INSERT INTO owner (name) VALUES ($1) RETURNING id`, name).Scan(&id)
 	}
 	if err == nil {
-		c.writer.owners[name] = id
+		c.writer.ownerIDByName[name] = id
 	}
 	return id, err
 }
@@ -158,7 +158,7 @@ func (c *txn) ownerID(name string) (id int64, err error) {
 // streamHead returns the head of a stream, inserting the stream if needed.
 func (c *txn) streamHead(owner, name string) (*streamHead, error) {
 	key := streamKey{owner, name}
-	if s, ok := c.writer.streams[key]; ok {
+	if s, ok := c.writer.headByStream[key]; ok {
 		return s, nil
 	}
 	o, err := c.ownerID(owner)
@@ -173,7 +173,7 @@ func (c *txn) streamHead(owner, name string) (*streamHead, error) {
 	if err != nil {
 		return nil, err
 	}
-	c.writer.streams[key] = s
+	c.writer.headByStream[key] = s
 	return s, nil
 }
 
@@ -183,8 +183,8 @@ func (l *Log) Load(ctx context.Context, owner string, reducerVersion int) (engin
 	var batch pgx.Batch // one round trip, one snapshot
 	batch.Queue(loadSnapshotsSQL, owner, reducerVersion)
 	batch.Queue(loadEntriesSQL, owner, reducerVersion)
-	batch.Queue(lastTimeSQL, owner)
-	err := l.db.reader.do(ctx, func(conn *pgxpool.Conn) (err error) {
+	batch.Queue(lastEntryTimeSQL, owner)
+	err := l.db.reader.withConn(ctx, func(conn *pgxpool.Conn) (err error) {
 		saved, err = readLoadResults(conn.SendBatch(ctx, &batch))
 		return err
 	})
@@ -201,7 +201,7 @@ func readLoadResults(results pgx.BatchResults) (saved engine.LoadResult, err err
 	if err == nil {
 		rows, _ = results.Query()
 		saved.Entries, err = sqlcommon.Collect(rows, func(e *engine.Entry) []any {
-			return []any{&e.Stream, &e.Seq, &e.CommandID, (*sqlcommon.Millis)(&e.At), &e.By, &e.For, &e.Body}
+			return []any{&e.Stream, &e.Seq, &e.CommandID, (*sqlcommon.UnixMillisTime)(&e.At), &e.By, &e.For, &e.Body}
 		})
 	}
 	if err == nil {
@@ -226,8 +226,8 @@ const loadEntriesSQL = `
 	CROSS JOIN LATERAL (SELECT * FROM entry WHERE stream = s.id AND seq > coalesce(p.seq, 0) OFFSET 0) e
 	WHERE o.name = $1 ORDER BY e.id`
 
-// lastTimeSQL reads only the newest entry of each stream, because times never decrease within a stream.
-const lastTimeSQL = `
+// lastEntryTimeSQL reads only the newest entry of each stream, because times never decrease within a stream.
+const lastEntryTimeSQL = `
 	SELECT max(e.at) FROM owner o JOIN stream s ON s.owner = o.id
 	CROSS JOIN LATERAL (SELECT at FROM entry WHERE stream = s.id ORDER BY seq DESC LIMIT 1) e
 	WHERE o.name = $1`
@@ -248,7 +248,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducerVersion in
 	if len(items) == 0 {
 		return ctx.Err()
 	}
-	err := l.db.submit(ctx, func(c *txn) error {
+	err := l.db.submitWrite(ctx, func(c *txn) error {
 		var batch pgx.Batch
 		for _, s := range items {
 			head, err := c.streamHead(owner, s.Stream)
@@ -260,7 +260,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducerVersion in
 			}
 			batch.Queue(`INSERT INTO snapshot (stream, seq, reducer, state) VALUES ($1, $2, $3, $4)
 				ON CONFLICT (stream) DO UPDATE SET seq = excluded.seq, reducer = excluded.reducer, state = excluded.state`,
-				head.id, int64(s.Seq), reducerVersion, sqlcommon.NonNil(s.State))
+				head.id, int64(s.Seq), reducerVersion, sqlcommon.EmptyIfNil(s.State))
 		}
 		return c.tx.SendBatch(c.ctx, &batch).Close()
 	})

@@ -15,8 +15,8 @@ const markerFileName = "room-in-postgresql"
 // ErrDirMismatch means that a data directory and a database belong to different rooms.
 var ErrDirMismatch = errors.New("this data directory's room is stored in a different database")
 
-// ReadMarker returns the room ID recorded in a data directory, or "" if its room is not in PostgreSQL.
-func ReadMarker(dir string) (id string, err error) {
+// ReadRoomMarkerFile returns the room ID recorded in a data directory, or "" if its room is not in PostgreSQL.
+func ReadRoomMarkerFile(dir string) (id string, err error) {
 	text, err := os.ReadFile(filepath.Join(dir, markerFileName)) //nolint:gosec // the operator's own folder
 	if errors.Is(err, fs.ErrNotExist) {
 		return "", nil
@@ -24,10 +24,10 @@ func ReadMarker(dir string) (id string, err error) {
 	return strings.TrimSpace(string(text)), err
 }
 
-// WriteMarker records the room ID in a data directory. It rejects another room's directory, whose documents, ballots
-// and keys would otherwise be mistaken for this room's.
-func WriteMarker(dir, id string) error {
-	previous, err := ReadMarker(dir)
+// WriteRoomMarkerFile records the room ID in a data directory. It rejects another room's directory, whose documents,
+// ballots and keys would otherwise be mistaken for this room's.
+func WriteRoomMarkerFile(dir, id string) error {
+	previous, err := ReadRoomMarkerFile(dir)
 	switch {
 	case err != nil:
 		return err

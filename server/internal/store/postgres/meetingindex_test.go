@@ -13,11 +13,11 @@ func TestCrossRoomMeetingIndex(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
 	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")
 	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
-	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: lam}))
-	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: dung}))
-	_, _, err := b.AdmitGuest(t.Context(), lam.ID)
+	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: personLam}))
+	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: personDung}))
+	_, _, err := b.AdmitGuest(t.Context(), personLam.ID)
 	tc.must(err)
-	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: lam}))
+	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: personLam}))
 	tc.must(b.PublishRoom(t.Context(), "room-b", "Phòng b", "key"))
 	for phase, want := range map[string]int{"published": 1, "closed": 0} {
 		body := `{"id":"m","title":"Họp","phase":"` + phase + `","items":0,"people":{"lam":[],"dung":["chair"]}}`

@@ -62,7 +62,8 @@ func TestMultiHostURL(t *testing.T) {
 	}
 }
 
-// A restored database is the same room in a new epoch, and knows how much of the previous epoch is still valid.
+// A restored database keeps its room ID but gets a new epoch (history ID). It records up to which position the previous
+// history is still valid.
 func TestRestoreStartsNewEpoch(t *testing.T) {
 	server := pgtest.Start(t)
 	address := server.Database(t)

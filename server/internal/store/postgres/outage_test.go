@@ -181,7 +181,7 @@ func (c *faultProxy) forward(in net.Conn, to string) {
 	}
 }
 
-// The outcome of a commit whose response was lost is looked up.
+// If the response to a commit is lost, the writer reconnects and checks whether the commit succeeded.
 func TestLostCommitResponse(t *testing.T) {
 	proxy := newFaultProxy(t, pgtest.Database(t))
 	l := openAt(t, proxy.url).Log()

@@ -18,11 +18,11 @@ import (
 const (
 	// probeInterval is the pause between two probes of a host.
 	probeInterval = 250 * time.Millisecond
-	// probeGrace is how long, at startup, the first primary found waits for slower
-	// hosts, which may have a newer timeline.
-	probeGrace = 500 * time.Millisecond
-	// probeLinger is how long probing continues after the last connection has closed.
-	probeLinger = 3 * time.Second
+	// slowHostGracePeriod is how long the tracker waits at startup for slower hosts after it has found a primary. A
+	// slower host may be a newer primary.
+	slowHostGracePeriod = 500 * time.Millisecond
+	// probeIdleTimeout is how long probing continues after the last connection has closed.
+	probeIdleTimeout = 3 * time.Second
 )
 
 var (
@@ -41,32 +41,32 @@ var (
 type primaryTracker struct {
 	hosts []*pgconn.Config // one per host
 
-	mu          sync.Mutex
-	activeConns int // open connections and running dials
-	lastUse     time.Time
-	round       *probeRound // nil while no host is being probed
-	current     *primary    // nil if no primary is known
-	timeline    uint64      // the highest seen since probing began
+	mu             sync.Mutex
+	activeConns    int // open connections and running dials
+	lastUse        time.Time
+	round          *probeRound  // nil while no host is being probed
+	currentPrimary *primaryHost // nil if no primary is known
+	walTimeline    uint64       // the highest seen since probing began
 }
 
 // probeRound is one period in which the hosts are probed.
 type probeRound struct {
-	stop     context.CancelFunc
-	ready    context.Context // done once the first results are in
-	setReady context.CancelFunc
-	results  map[int]error // latest probe result, by host index
+	stop           context.CancelFunc
+	ready          context.Context // done once the first results are in
+	setReady       context.CancelFunc
+	errByHostIndex map[int]error // latest probe result, by host index
 }
 
-// primary is a host for as long as it is the current primary.
-type primary struct {
-	host         int             // index into tracker.hosts
+// primaryHost describes a database host during the time that it is the current primary.
+type primaryHost struct {
+	hostIndex    int             // index into tracker.hosts
 	address      string          // as dialled: ip:port, or the path of a socket
 	ctx          context.Context // done when it is replaced
 	markReplaced context.CancelFunc
 }
 
-// trackers maps URLs to their *tracker, so that all rooms share one set of probes.
-var trackers sync.Map
+// primaryTrackerByURL maps each database URL to its *primaryTracker, so that all rooms share one set of probes.
+var primaryTrackerByURL sync.Map
 
 func isMultiHost(c *pgconn.Config) bool {
 	return slices.ContainsFunc(c.Fallbacks, func(f *pgconn.FallbackConfig) bool { return f.Host != c.Host || f.Port != c.Port })
@@ -85,14 +85,14 @@ func primaryTrackerFor(url string, c *pgconn.Config) *primaryTracker {
 		host.RuntimeParams["application_name"] = "phonghop probe"
 		t.hosts = append(t.hosts, host)
 	}
-	shared, _ := trackers.LoadOrStore(url, t)
+	shared, _ := primaryTrackerByURL.LoadOrStore(url, t)
 	return shared.(*primaryTracker) //nolint:errcheck // the map holds nothing else
 }
 
 // dial is a pgconn.DialFunc that refuses every address but the current primary's.
 // The connection is closed as soon as another host becomes the primary.
 func (t *primaryTracker) dial(ctx context.Context, network, address string) (_ net.Conn, err error) {
-	round, release := t.use(ctx)
+	round, release := t.keepProbing(ctx)
 	defer func() {
 		if err != nil {
 			release()
@@ -131,23 +131,23 @@ func (c *trackedConn) Close() error {
 	return c.Conn.Close()
 }
 
-func (t *primaryTracker) primaryAt(round *probeRound, address string) (*primary, error) {
+func (t *primaryTracker) primaryAt(round *probeRound, address string) (*primaryHost, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.current == nil {
+	if t.currentPrimary == nil {
 		err := errNoPrimary
 		for i := range t.hosts {
-			err = errors.Join(err, round.results[i])
+			err = errors.Join(err, round.errByHostIndex[i])
 		}
 		return nil, err
 	}
-	if !sameAddress(t.current.address, address) {
+	if !sameAddress(t.currentPrimary.address, address) {
 		return nil, errNotPrimary
 	}
-	return t.current, nil
+	return t.currentPrimary, nil
 }
 
-// sameAddress ignores the spelling of an IPv6 address.
+// sameAddress reports whether two addresses are equal. Different spellings of one IPv6 address are equal.
 func sameAddress(a, b string) bool {
 	if parsed, err := netip.ParseAddrPort(b); err == nil {
 		b = netip.AddrPortFrom(parsed.Addr().Unmap(), parsed.Port()).String()
@@ -155,18 +155,18 @@ func sameAddress(a, b string) bool {
 	return a == b
 }
 
-// use keeps the probes running until release is called, which may be repeated.
-func (t *primaryTracker) use(ctx context.Context) (round *probeRound, release func()) {
+// keepProbing keeps the probes running until release is called. It is safe to call release more than once.
+func (t *primaryTracker) keepProbing(ctx context.Context) (round *probeRound, release func()) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.activeConns++
 	if t.round == nil {
-		round := &probeRound{results: map[int]error{}}
+		round := &probeRound{errByHostIndex: map[int]error{}}
 		ctx, round.stop = context.WithCancel(context.WithoutCancel(ctx))
 		round.ready, round.setReady = context.WithCancel(ctx)
-		t.round, t.timeline = round, 0
+		t.round, t.walTimeline = round, 0
 		for i := range t.hosts {
-			go t.watch(ctx, round, i)
+			go t.probeHostRepeatedly(ctx, round, i)
 		}
 	}
 	return t.round, sync.OnceFunc(func() {
@@ -177,13 +177,13 @@ func (t *primaryTracker) use(ctx context.Context) (round *probeRound, release fu
 	})
 }
 
-// watch probes one host until the round ends.
-func (t *primaryTracker) watch(ctx context.Context, round *probeRound, host int) {
+// probeHostRepeatedly probes one host until the round ends.
+func (t *primaryTracker) probeHostRepeatedly(ctx context.Context, round *probeRound, host int) {
 	p := prober{config: t.hosts[host]}
 	defer p.close(ctx)
 	for ctx.Err() == nil {
 		timeline, err := p.probe(ctx)
-		t.report(round, host, p.address, timeline, err)
+		t.recordProbeResult(round, host, p.address, timeline, err)
 		select {
 		case <-ctx.Done():
 		case <-time.After(probeInterval):
@@ -191,51 +191,51 @@ func (t *primaryTracker) watch(ctx context.Context, round *probeRound, host int)
 	}
 }
 
-// report records the result of a probe. A failed probe alone does not close the
-// primary's connections: the host may only be slow, and they have their own timeouts.
-func (t *primaryTracker) report(round *probeRound, host int, address string, timeline uint64, err error) {
+// recordProbeResult records the result of a probe. A failed probe does not close the connections to the primary,
+// because the host may only be slow and the connections have their own timeouts.
+func (t *primaryTracker) recordProbeResult(round *probeRound, host int, address string, timeline uint64, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.round != round {
 		return
 	}
-	if t.activeConns == 0 && time.Since(t.lastUse) > probeLinger {
+	if t.activeConns == 0 && time.Since(t.lastUse) > probeIdleTimeout {
 		round.stop()
 		t.round = nil
 		t.setPrimary(-1, "")
 		return
 	}
-	isCurrent := t.current != nil && t.current.host == host
+	isCurrent := t.currentPrimary != nil && t.currentPrimary.hostIndex == host
 	switch {
 	case err != nil:
-	case timeline == 0 || timeline < t.timeline:
+	case timeline == 0 || timeline < t.walTimeline:
 		err = fmt.Errorf("%s is a standby or a former primary", address)
 		if isCurrent {
 			t.setPrimary(-1, "")
 		}
-	case t.current == nil || isCurrent || timeline > t.timeline || round.results[t.current.host] != nil:
-		t.timeline = timeline
-		if t.current == nil || t.current.address != address {
+	case t.currentPrimary == nil || isCurrent || timeline > t.walTimeline || round.errByHostIndex[t.currentPrimary.hostIndex] != nil:
+		t.walTimeline = timeline
+		if t.currentPrimary == nil || t.currentPrimary.address != address {
 			slog.Info("using the PostgreSQL primary", "address", address, "timeline", timeline)
 			t.setPrimary(host, address)
-			time.AfterFunc(probeGrace, round.setReady)
+			time.AfterFunc(slowHostGracePeriod, round.setReady)
 		}
 	}
-	if round.results[host] = err; len(round.results) == len(t.hosts) {
+	if round.errByHostIndex[host] = err; len(round.errByHostIndex) == len(t.hosts) {
 		round.setReady()
 	}
 }
 
-// setPrimary closes the connections to the current primary. A negative host means
-// that there is no new one.
+// setPrimary makes host the primary and closes the connections to the previous primary. A negative host means that
+// there is no primary.
 func (t *primaryTracker) setPrimary(host int, address string) {
-	if t.current != nil {
-		t.current.markReplaced()
-		t.current = nil
+	if t.currentPrimary != nil {
+		t.currentPrimary.markReplaced()
+		t.currentPrimary = nil
 	}
 	if host >= 0 {
-		t.current = &primary{host: host, address: address}
-		t.current.ctx, t.current.markReplaced = context.WithCancel(context.Background())
+		t.currentPrimary = &primaryHost{hostIndex: host, address: address}
+		t.currentPrimary.ctx, t.currentPrimary.markReplaced = context.WithCancel(context.Background())
 	}
 }
 
@@ -257,7 +257,7 @@ func (p *prober) probe(ctx context.Context) (timeline uint64, err error) {
 			p.address = p.conn.Conn().RemoteAddr().String()
 		}
 	}
-	ctx, cancel := context.WithTimeout(ctx, silenceTimeout)
+	ctx, cancel := context.WithTimeout(ctx, unresponsivePeerTimeout)
 	defer cancel()
 	const query = `SELECT CASE WHEN pg_is_in_recovery() THEN '0' ELSE substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) END`
 	result := p.conn.ExecParams(ctx, query, nil, nil, nil, nil).Read()

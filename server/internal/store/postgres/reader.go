@@ -11,20 +11,18 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 )
 
-var errUnconfirmed = fmt.Errorf("%w: the synchronous standby has not confirmed the last write", ErrUnavailable)
+var errWriteNotReplicated = fmt.Errorf("%w: the synchronous standby has not confirmed the last write", ErrUnavailable)
 
-// replicationState is what the writer knows to be replicated.
+// replicationState records which writes are known to have reached the standby.
 type replicationState struct {
-	lastWrite   int64         // the number of the last confirmed write
-	lostCommits int64         // counts the commits that turned out to be lost
-	changed     chan struct{} // closed when this value is outdated
+	lastReplicatedWrite int64         // the number of the last confirmed write
+	lostCommitCount     int64         // counts the commits that turned out to be lost
+	changed             chan struct{} // closed when this value is outdated
 }
 
-// reader runs a room's read-only queries on a pool. It is safe for concurrent use.
-//
-// A commit that no standby has becomes visible when its wait is cancelled or the primary restarts. So a result is
-// returned only once the writer has confirmed every write that the query could see. Otherwise the error wraps
-// ErrUnavailable.
+// reader runs a room's read-only queries on a pool. It is safe for concurrent use. PostgreSQL can make a commit visible
+// before the standby has it, for example after the primary restarts. The reader therefore returns a result only when
+// every write that the query could see is known to be replicated. Otherwise the error wraps ErrUnavailable.
 type reader struct {
 	db   *DB
 	pool *pgxpool.Pool
@@ -33,28 +31,28 @@ type reader struct {
 	state replicationState
 }
 
-func (r *reader) snapshot() replicationState {
+func (r *reader) currentReplicationState() replicationState {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return r.state
 }
 
-// confirm records the last replicated write. discarded reports that the write after
-// it was lost, although a reader may have seen it.
-func (r *reader) confirm(writes int64, discarded bool) {
+// recordReplicatedWrite records the number of the last replicated write. discarded is true if the next write was lost;
+// a query may already have seen that write.
+func (r *reader) recordReplicatedWrite(writes int64, discarded bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	close(r.state.changed)
-	r.state.lastWrite, r.state.changed = writes, make(chan struct{})
+	r.state.lastReplicatedWrite, r.state.changed = writes, make(chan struct{})
 	if discarded {
-		r.state.lostCommits++
+		r.state.lostCommitCount++
 	}
 }
 
-// acquire returns a connection, and a function that must be called once with the
-// outcome of the queries. That releases the connection and returns the final outcome.
+// acquire returns a connection and a finish function. The caller must call that function once with the error of its
+// queries. It releases the connection and returns the final error.
 func (r *reader) acquire(ctx context.Context) (*pgxpool.Conn, func(error) error, error) {
-	atStart := r.snapshot()
+	atStart := r.currentReplicationState()
 	conn, err := r.pool.Acquire(ctx)
 	return conn, func(outcome error) error {
 		if outcome != nil && !errors.Is(outcome, pgx.ErrNoRows) {
@@ -69,7 +67,7 @@ func (r *reader) acquire(ctx context.Context) (*pgxpool.Conn, func(error) error,
 			err = errRoomTaken
 		}
 		if err == nil {
-			err = r.awaitConfirmed(ctx, atStart, visible)
+			err = r.waitUntilReplicated(ctx, atStart, visible)
 		}
 		if err != nil {
 			return err
@@ -78,20 +76,20 @@ func (r *reader) acquire(ctx context.Context) (*pgxpool.Conn, func(error) error,
 	}, err
 }
 
-func (r *reader) awaitConfirmed(ctx context.Context, atStart replicationState, visible int64) error {
+func (r *reader) waitUntilReplicated(ctx context.Context, atStart replicationState, visible int64) error {
 	timeout := time.After(outageTimeout)
 	for {
-		now := r.snapshot()
-		if now.lostCommits != atStart.lostCommits {
-			return errUnconfirmed
+		now := r.currentReplicationState()
+		if now.lostCommitCount != atStart.lostCommitCount {
+			return errWriteNotReplicated
 		}
-		if visible <= now.lastWrite {
+		if visible <= now.lastReplicatedWrite {
 			return nil
 		}
 		select {
 		case <-now.changed:
 		case <-timeout:
-			return errUnconfirmed
+			return errWriteNotReplicated
 		case <-r.db.writerDone:
 			return ErrClosed
 		case <-ctx.Done():
@@ -100,8 +98,8 @@ func (r *reader) awaitConfirmed(ctx context.Context, atStart replicationState, v
 	}
 }
 
-// do runs f on one connection. What f has read may be used only if do returns nil.
-func (r *reader) do(ctx context.Context, f func(*pgxpool.Conn) error) error {
+// withConn runs f on one connection. What f has read may be used only if do returns nil.
+func (r *reader) withConn(ctx context.Context, f func(*pgxpool.Conn) error) error {
 	conn, finish, err := r.acquire(ctx)
 	if err != nil {
 		return err
@@ -112,7 +110,7 @@ func (r *reader) do(ctx context.Context, f func(*pgxpool.Conn) error) error {
 // QueryRow is like pgxpool.Pool.QueryRow.
 func (r *reader) QueryRow(ctx context.Context, query string, args ...any) pgx.Row {
 	return scanFunc(func(dest ...any) error {
-		return r.do(ctx, func(conn *pgxpool.Conn) error { return conn.QueryRow(ctx, query, args...).Scan(dest...) })
+		return r.withConn(ctx, func(conn *pgxpool.Conn) error { return conn.QueryRow(ctx, query, args...).Scan(dest...) })
 	})
 }
 

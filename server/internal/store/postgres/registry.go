@@ -36,10 +36,10 @@ var roomNamePattern = regexp.MustCompile(`^[a-z][a-z0-9_]{0,39}$`)
 // SchemaOf returns the name of a room's schema.
 func SchemaOf(room string) string { return "room_" + room }
 
-// registryConns is the size of the registry's pool. One or two connections are normally
-// open. The rest are for outages: a connection to a silent host keeps its slot for
-// several seconds after its call has timed out.
-const registryConns = 8
+// maxRegistryConns is the size of the registry's connection pool. Normally one or two connections are open. The others
+// are needed in an outage, when a connection to an unresponsive host stays in the pool for several seconds after its
+// call has timed out.
+const maxRegistryConns = 8
 
 // OpenRegistry opens the registry of a database, and creates or migrates it if necessary. The error wraps
 // ErrUnavailable if the database is unreachable.
@@ -81,7 +81,7 @@ func OpenRegistry(ctx context.Context, url string) (*Registry, error) {
 // slow link does not exceed the call's deadline.
 func registryConfig(base *pgxpool.Config) *pgxpool.Config {
 	config := base.Copy()
-	config.MaxConns, config.MaxConnIdleTime = registryConns, time.Minute
+	config.MaxConns, config.MaxConnIdleTime = maxRegistryConns, time.Minute
 	config.ShouldPing = func(context.Context, pgxpool.ShouldPingParams) bool { return false }
 	config.ConnConfig.DefaultQueryExecMode = pgx.QueryExecModeExec
 	config.ConnConfig.RuntimeParams["default_transaction_isolation"] = "read committed" // see lockMemberSQL
@@ -94,9 +94,9 @@ func (r *Registry) Close() {
 	r.sharedPool.Close()
 }
 
-// lockMemberSQL serializes a node's heartbeats with the acquisition of its rooms. A row lock would not do, because the
-// row may not exist. Each call below is one batch: the database commits it without waiting for the node, so a paused
-// node holds no lock.
+// lockMemberSQL takes an advisory lock on a node, so that its heartbeat cannot run while another node acquires its
+// rooms. A row lock is not enough, because the node's row may not exist. The lock is taken in a batch that the database
+// commits by itself, so a paused node never holds it.
 const lockMemberSQL = `SELECT pg_advisory_xact_lock(2, hashtext($1))`
 
 const upsertMemberSQL = `INSERT INTO server (address, run, beats, ending, lease) VALUES ($1, $2, $3, $4, $5)
@@ -161,9 +161,9 @@ func (r *Registry) Deregister(ctx context.Context, m cluster.Member) error {
 	return err
 }
 
-// Prepare validates the Name, Port and Host of a new room and creates its schema. It is idempotent. The error wraps
-// ErrInvalidRoomName, ErrInvalidRoomAddress or ErrRoomExists if the room cannot be added.
-func (r *Registry) Prepare(ctx context.Context, room cluster.Room) error {
+// PrepareRoom validates the Name, Port and Host of a new room and creates its schema. It is idempotent. The error
+// wraps ErrInvalidRoomName, ErrInvalidRoomAddress or ErrRoomExists if the room cannot be added.
+func (r *Registry) PrepareRoom(ctx context.Context, room cluster.Room) error {
 	if !roomNamePattern.MatchString(room.Name) {
 		return fmt.Errorf("%w: %q", ErrInvalidRoomName, room.Name)
 	}
@@ -191,8 +191,8 @@ func (r *Registry) AddRoom(ctx context.Context, room cluster.Room) error {
 	return mapPgError(err)
 }
 
-// roomExistsError returns ErrRoomExists once the conflicting row is replicated. It may come from an earlier attempt
-// that only the primary has, and the caller would rely on it.
+// roomExistsError waits until the conflicting row is replicated, and then returns ErrRoomExists. The row may come from
+// an earlier attempt of the same caller, and a failover could otherwise still lose it.
 func (r *Registry) roomExistsError(ctx context.Context, name string) error {
 	if _, err := r.pool.Exec(ctx, replicationBarrierSQL); err != nil {
 		return mapPgError(err)
@@ -210,7 +210,7 @@ func (r *Registry) SetHost(ctx context.Context, room, host string) error {
 	switch {
 	case isDuplicateKey(err):
 		return fmt.Errorf("%w: %s", ErrRoomExists, host)
-	case sqlState(err) == checkViolation:
+	case sqlState(err) == sqlStateCheckViolation:
 		return ErrInvalidRoomAddress
 	case err == nil && tag.RowsAffected() == 0:
 		return fmt.Errorf("%w: %q", ErrNoSuchRoom, room)
@@ -218,7 +218,7 @@ func (r *Registry) SetHost(ctx context.Context, room, host string) error {
 	return err
 }
 
-const checkViolation = "23514"
+const sqlStateCheckViolation = "23514"
 
 // hostNamePattern matches lower-case DNS names. The last label begins with a letter, which excludes IP addresses:
 // clients do not send those in SNI (RFC 6066, 3).

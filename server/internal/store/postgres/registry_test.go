@@ -23,17 +23,17 @@ func openRegistry(t *testing.T, url string) *postgres.Registry {
 		t.Fatal(err)
 	}
 	t.Cleanup(r.Close)
-	if err := errors.Join(r.Prepare(t.Context(), cluster.Room{Name: "xa_1", Port: 9101}), r.AddRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101})); err != nil {
+	if err := errors.Join(r.PrepareRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101}), r.AddRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101})); err != nil {
 		t.Fatal(err)
 	}
 	return r
 }
 
-func member(n int) cluster.Member {
+func newClusterMember(n int) cluster.Member {
 	return cluster.Member{Address: fmt.Sprintf("10.0.0.%d:7", n), RunID: "run", LeaseDuration: time.Duration(n) * 1500 * time.Millisecond}
 }
 
-// heartbeat retries, because a crash leaves dead connections in the pool.
+// heartbeat sends a heartbeat. It retries, because a database crash leaves dead connections in the pool.
 func heartbeat(t *testing.T, r *postgres.Registry, m *cluster.Member) (v cluster.RegistrySnapshot) {
 	t.Helper()
 	var err error
@@ -57,7 +57,7 @@ func acquire(t *testing.T, r *postgres.Registry, lastSeen cluster.Member, owner 
 }
 
 func TestOneNodeAcquiresARoom(t *testing.T) {
-	r, a := openRegistry(t, pgtest.Database(t)), member(1)
+	r, a := openRegistry(t, pgtest.Database(t)), newClusterMember(1)
 	room := heartbeat(t, r, &a).Rooms[0]
 	for term := range int64(5) {
 		room.OwnershipTerm = term
@@ -65,7 +65,7 @@ func TestOneNodeAcquiresARoom(t *testing.T) {
 		var wg sync.WaitGroup
 		for i := range 8 {
 			wg.Go(func() {
-				ok, err := r.Acquire(t.Context(), room, cluster.Member{}, member(i))
+				ok, err := r.Acquire(t.Context(), room, cluster.Member{}, newClusterMember(i))
 				if err != nil {
 					t.Error(err)
 				}
@@ -82,7 +82,7 @@ func TestOneNodeAcquiresARoom(t *testing.T) {
 }
 
 func TestNewHeartbeatPreventsAcquisition(t *testing.T) {
-	r, a, b := openRegistry(t, pgtest.Database(t)), member(1), member(2)
+	r, a, b := openRegistry(t, pgtest.Database(t)), newClusterMember(1), newClusterMember(2)
 	acquire(t, r, cluster.Member{}, &a)
 	seen := a
 	heartbeat(t, r, &a)
@@ -106,9 +106,9 @@ func TestNewHeartbeatPreventsAcquisition(t *testing.T) {
 	}
 }
 
-// The owner has no row yet, so a row lock would not stop the acquisition.
+// The owning node has no registry row yet, so a row lock could not make the other node wait.
 func TestAcquisitionWaitsForARunningHeartbeat(t *testing.T) {
-	r, a := openRegistry(t, pgtest.Database(t)), member(1)
+	r, a := openRegistry(t, pgtest.Database(t)), newClusterMember(1)
 	seen := a
 	a.HeartbeatCount++
 	commit, err := r.BeginHeartbeat(t.Context(), a)
@@ -117,7 +117,7 @@ func TestAcquisitionWaitsForARunningHeartbeat(t *testing.T) {
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 500*time.Millisecond)
 	defer cancel()
-	if ok, _ := r.Acquire(ctx, cluster.Room{Name: "xa_1"}, seen, member(2)); ok {
+	if ok, _ := r.Acquire(ctx, cluster.Room{Name: "xa_1"}, seen, newClusterMember(2)); ok {
 		t.Error("acquired during the owner's heartbeat")
 	}
 	_ = commit() // the database may have timed the transaction out
@@ -125,7 +125,7 @@ func TestAcquisitionWaitsForARunningHeartbeat(t *testing.T) {
 
 // A release that timed out may still arrive after the node has acquired the room again.
 func TestLateReleaseIsIgnored(t *testing.T) {
-	r, a := openRegistry(t, pgtest.Database(t)), member(1)
+	r, a := openRegistry(t, pgtest.Database(t)), newClusterMember(1)
 	acquire(t, r, cluster.Member{}, &a)
 	first := heartbeat(t, r, &a).Rooms[0]
 	acquire(t, r, cluster.Member{}, &a)
@@ -137,10 +137,10 @@ func TestLateReleaseIsIgnored(t *testing.T) {
 	}
 }
 
-// A deposed primary still accepts statements, but has no synchronous standby.
+// A former primary still accepts statements after a failover, but has no synchronous standby.
 func TestHeartbeatFailsWithoutSynchronousStandby(t *testing.T) {
 	server := pgtest.Start(t)
-	r, a := openRegistry(t, server.Database(t)), member(1)
+	r, a := openRegistry(t, server.Database(t)), newClusterMember(1)
 	heartbeat(t, r, &a)
 	server.Exec(t, "postgres", `ALTER SYSTEM SET synchronous_standby_names = 'gone'`)
 	server.Kill()
@@ -160,10 +160,10 @@ func TestHeartbeatFailsWithoutSynchronousStandby(t *testing.T) {
 	}
 }
 
-// Recovery empties unlogged tables, as a failover does.
+// Heartbeats must not be stored in an unlogged table, because crash recovery and failover empty such tables.
 func TestHeartbeatsSurviveACrash(t *testing.T) {
 	server := pgtest.Start(t)
-	r, a, b := openRegistry(t, server.Database(t)), member(1), member(2)
+	r, a, b := openRegistry(t, server.Database(t)), newClusterMember(1), newClusterMember(2)
 	acquire(t, r, cluster.Member{}, &a)
 	seen := a
 	heartbeat(t, r, &a)
@@ -180,9 +180,9 @@ func TestHeartbeatsSurviveACrash(t *testing.T) {
 }
 
 func TestRoomHostNames(t *testing.T) {
-	r, a := openRegistry(t, pgtest.Database(t)), member(1)
+	r, a := openRegistry(t, pgtest.Database(t)), newClusterMember(1)
 	add := func(room cluster.Room) error {
-		if err := r.Prepare(t.Context(), room); err != nil {
+		if err := r.PrepareRoom(t.Context(), room); err != nil {
 			return err
 		}
 		return r.AddRoom(t.Context(), room)
@@ -227,7 +227,7 @@ func TestTakeoverFencesPausedWriter(t *testing.T) {
 	}
 	paused, resume, writeErr := make(chan struct{}), make(chan struct{}), make(chan error)
 	go func() {
-		writeErr <- first.Write(t.Context(), func() { close(paused); <-resume })
+		writeErr <- first.RunDuringWrite(t.Context(), func() { close(paused); <-resume })
 	}()
 	<-paused
 	second := open()

@@ -27,15 +27,15 @@ func (c *SharedDirectory) Accounts() SharedAccounts { return SharedAccounts{c} }
 // inOtherRoomSQL tests whether person $1 belongs to a room other than $2.
 const inOtherRoomSQL = `EXISTS (SELECT FROM person WHERE id = $1 AND room <> $2)`
 
-// ownSecretSQL selects the secret of person $1 if room $2 may use it.
-const ownSecretSQL = ` FROM secret WHERE person = $1 AND (NOT ` + inOtherRoomSQL + ` OR EXISTS (SELECT FROM member WHERE person = $1 AND room = $2))`
+// accessibleSecretSQL selects the secret of person $1 if room $2 may use it.
+const accessibleSecretSQL = ` FROM secret WHERE person = $1 AND (NOT ` + inOtherRoomSQL + ` OR EXISTS (SELECT FROM member WHERE person = $1 AND room = $2))`
 
-// Secret implements account.Store. A person who is not in this room has none here.
-// It waits for a barrier, because it decides the answer to a repeated PIN change.
+// Secret implements account.Store. It returns no secret for a person who is not in this room. It waits until the secret
+// is replicated, because a repeated PIN change is acknowledged based on this value.
 func (a SharedAccounts) Secret(ctx context.Context, person roster.PersonID) (string, error) {
 	var secret string
 	err := a.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
-		return tx.QueryRow(ctx, `SELECT hash`+ownSecretSQL, person, a.room).Scan(&secret)
+		return tx.QueryRow(ctx, `SELECT hash`+accessibleSecretSQL, person, a.room).Scan(&secret)
 	})
 	if errors.Is(err, pgx.ErrNoRows) {
 		return "", account.ErrNoSecret
@@ -48,7 +48,7 @@ func (a SharedAccounts) Secret(ctx context.Context, person roster.PersonID) (str
 
 // Account implements account.Store. All rooms that have the person share it.
 func (a SharedAccounts) Account(ctx context.Context, person roster.PersonID) (out account.Account, err error) {
-	err = a.pool.QueryRow(ctx, `SELECT generation, state`+ownSecretSQL, person, a.room).Scan(&out.SecretGeneration, &out.State)
+	err = a.pool.QueryRow(ctx, `SELECT generation, state`+accessibleSecretSQL, person, a.room).Scan(&out.SecretGeneration, &out.State)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return out, account.ErrNoSecret
 	}
@@ -61,7 +61,7 @@ func (a SharedAccounts) Account(ctx context.Context, person roster.PersonID) (ou
 // SwapState implements account.Store.
 func (a SharedAccounts) SwapState(ctx context.Context, person roster.PersonID, old, state string) error {
 	err := a.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
-		return requireAffected(tx.Exec(ctx, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, old))
+		return requireAffectedRow(tx.Exec(ctx, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, old))
 	})
 	if err != nil {
 		return fmt.Errorf("save the account's state: %w", err)
@@ -130,7 +130,7 @@ func (a SharedAccounts) AddSession(ctx context.Context, r account.StoredSession,
 		if err != nil {
 			return nil, err
 		}
-		err = requireAffected(tx.Exec(ctx, `INSERT INTO session (`+codec.SessionColumns+`, rooms)
+		err = requireAffectedRow(tx.Exec(ctx, `INSERT INTO session (`+codec.SessionColumns+`, rooms)
 			SELECT $1, $2, person, $3, $4, $5, $6, $7, '', ARRAY[$10] FROM secret WHERE person = $8 AND hash = $9`,
 			r.TokenHash[:], r.ID, r.Device.ID, r.Device.Name, r.Device.Shared, r.StartedAt.UnixMilli(), r.ExpiresAt.UnixMilli(), r.Person, secret, a.room))
 		if err != nil {
@@ -223,11 +223,11 @@ func (a SharedAccounts) updateSessions(ctx context.Context, op string, person ro
 
 // swapSecret replaces the secret if it still equals old, and adds increment to its generation.
 func swapSecret(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, secret string, increment int) error {
-	return requireAffected(tx.Exec(ctx, `UPDATE secret SET hash = $1, generation = generation + $4 WHERE person = $2 AND hash = $3`, secret, person, old, increment))
+	return requireAffectedRow(tx.Exec(ctx, `UPDATE secret SET hash = $1, generation = generation + $4 WHERE person = $2 AND hash = $3`, secret, person, old, increment))
 }
 
-// requireAffected returns account.ErrConflict if a conditional statement affected no row.
-func requireAffected(tag pgconn.CommandTag, err error) error {
+// requireAffectedRow returns account.ErrConflict if a conditional statement affected no row.
+func requireAffectedRow(tag pgconn.CommandTag, err error) error {
 	if err == nil && tag.RowsAffected() == 0 {
 		err = account.ErrConflict
 	}

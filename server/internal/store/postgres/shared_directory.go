@@ -46,11 +46,9 @@ func openSharedPool(ctx context.Context, config *pgxpool.Config) (*pgxpool.Pool,
 // occupy the pool for long.
 const sharedWriteTimeout = 10 * time.Second
 
-// withPersonLock runs f in a transaction that holds the person's lock. Cancelling ctx does not interrupt it once it
-// has begun.
-//
-// f may find that an earlier attempt has already done its work, and that attempt may not be replicated. So every
-// outcome, including a refusal, waits for a barrier.
+// withPersonLock runs f in a transaction that holds the person's lock. Cancelling ctx does not interrupt a transaction
+// that has begun. f may see the result of an earlier attempt that is not replicated yet. So withPersonLock always waits
+// for the standby, even if f refuses the change.
 func (c *SharedDirectory) withPersonLock(ctx context.Context, person roster.PersonID, f func(ctx context.Context, tx pgx.Tx) error) error {
 	conn, err := c.pool.Acquire(ctx)
 	if err != nil {
@@ -89,7 +87,7 @@ func (c *SharedDirectory) Claim(ctx context.Context, person roster.PersonID) (cl
 		if err != nil || retired {
 			return err
 		}
-		claimed, err = c.claimLocked(ctx, tx, person)
+		claimed, err = c.claimPersonIDLocked(ctx, tx, person)
 		return err
 	})
 	if err != nil {
@@ -98,9 +96,9 @@ func (c *SharedDirectory) Claim(ctx context.Context, person roster.PersonID) (cl
 	return claimed, nil
 }
 
-// claimLocked is Claim for a caller that holds the person's lock. A new person inherits nothing from a previous owner
-// of the ID.
-func (c *SharedDirectory) claimLocked(ctx context.Context, tx pgx.Tx, person roster.PersonID) (claimed bool, err error) {
+// claimPersonIDLocked is Claim for a caller that holds the person's lock. A new person inherits nothing from a
+// previous owner of the ID.
+func (c *SharedDirectory) claimPersonIDLocked(ctx context.Context, tx pgx.Tx, person roster.PersonID) (claimed bool, err error) {
 	var owner string
 	err = tx.QueryRow(ctx, `SELECT room FROM person WHERE id = $1`, person).Scan(&owner)
 	if !errors.Is(err, pgx.ErrNoRows) {
@@ -132,7 +130,8 @@ func (c *SharedDirectory) SyncRoster(ctx context.Context, state roster.State) (c
 			conflicts = append(conflicts, id)
 		}
 	}
-	// People removed before the room joined the cluster: no namesake may get their data.
+	// Reserve the IDs of people who were removed before the room joined the cluster. A new person with the same ID must
+	// not get their data.
 	removed := slices.AppendSeq([]roster.PersonID{}, maps.Keys(state.Removed))
 	_, err = c.pool.Exec(ctx, `INSERT INTO meant SELECT $1, unnest($2::text[]), 0 ON CONFLICT DO NOTHING`, c.room, removed)
 	if err != nil {
@@ -153,7 +152,7 @@ func (c *SharedDirectory) importPerson(ctx context.Context, p roster.Person) (cl
 	}
 	schema := SchemaOf(c.room)
 	err = c.withPersonLock(ctx, p.ID, func(ctx context.Context, tx pgx.Tx) (err error) {
-		if claimed, err = c.claimLocked(ctx, tx, p.ID); err != nil {
+		if claimed, err = c.claimPersonIDLocked(ctx, tx, p.ID); err != nil {
 			return err
 		}
 		if !claimed {

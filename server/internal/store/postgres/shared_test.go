@@ -22,18 +22,18 @@ import (
 
 // testCluster is a database with several rooms.
 type testCluster struct {
-	t        *testing.T
-	url      string
-	registry *postgres.Registry
-	seq      map[string]uint64
+	t             *testing.T
+	url           string
+	registry      *postgres.Registry
+	lastSeqByRoom map[string]uint64
 }
 
 func newTestCluster(t *testing.T, rooms ...string) *testCluster {
 	t.Helper()
-	tc := &testCluster{t: t, url: pgtest.Database(t), seq: map[string]uint64{}}
+	tc := &testCluster{t: t, url: pgtest.Database(t), lastSeqByRoom: map[string]uint64{}}
 	tc.open()
 	for n, name := range rooms {
-		if err := tc.registry.Prepare(t.Context(), cluster.Room{Name: name, Port: 9101 + n}); err != nil {
+		if err := tc.registry.PrepareRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + n}); err != nil {
 			t.Fatal(err)
 		}
 		if err := tc.registry.AddRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + n}); err != nil {
@@ -71,10 +71,10 @@ func (tc *testCluster) appendRosterEvent(db *postgres.DB, room string, e roster.
 		tc.t.Fatal(err)
 	}
 	err = db.Log().Append(tc.t.Context(), engine.Batch{Owner: protocol.RoomStream, Entries: []engine.Entry{
-		{Stream: protocol.RoomStream, Seq: tc.seq[room] + 1, At: time.UnixMilli(1), Body: body},
+		{Stream: protocol.RoomStream, Seq: tc.lastSeqByRoom[room] + 1, At: time.UnixMilli(1), Body: body},
 	}})
 	if err == nil {
-		tc.seq[room]++
+		tc.lastSeqByRoom[room]++
 	}
 	return err
 }
@@ -111,8 +111,8 @@ func TestSharedAccounts(t *testing.T) {
 }
 
 var (
-	lam  = roster.Person{ID: "lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Position: "Chủ tịch UBND xã", Order: 10, Admin: true}
-	dung = roster.Person{ID: "dung", Kind: roster.KindPerson, Name: "Đỗ Thị Dung", Unit: "Văn phòng"}
+	personLam  = roster.Person{ID: "lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Position: "Chủ tịch UBND xã", Order: 10, Admin: true}
+	personDung = roster.Person{ID: "dung", Kind: roster.KindPerson, Name: "Đỗ Thị Dung", Unit: "Văn phòng"}
 )
 
 // When several rooms claim an ID at once, one wins and the others cannot add a person with that ID.
@@ -123,7 +123,7 @@ func TestPersonIDIsUniqueAcrossRooms(t *testing.T) {
 	var owner atomic.Value
 	for _, name := range []string{"a", "b", "c", "d"} {
 		wg.Go(func() {
-			ours, err := tc.registry.SharedDirectory(name).Claim(t.Context(), lam.ID)
+			ours, err := tc.registry.SharedDirectory(name).Claim(t.Context(), personLam.ID)
 			if err != nil {
 				t.Errorf("%s: %v", name, err)
 			}
@@ -139,7 +139,7 @@ func TestPersonIDIsUniqueAcrossRooms(t *testing.T) {
 	}
 	for _, name := range []string{"a", "b"} {
 		db := tc.openRoom(name)
-		if err := tc.appendRosterEvent(db, name, roster.PersonSet{Person: lam}); (err == nil) != (owner.Load() == name) {
+		if err := tc.appendRosterEvent(db, name, roster.PersonSet{Person: personLam}); (err == nil) != (owner.Load() == name) {
 			t.Errorf("room %s adding a person owned by room %s: %v", name, owner.Load(), err)
 		}
 		if err := tc.appendRosterEvent(db, name, roster.RoomNamed{Name: "Phòng " + name}); err != nil {
@@ -159,27 +159,27 @@ func signIn(t *testing.T, c *postgres.SharedDirectory, person roster.PersonID, n
 	return r
 }
 
-// A member of two rooms signs in once. Ending the session ends it in both, and each room that the device used reports
-// the wipe. Only the home room can set a new PIN.
+// A member of two rooms signs in once. Ending the session ends it in both rooms, and each room that the device used
+// tells the device to erase its data. Only the person's home room can set a new PIN.
 func TestOneSignInForAllRooms(t *testing.T) {
 	tc := newTestCluster(t, "a", "b", "c")
 	a, b, c := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b"), tc.registry.SharedDirectory("c")
 	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
-	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: lam}))
-	if _, err := a.Accounts().SetSecret(t.Context(), lam.ID, "$pin"); err != nil {
+	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: personLam}))
+	if _, err := a.Accounts().SetSecret(t.Context(), personLam.ID, "$pin"); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.Accounts().Secret(t.Context(), lam.ID); !errors.Is(err, account.ErrNoSecret) {
+	if _, err := b.Accounts().Secret(t.Context(), personLam.ID); !errors.Is(err, account.ErrNoSecret) {
 		t.Errorf("Secret in a room where the person is not a member: %v", err)
 	}
-	if p, ok, err := b.AdmitGuest(t.Context(), lam.ID); p != lam || !ok || err != nil {
+	if p, ok, err := b.AdmitGuest(t.Context(), personLam.ID); p != personLam || !ok || err != nil {
 		t.Fatalf("AdmitGuest() = %+v, %v, %v", p, ok, err)
 	}
-	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: lam}))
-	if _, err := b.Accounts().SetSecret(t.Context(), lam.ID, "$theirs"); !errors.Is(err, postgres.ErrOtherRoom) {
+	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: personLam}))
+	if _, err := b.Accounts().SetSecret(t.Context(), personLam.ID, "$theirs"); !errors.Is(err, postgres.ErrOtherRoom) {
 		t.Errorf("SetSecret outside the home room: %v", err)
 	}
-	r := signIn(t, b, lam.ID, 1)
+	r := signIn(t, b, personLam.ID, 1)
 	for _, directory := range []*postgres.SharedDirectory{a, b} {
 		if got, err := directory.Accounts().Session(t.Context(), r.TokenHash); err != nil || !reflect.DeepEqual(got, r) {
 			t.Errorf("%+v, %v", got, err)
@@ -188,7 +188,7 @@ func TestOneSignInForAllRooms(t *testing.T) {
 	if ended, err := a.Accounts().EndedSessions(t.Context(), []string{r.ID, "old"}); err != nil || !slices.Equal(ended, []string{"old"}) {
 		t.Errorf("EndedSessions = %v, %v", ended, err)
 	}
-	if _, err := a.Accounts().SetSecret(t.Context(), lam.ID, "$new"); err != nil {
+	if _, err := a.Accounts().SetSecret(t.Context(), personLam.ID, "$new"); err != nil {
 		t.Fatal(err)
 	}
 	if ended, err := b.Accounts().EndedSessions(t.Context(), []string{r.ID}); err != nil || len(ended) != 1 {
@@ -212,29 +212,29 @@ func TestPINIsDeletedWithLastMembership(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
 	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")
 	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
-	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: lam}))
-	if _, err := a.Accounts().SetSecret(t.Context(), lam.ID, "$pin"); err != nil {
+	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: personLam}))
+	if _, err := a.Accounts().SetSecret(t.Context(), personLam.ID, "$pin"); err != nil {
 		t.Fatal(err)
 	}
-	_, _, err := b.AdmitGuest(t.Context(), lam.ID)
+	_, _, err := b.AdmitGuest(t.Context(), personLam.ID)
 	tc.must(err)
-	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: lam}))
-	r := signIn(t, a, lam.ID, 1)
-	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonRemoved{Person: lam.ID}))
-	if ended, err := a.Accounts().RemoveSecret(t.Context(), lam.ID); err != nil || len(ended) > 0 {
+	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: personLam}))
+	r := signIn(t, a, personLam.ID, 1)
+	tc.must(tc.appendRosterEvent(dbA, "a", roster.PersonRemoved{Person: personLam.ID}))
+	if ended, err := a.Accounts().RemoveSecret(t.Context(), personLam.ID); err != nil || len(ended) > 0 {
 		t.Errorf("ended = %v, err = %v", ended, err)
 	}
-	if _, others, err := b.HomeRoom(t.Context(), lam.ID); others || err != nil {
+	if _, others, err := b.HomeRoom(t.Context(), personLam.ID); others || err != nil {
 		t.Errorf("the remaining room did not become the home room (error %v)", err)
 	}
 	if _, err := b.Accounts().Session(t.Context(), r.TokenHash); err != nil {
 		t.Errorf("Session in the remaining room: %v", err)
 	}
-	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonRemoved{Person: lam.ID}))
-	if ended, err := b.Accounts().RemoveSecret(t.Context(), lam.ID); err != nil || len(ended) != 1 {
+	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonRemoved{Person: personLam.ID}))
+	if ended, err := b.Accounts().RemoveSecret(t.Context(), personLam.ID); err != nil || len(ended) != 1 {
 		t.Errorf("ended = %v, err = %v", ended, err)
 	}
-	if ours, err := a.Claim(t.Context(), lam.ID); ours || err != nil {
+	if ours, err := a.Claim(t.Context(), personLam.ID); ours || err != nil {
 		t.Errorf("Claim succeeded for a retired ID (error %v)", err)
 	}
 }
@@ -243,31 +243,31 @@ func TestPINIsDeletedWithLastMembership(t *testing.T) {
 func TestImportedRoomAddsPeopleToDirectory(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
 	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")
-	tc.must(tc.appendRosterEvent(tc.openRoom("a"), "a", roster.PersonSet{Person: lam}))
+	tc.must(tc.appendRosterEvent(tc.openRoom("a"), "a", roster.PersonSet{Person: personLam}))
 	roomAccounts := tc.openRoom("b").Accounts()
-	for _, id := range []roster.PersonID{lam.ID, dung.ID} {
+	for _, id := range []roster.PersonID{personLam.ID, personDung.ID} {
 		if _, err := roomAccounts.SetSecret(t.Context(), id, "$own"); err != nil {
 			t.Fatal(err)
 		}
 	}
-	state := roster.State{People: map[roster.PersonID]roster.Person{lam.ID: lam, dung.ID: dung}}
+	state := roster.State{People: map[roster.PersonID]roster.Person{personLam.ID: personLam, personDung.ID: personDung}}
 	for range 2 { // each time it is opened
-		if conflicts, err := b.SyncRoster(t.Context(), state); err != nil || !slices.Equal(conflicts, []roster.PersonID{lam.ID}) {
+		if conflicts, err := b.SyncRoster(t.Context(), state); err != nil || !slices.Equal(conflicts, []roster.PersonID{personLam.ID}) {
 			t.Fatalf("SyncRoster conflicts = %v, %v", conflicts, err)
 		}
 	}
-	if got, err := b.Accounts().Secret(t.Context(), dung.ID); got != "$own" || err != nil {
+	if got, err := b.Accounts().Secret(t.Context(), personDung.ID); got != "$own" || err != nil {
 		t.Errorf("%q, %v", got, err)
 	}
 	for _, directory := range []*postgres.SharedDirectory{a, b} {
-		if got, err := directory.Accounts().Secret(t.Context(), lam.ID); !errors.Is(err, account.ErrNoSecret) {
+		if got, err := directory.Accounts().Secret(t.Context(), personLam.ID); !errors.Is(err, account.ErrNoSecret) {
 			t.Errorf("%q, %v", got, err)
 		}
 	}
 	if _, err := b.SyncRoster(t.Context(), roster.State{}); err != nil {
 		t.Fatal(err)
 	}
-	if _, others, err := a.HomeRoom(t.Context(), dung.ID); others || err != nil {
+	if _, others, err := a.HomeRoom(t.Context(), personDung.ID); others || err != nil {
 		t.Errorf("a person who left the room still belongs to it: %v", err)
 	}
 }
@@ -275,22 +275,22 @@ func TestImportedRoomAddsPeopleToDirectory(t *testing.T) {
 // The search works with or without diacritics.
 func TestPeopleAreFoundInAllRooms(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
-	for name, people := range map[string][]roster.Person{"a": {lam, {ID: "wall", Kind: roster.KindProjector, Name: "Màn hình chung"}}, "b": {dung}} {
+	for name, people := range map[string][]roster.Person{"a": {personLam, {ID: "wall", Kind: roster.KindProjector, Name: "Màn hình chung"}}, "b": {personDung}} {
 		db := tc.openRoom(name)
 		tc.must(tc.appendRosterEvent(db, name, roster.RoomNamed{Name: "Phòng " + name}))
 		for _, p := range people {
 			tc.must(tc.appendRosterEvent(db, name, roster.PersonSet{Person: p}))
 		}
 	}
-	wantLam := lam
+	wantLam := personLam
 	wantLam.Admin = false
 	for _, c := range []struct {
 		words []string
 		want  []protocol.DirectoryPerson
 	}{
 		{[]string{"lam", "ch"}, []protocol.DirectoryPerson{{Person: wantLam, Room: "Phòng a"}}},
-		{[]string{"d"}, []protocol.DirectoryPerson{{Person: dung, Room: "Phòng b"}}},
-		{[]string{"v"}, []protocol.DirectoryPerson{{Person: dung, Room: "Phòng b"}, {Person: wantLam, Room: "Phòng a"}}},
+		{[]string{"d"}, []protocol.DirectoryPerson{{Person: personDung, Room: "Phòng b"}}},
+		{[]string{"v"}, []protocol.DirectoryPerson{{Person: personDung, Room: "Phòng b"}, {Person: wantLam, Room: "Phòng a"}}},
 		{[]string{"lam", "dung"}, nil},
 		{[]string{"man", "hinh"}, nil},
 	} {
@@ -313,7 +313,7 @@ func TestRemovedIDsStayRetiredInACluster(t *testing.T) {
 	if ours, err := b.Claim(t.Context(), removed.ID); ours || err != nil {
 		t.Errorf("another room gets the id of a removed person: %v, %v", ours, err)
 	}
-	// Room a removed "old" before it joined the cluster, and still has that person's notes.
+	// The first room removed the person with ID "old" before it joined the cluster, and still has that person's notes.
 	if _, err := a.SyncRoster(t.Context(), roster.State{Removed: map[roster.PersonID]bool{"old": true}}); err != nil {
 		t.Fatal(err)
 	}
@@ -324,8 +324,8 @@ func TestRemovedIDsStayRetiredInACluster(t *testing.T) {
 
 func TestRoomsShareAnAccountsGuessBudget(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
-	tc.must(tc.appendRosterEvent(tc.openRoom("a"), "a", roster.PersonSet{Person: lam}))
-	if _, ok, err := tc.registry.SharedDirectory("b").AdmitGuest(t.Context(), lam.ID); !ok || err != nil {
+	tc.must(tc.appendRosterEvent(tc.openRoom("a"), "a", roster.PersonSet{Person: personLam}))
+	if _, ok, err := tc.registry.SharedDirectory("b").AdmitGuest(t.Context(), personLam.ID); !ok || err != nil {
 		t.Fatal(ok, err)
 	}
 	var rooms []*account.Service
@@ -334,12 +334,12 @@ func TestRoomsShareAnAccountsGuessBudget(t *testing.T) {
 		tc.must(err)
 		rooms = append(rooms, s)
 	}
-	tc.must(rooms[0].SetSecret(t.Context(), lam.ID, "493817"))
+	tc.must(rooms[0].SetSecret(t.Context(), personLam.ID, "493817"))
 	var checked atomic.Int32
 	var wg sync.WaitGroup
 	for n := range 40 {
 		wg.Go(func() {
-			_, _, err := rooms[n%2].SignIn(t.Context(), lam.ID, "730164", protocol.Device{ID: fmt.Sprint("d", n)}, "10.0.0.1")
+			_, _, err := rooms[n%2].SignIn(t.Context(), personLam.ID, "730164", protocol.Device{ID: fmt.Sprint("d", n)}, "10.0.0.1")
 			if errors.Is(err, account.ErrInvalidCredentials) {
 				checked.Add(1)
 			}

@@ -78,7 +78,7 @@ func TestAuditLogChain(t *testing.T) {
 		t.Fatal(err)
 	}
 	found, err := postgres.VerifyChains(t.Context(), address, "", []string{head})
-	if got := found.AuditLog; err != nil || got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.FoundHeads[head] != 5 {
+	if got := found.AuditLog; err != nil || got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.EntryCountByFoundHead[head] != 5 {
 		t.Errorf("%+v, %v", got, err)
 	}
 	server.ExecAt(t, address, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)

@@ -16,7 +16,7 @@ func queueTask(batch *pgx.Batch, t engine.TaskRow) {
 	batch.Queue(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
 		ON CONFLICT (id) DO UPDATE SET top = excluded.top, giver = excluded.giver, meeting = excluded.meeting, due = excluded.due,
 			over = excluded.over, changed = excluded.changed, people = excluded.people, body = excluded.body`,
-		t.TaskID, t.RootTaskID, t.AssignerID, t.MeetingID, t.DueDate, t.Finished, t.ChangedAt.UnixMilli(), append([]string{}, t.People...), sqlcommon.NonNil(t.Body))
+		t.TaskID, t.RootTaskID, t.AssignerID, t.MeetingID, t.DueDate, t.Finished, t.ChangedAt.UnixMilli(), append([]string{}, t.People...), sqlcommon.EmptyIfNil(t.Body))
 }
 
 // Tasks implements engine.Log.
@@ -32,7 +32,7 @@ func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]
 	query, args := tasksQuery(filter)
 	rows, _ := db.Query(ctx, query, args...)
 	return sqlcommon.Collect(rows, func(t *engine.TaskRow) []any {
-		return []any{&t.TaskID, &t.RootTaskID, &t.AssignerID, &t.MeetingID, &t.DueDate, &t.Finished, (*sqlcommon.Millis)(&t.ChangedAt), &t.People, &t.Body}
+		return []any{&t.TaskID, &t.RootTaskID, &t.AssignerID, &t.MeetingID, &t.DueDate, &t.Finished, (*sqlcommon.UnixMillisTime)(&t.ChangedAt), &t.People, &t.Body}
 	})
 }
 

@@ -65,8 +65,8 @@ func TestSilentHostBreaksConnection(t *testing.T) {
 	}
 }
 
-// Over TCP and with host names, the primary is found, and it is told to drop the
-// session of a vanished node.
+// The test connects over TCP with host names. It checks that the primary is found, and that the session has the
+// timeouts that make PostgreSQL disconnect an unreachable node.
 func TestServerSideTimeouts(t *testing.T) {
 	listener, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
@@ -80,7 +80,7 @@ func TestServerSideTimeouts(t *testing.T) {
 	}
 	db := openAt(t, "postgres://phonghop@127.0.0.1:1,localhost:"+port+u.Path)
 	for name, want := range map[string]string{"tcp_user_timeout": "10000", "tcp_keepalives_idle": "4"} {
-		if got, err := db.Show(t.Context(), name); got != want || err != nil {
+		if got, err := db.ShowSetting(t.Context(), name); got != want || err != nil {
 			t.Errorf("%s is %q, %v, want %s", name, got, err, want)
 		}
 	}

@@ -33,7 +33,7 @@ func VerifyChains(ctx context.Context, url, room string, knownHeads []string, in
 			return fmt.Errorf("read audit log: %w", err)
 		}
 		for _, f := range inspect {
-			if err := f(newView(ctx, tx, room, out)); err != nil {
+			if err := f(newVerificationView(ctx, tx, room, out)); err != nil {
 				return err
 			}
 		}
@@ -54,7 +54,7 @@ func connectToRoom(ctx context.Context, url, room string) (*pgx.Conn, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", err)
 	}
-	if err := selectRoom(ctx, conn, room); err != nil {
+	if err := setSearchPathToRoom(ctx, conn, room); err != nil {
 		return nil, errors.Join(err, conn.Close(context.WithoutCancel(ctx)))
 	}
 	return conn, nil
@@ -96,8 +96,8 @@ func verifyBlob(ctx context.Context, conn *pgx.Conn, hash string) error {
 	return nil
 }
 
-// selectRoom points the connection at a room's schema and checks that the room exists.
-func selectRoom(ctx context.Context, conn *pgx.Conn, room string) error {
+// setSearchPathToRoom points the connection at a room's schema and checks that the room exists.
+func setSearchPathToRoom(ctx context.Context, conn *pgx.Conn, room string) error {
 	var isCluster bool
 	err := conn.QueryRow(ctx, `SELECT to_regclass($1) IS NOT NULL`, registrySchema+".room").Scan(&isCluster)
 	if err == nil && room != "" {

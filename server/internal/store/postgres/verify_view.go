@@ -13,8 +13,9 @@ import (
 	"phonghop/server/internal/vote/ballotbox"
 )
 
-// newView reads a room inside tx. name is the room's name in a cluster, otherwise "".
-func newView(ctx context.Context, tx pgx.Tx, name string, chains codec.ChainReports) codec.View {
+// newVerificationView returns a codec.View that reads a room's data inside tx. name is the room's name in a cluster,
+// and "" otherwise.
+func newVerificationView(ctx context.Context, tx pgx.Tx, name string, chains codec.ChainReports) codec.View {
 	return codec.View{
 		Chains: chains, Query: sqlcommon.QueryFunc(querier{ctx, tx}.Query),
 		LoadSnapshots: func(owner string, reducer int) ([]engine.Snapshot, error) {
@@ -22,26 +23,27 @@ func newView(ctx context.Context, tx pgx.Tx, name string, chains codec.ChainRepo
 			return sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 		},
 		Tasks: func() ([]engine.TaskRow, error) { return queryTasks(ctx, tx, engine.TaskFilter{}) },
-		BadIndexes: func() ([]string, error) {
-			bad, err := badFileColumns(ctx, tx)
+		ListCorruptIndexes: func() ([]string, error) {
+			bad, err := findWrongFileColumns(ctx, tx)
 			if err != nil || name == "" {
 				return bad, err
 			}
-			listings, err := badListings(ctx, tx, name)
+			listings, err := findWrongMeetingIndexRows(ctx, tx, name)
 			return append(bad, listings...), err
 		},
-		Ballots: func(vote string) ([]ballotbox.Ballot, error) { return closedBallots(ctx, tx, vote) },
+		Ballots: func(vote string) ([]ballotbox.Ballot, error) { return readBallotsOfClosedVote(ctx, tx, vote) },
 	}
 }
 
-// badFileColumns checks entry.file, which decides who may reuse a document.
-func badFileColumns(ctx context.Context, tx pgx.Tx) (bad []string, err error) {
+// findWrongFileColumns describes the log entries whose file column does not match their event. That column determines
+// who may reuse a document.
+func findWrongFileColumns(ctx context.Context, tx pgx.Tx) (bad []string, err error) {
 	var id int64
 	var body []byte
 	var file *string
 	rows, _ := tx.Query(ctx, `SELECT id, body, file FROM entry WHERE file IS NOT NULL OR substr(body, 1, $1) = $2 ORDER BY id`, len(documentEventPrefix), documentEventPrefix)
 	_, err = pgx.ForEachRow(rows, []any{&id, &body, &file}, func() error {
-		if want := attachedHash(body); (want == nil) != (file == nil) || want != nil && *want != *file {
+		if want := attachedDocumentHash(body); (want == nil) != (file == nil) || want != nil && *want != *file {
 			bad = append(bad, fmt.Sprintf("entry %d is indexed under the wrong file", id))
 		}
 		return nil
@@ -49,9 +51,10 @@ func badFileColumns(ctx context.Context, tx pgx.Tx) (bad []string, err error) {
 	return bad, err
 }
 
-// badListings compares what other rooms list of this room's meetings with its own list.
-// A missing row is not reported: the rows appear only when a node opens the room.
-func badListings(ctx context.Context, tx pgx.Tx, name string) (bad []string, err error) {
+// findWrongMeetingIndexRows compares this room's rows in the cross-room meeting index with its own meeting list, and
+// describes the differences. It does not report missing rows, because the rows are written only when a node opens the
+// room.
+func findWrongMeetingIndexRows(ctx context.Context, tx pgx.Tx, name string) (bad []string, err error) {
 	var s engine.Summary
 	var people []string
 	var same bool

@@ -13,36 +13,36 @@ import (
 )
 
 const (
-	maxBatch     = 64               // jobs per transaction
-	writeTimeout = 30 * time.Second // for the statements of one transaction
+	maxJobsPerTransaction = 64               // jobs per transaction
+	writeTimeout          = 30 * time.Second // for the statements of one transaction
 	// commitTimeout bounds a commit, see commitContext.
 	commitTimeout = 5 * time.Second
-	// outageTimeout is how long a call waits for an unreachable database before it fails. A restart after a crash
-	// takes less.
+	// outageTimeout is how long a call waits for an unreachable database before it fails. It is longer than PostgreSQL
+	// needs to restart after a crash.
 	outageTimeout = 8 * time.Second
 	retryInterval = 100 * time.Millisecond
 )
 
-// job is a queued write.
-type job struct {
+// writeJob is a queued write.
+type writeJob struct {
 	run  func(*txn) error
 	done chan error
 }
 
 // writer owns the connection that writes. Only its goroutine uses it.
 type writer struct {
-	db               *DB
-	config           *pgx.ConnConfig
-	conn             *pgx.Conn // nil or closed after the connection was lost
-	pid              uint32    // the backend that last asked for the room's lock
-	lastWrite        int64     // the number of the last confirmed write
-	unreachableSince time.Time // since when the database has been unreachable
-	stopErr          error     // why the writer has stopped for good
-	instance         string    // see instanceFingerprint
+	db                  *DB
+	config              *pgx.ConnConfig
+	conn                *pgx.Conn // nil or closed after the connection was lost
+	pid                 uint32    // the backend that last asked for the room's lock
+	lastWriteNumber     int64     // the number of the last confirmed write
+	unreachableSince    time.Time // since when the database has been unreachable
+	stopErr             error     // why the writer has stopped for good
+	instanceFingerprint string    // see instanceFingerprint
 
-	tail    logTail
-	owners  map[string]int64
-	streams map[streamKey]*streamHead
+	tail          logTail
+	ownerIDByName map[string]int64
+	headByStream  map[streamKey]*streamHead
 }
 
 // logTail is the last entry of the log.
@@ -70,7 +70,7 @@ type txn struct {
 	writer *writer
 }
 
-// newWriter takes the room and migrates its tables.
+// newWriter takes ownership of the room and migrates its tables.
 func newWriter(ctx context.Context, db *DB, config *pgx.ConnConfig) (*writer, error) {
 	defer warnIfSlow().Stop()
 	w := &writer{db: db, config: config}
@@ -78,28 +78,28 @@ func newWriter(ctx context.Context, db *DB, config *pgx.ConnConfig) (*writer, er
 	if err := w.connect(ctx); err != nil {
 		return nil, err
 	}
-	if err := w.takeRoom(ctx); err != nil {
+	if err := w.takeRoomOwnership(ctx); err != nil {
 		return nil, errors.Join(err, w.close())
 	}
 	return w, nil
 }
 
-func (w *writer) takeRoom(ctx context.Context) error {
+func (w *writer) takeRoomOwnership(ctx context.Context) error {
 	if err := roomMigrations.migrate(ctx, w.conn); err != nil {
 		return err
 	}
-	// This commit is also a barrier: it confirms what the previous holder left behind.
-	err := w.conn.QueryRow(ctx, `UPDATE hold SET holder = $1 RETURNING writes`, w.db.fencingToken).Scan(&w.lastWrite)
+	// This commit waits for the standby, so all commits of the room's previous owner are then replicated too.
+	err := w.conn.QueryRow(ctx, `UPDATE hold SET holder = $1 RETURNING writes`, w.db.fencingToken).Scan(&w.lastWriteNumber)
 	if err != nil {
 		return fmt.Errorf("take the room: %w", err)
 	}
-	if w.instance, err = instanceFingerprint(ctx, w.conn); err != nil {
+	if w.instanceFingerprint, err = instanceFingerprint(ctx, w.conn); err != nil {
 		return err
 	}
-	return w.readTail(ctx)
+	return w.readLastLogEntry(ctx)
 }
 
-func (w *writer) readTail(ctx context.Context) error {
+func (w *writer) readLastLogEntry(ctx context.Context) error {
 	var hash []byte
 	err := w.conn.QueryRow(ctx, `SELECT id, hash FROM entry ORDER BY id DESC LIMIT 1`).Scan(&w.tail.id, &hash)
 	if errors.Is(err, pgx.ErrNoRows) {
@@ -110,7 +110,7 @@ func (w *writer) readTail(ctx context.Context) error {
 }
 
 func (w *writer) clearCache() {
-	w.owners, w.streams = map[string]int64{}, map[streamKey]*streamHead{}
+	w.ownerIDByName, w.headByStream = map[string]int64{}, map[streamKey]*streamHead{}
 }
 
 // run processes jobs until the database is closed.
@@ -129,10 +129,10 @@ func (w *writer) run() {
 	}
 }
 
-// collectWaitingJobs adds the jobs that are already waiting.
-func (w *writer) collectWaitingJobs(first *job) []*job {
-	jobs := []*job{first}
-	for len(jobs) < maxBatch {
+// collectWaitingJobs returns first and the jobs that are already queued, without blocking.
+func (w *writer) collectWaitingJobs(first *writeJob) []*writeJob {
+	jobs := []*writeJob{first}
+	for len(jobs) < maxJobsPerTransaction {
 		select {
 		case j := <-w.db.jobs:
 			jobs = append(jobs, j)
@@ -143,15 +143,14 @@ func (w *writer) collectWaitingJobs(first *job) []*job {
 	return jobs
 }
 
-// write commits jobs as one transaction, in which each may fail separately, and
-// answers them.
-func (w *writer) write(jobs []*job) {
-	if len(w.streams) > maxCachedStreams {
+// write runs the jobs in one transaction and sends each job its result. One job may fail without affecting the others.
+func (w *writer) write(jobs []*writeJob) {
+	if len(w.headByStream) > maxCachedStreams {
 		w.clearCache()
 	}
 	before := w.tail
 	errs := make([]error, len(jobs))
-	err := w.transact(jobs, errs)
+	err := w.runJobsInTransaction(jobs, errs)
 	if err != nil {
 		w.tail = before
 		w.clearCache()
@@ -164,7 +163,7 @@ func (w *writer) write(jobs []*job) {
 	}
 }
 
-func (w *writer) transact(jobs []*job, errs []error) error {
+func (w *writer) runJobsInTransaction(jobs []*writeJob, errs []error) error {
 	tx, err := w.beginTx()
 	if err != nil {
 		return err
@@ -197,18 +196,16 @@ func (w *writer) commit(tx pgx.Tx) error {
 		return w.resolveCommit(err)
 	}
 	if err == nil {
-		w.lastWrite++
-		w.db.reader.confirm(w.lastWrite, false)
+		w.lastWriteNumber++
+		w.db.reader.recordReplicatedWrite(w.lastWriteNumber, false)
 	}
 	return err
 }
 
-// commitContext bounds the wait for a commit.
-//
-// Behind a single address, only a new connection can find a new primary, so the wait
-// is short. With several hosts the tracker closes the connection after a failover, and
-// until shutdown it is better to wait: cancelling would make the unreplicated commit
-// visible, and so block the room's reads.
+// commitContext returns the context that limits the wait for a commit. With a single database address the timeout is
+// short, because only a new connection can reach a new primary. With several hosts, the commit waits until shutdown,
+// because primaryTracker closes the connection after a failover. Cancelling the commit earlier would make it visible
+// before it is replicated, which blocks the room's reads.
 func (w *writer) commitContext() (context.Context, context.CancelFunc) {
 	if !isMultiHost(&w.config.Config) {
 		return context.WithTimeout(context.Background(), commitTimeout)
@@ -235,33 +232,33 @@ func (w *writer) beginTx() (pgx.Tx, error) {
 			w.unreachableSince = time.Time{}
 			return tx, nil
 		}
-		if w.stopErr != nil || sqlState(err) == diskFull {
+		if w.stopErr != nil || sqlState(err) == sqlStateDiskFull {
 			return nil, err
 		}
 		if w.unreachableSince.IsZero() {
 			w.unreachableSince = time.Now()
 			slog.Warn("the database is unreachable; writes are waiting", "err", err)
 		}
-		if time.Since(w.unreachableSince) > w.db.outageTimeout || !w.db.waitRetry() {
+		if time.Since(w.unreachableSince) > w.db.outageTimeout || !w.db.sleepBeforeRetry() {
 			return nil, fmt.Errorf("%w: %w", ErrUnavailable, err)
 		}
 	}
 }
 
-// tryBeginTx is one attempt of open, with its own deadlines.
+// tryBeginTx makes one attempt to begin a transaction, with its own deadlines.
 func (w *writer) tryBeginTx() (pgx.Tx, error) {
 	if w.conn == nil || w.conn.IsClosed() {
 		writes, err := w.reconnect()
 		if err != nil {
 			return nil, err
 		}
-		if writes != w.lastWrite {
+		if writes != w.lastWriteNumber {
 			return nil, w.stopOnDivergence(writes)
 		}
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), silenceTimeout)
+	ctx, cancel := context.WithTimeout(context.Background(), unresponsivePeerTimeout)
 	defer cancel()
-	tx, err := w.conn.BeginTx(ctx, pgx.TxOptions{BeginQuery: fmt.Sprintf(`BEGIN; SELECT begin_write(%d, '%s')`, w.lastWrite+1, w.db.fencingToken)})
+	tx, err := w.conn.BeginTx(ctx, pgx.TxOptions{BeginQuery: fmt.Sprintf(`BEGIN; SELECT begin_write(%d, '%s')`, w.lastWriteNumber+1, w.db.fencingToken)})
 	if err != nil {
 		_ = w.close() // it may be inside a failed transaction, or on a standby
 	}
@@ -269,7 +266,7 @@ func (w *writer) tryBeginTx() (pgx.Tx, error) {
 }
 
 // runJob runs one job. With other jobs in the transaction it uses a savepoint.
-func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *job, useSavepoint bool) (err error) {
+func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *writeJob, useSavepoint bool) (err error) {
 	before := w.tail
 	defer func() {
 		if err != nil {
@@ -298,29 +295,28 @@ func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *job, useSavepoint boo
 func (w *writer) resolveCommit(cause error) error {
 	slog.Warn("a database commit was not confirmed; its outcome is checked when the database accepts writes again", "err", cause)
 	for {
-		writes, err := w.replicatedWrites()
+		writes, err := w.lastReplicatedWriteNumber()
 		switch {
 		case w.stopErr != nil:
 			return w.stopErr
-		case err == nil && writes == w.lastWrite+1:
-			w.lastWrite = writes
-			w.db.reader.confirm(writes, false)
+		case err == nil && writes == w.lastWriteNumber+1:
+			w.lastWriteNumber = writes
+			w.db.reader.recordReplicatedWrite(writes, false)
 			return nil
-		case err == nil && writes == w.lastWrite:
-			w.db.reader.confirm(writes, true)
+		case err == nil && writes == w.lastWriteNumber:
+			w.db.reader.recordReplicatedWrite(writes, true)
 			return fmt.Errorf("%w: %w", ErrUnavailable, cause)
 		case err == nil:
 			return w.stopOnDivergence(writes)
-		case !w.db.waitRetry():
+		case !w.db.sleepBeforeRetry():
 			return w.stop(fmt.Errorf("%w: %w", ErrOutcomeUnknown, err))
 		}
 	}
 }
 
-// replicatedWrites reconnects and returns the number of the last write. Finding a
-// write proves only that this host has it; the barrier proves that the standby does,
-// and that this host is still the primary.
-func (w *writer) replicatedWrites() (int64, error) {
+// lastReplicatedWriteNumber reconnects and returns the number of the last write. It then waits for the standby. This
+// proves that the standby has the write too, and that this host is still the primary.
+func (w *writer) lastReplicatedWriteNumber() (int64, error) {
 	writes, err := w.reconnect()
 	if err != nil {
 		return 0, err
@@ -332,7 +328,7 @@ func (w *writer) replicatedWrites() (int64, error) {
 }
 
 func (w *writer) stopOnDivergence(writes int64) error {
-	return w.stop(fmt.Errorf("%w: it has %d writes instead of %d", ErrOwnershipLost, writes, w.lastWrite))
+	return w.stop(fmt.Errorf("%w: it has %d writes instead of %d", ErrOwnershipLost, writes, w.lastWriteNumber))
 }
 
 // stop stops all further writes.

@@ -20,7 +20,7 @@ func (a *Accounts) Secret(ctx context.Context, person roster.PersonID) (string, 
 	var secret string
 	found, err := scanOptional(a.db.Query(ctx, `SELECT hash FROM secret WHERE person = $1`, person), &secret)
 	if err != nil {
-		return "", wrap("read secret", err)
+		return "", wrapError("read secret", err)
 	}
 	if !found {
 		return "", account.ErrNoSecret
@@ -34,12 +34,12 @@ func (a *Accounts) Account(ctx context.Context, person roster.PersonID) (out acc
 	if err == nil && !found {
 		return out, account.ErrNoSecret
 	}
-	return out, wrap("read account", err)
+	return out, wrapError("read account", err)
 }
 
 // SwapState implements account.Store.
 func (a *Accounts) SwapState(ctx context.Context, person roster.PersonID, oldState, state string) error {
-	return wrap("save account state", a.db.Update(ctx, func(tx Tx) error {
+	return wrapError("save account state", a.db.Update(ctx, func(tx Tx) error {
 		return execOrFail(tx, account.ErrConflict, `UPDATE secret SET state = $1 WHERE person = $2 AND state = $3`, state, person, oldState)
 	}))
 }
@@ -69,7 +69,7 @@ func (a *Accounts) ChangeSecret(ctx context.Context, person roster.PersonID, old
 
 // RehashSecret implements account.Store.
 func (a *Accounts) RehashSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string) error {
-	return wrap("rehash secret", a.db.Update(ctx, func(tx Tx) error {
+	return wrapError("rehash secret", a.db.Update(ctx, func(tx Tx) error {
 		return execOrFail(tx, account.ErrConflict, `UPDATE secret SET hash = $1 WHERE person = $2 AND hash = $3`, secret, person, oldSecret)
 	}))
 }
@@ -106,13 +106,13 @@ func (a *Accounts) AddSession(ctx context.Context, r account.StoredSession, secr
 // Session implements account.Store.
 func (a *Accounts) Session(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
 	sessions, err := CollectSessions(a.db.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE token = $1`, token[:]))
-	return SingleSession(sessions, wrap("read session", err))
+	return SingleSession(sessions, wrapError("read session", err))
 }
 
 // Sessions implements account.Store.
 func (a *Accounts) Sessions(ctx context.Context, person roster.PersonID) ([]account.StoredSession, error) {
 	sessions, err := CollectSessions(a.db.Query(ctx, `SELECT `+codec.SessionColumns+` FROM session WHERE person = $1 ORDER BY id DESC`, person))
-	return sessions, wrap("list sessions", err)
+	return sessions, wrapError("list sessions", err)
 }
 
 // EndSession implements account.Store.
@@ -136,13 +136,13 @@ func (a *Accounts) updateSessions(ctx context.Context, operation string, f func(
 		return err
 	})
 	if err != nil {
-		return nil, wrap(operation, err)
+		return nil, wrapError(operation, err)
 	}
 	return ended, nil
 }
 
-// endSessions ends all sessions of a person except keepToken, and returns their previous state. The rows stay, flagged for
-// a wipe, so that the devices can be notified.
+// endSessions ends all sessions of a person except keepToken, and returns their previous state. The rows are kept with
+// a wipe flag, so that the devices can be told to erase their data.
 func endSessions(tx Tx, person roster.PersonID, keepToken account.TokenHash) ([]account.StoredSession, error) {
 	return modifySessions(tx, `UPDATE session SET wipe = '`+protocol.WipeSynced+`'`, `person = $1 AND token <> $2 AND wipe = ''`, person, keepToken[:])
 }

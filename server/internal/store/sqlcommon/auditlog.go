@@ -26,7 +26,7 @@ const (
 
 // Add implements audit.Store.
 func (l *AuditLog) Add(ctx context.Context, records ...protocol.SignInRecord) error {
-	return wrap("write audit log", l.db.Update(ctx, func(tx Tx) error {
+	return wrapError("write audit log", l.db.Update(ctx, func(tx Tx) error {
 		lastID, lastHash, err := scanLastAuditRow(tx.Query(lastAuditRowSQL))
 		if err != nil {
 			return err
@@ -107,7 +107,7 @@ func (l *AuditLog) Find(ctx context.Context, q audit.Query) ([]protocol.SignInRe
 		return err
 	})
 	if err != nil {
-		return nil, wrap("read audit log", err)
+		return nil, wrapError("read audit log", err)
 	}
 	return out, nil
 }
@@ -116,7 +116,7 @@ func (l *AuditLog) Find(ctx context.Context, q audit.Query) ([]protocol.SignInRe
 func (l *AuditLog) Head(ctx context.Context) (string, error) {
 	id, hash, err := scanLastAuditRow(l.db.Query(ctx, lastAuditRowSQL))
 	if err != nil || id == 0 {
-		return "", wrap("read audit log", err)
+		return "", wrapError("read audit log", err)
 	}
 	return hex.EncodeToString(hash[:]), nil
 }

@@ -22,9 +22,9 @@ func (d Documents) PutDocument(ctx context.Context, r document.Record) error {
 		err = updateRecords(ctx, d.db, codec.DocumentRecord(r.Hash), nil, statement(`
 			INSERT INTO document (hash, bytes, pages, info) VALUES ($1, $2, $3, $4)
 			ON CONFLICT (hash) DO UPDATE SET bytes = excluded.bytes, pages = excluded.pages, info = excluded.info`,
-			r.Hash, r.SizeBytes, r.Info.Pages(), info))
+			r.Hash, r.SizeBytes, r.Info.PageCount(), info))
 	}
-	return wrap("save document "+r.Hash, err)
+	return wrapError("save document "+r.Hash, err)
 }
 
 // Document implements document.Store.
@@ -36,14 +36,14 @@ func (d Documents) Document(ctx context.Context, hash string) (document.Record, 
 		err = json.Unmarshal(info, &r.Info)
 	}
 	if err != nil {
-		return document.Record{}, wrap("document "+hash, err)
+		return document.Record{}, wrapError("document "+hash, err)
 	}
 	return r, nil
 }
 
 // PutUploader implements document.Store.
 func (d Documents) PutUploader(ctx context.Context, hash, person string) error {
-	return wrap("record uploader of "+hash, d.db.Update(ctx, func(tx Tx) error {
+	return wrapError("record uploader of "+hash, d.db.Update(ctx, func(tx Tx) error {
 		return execOrFail(tx, document.ErrNotFound, `INSERT INTO upload (document, person) SELECT id, $1 FROM document WHERE hash = $2
 			ON CONFLICT (document, person) DO UPDATE SET person = excluded.person`, person, hash)
 	}))
@@ -51,7 +51,7 @@ func (d Documents) PutUploader(ctx context.Context, hash, person string) error {
 
 // PutOriginal implements document.Store.
 func (d Documents) PutOriginal(ctx context.Context, hash string, o document.Original) error {
-	return wrap("record original file of "+hash, updateRecords(ctx, d.db, codec.DocumentRecord(hash), document.ErrNotFound, statement(`
+	return wrapError("record original file of "+hash, updateRecords(ctx, d.db, codec.DocumentRecord(hash), document.ErrNotFound, statement(`
 		INSERT INTO original (document, hash, name, bytes) SELECT id, $1, $2, $3 FROM document WHERE hash = $4
 		ON CONFLICT (document) DO UPDATE SET hash = excluded.hash, name = excluded.name, bytes = excluded.bytes`,
 		o.Hash, d.db.SanitizeText(o.Name), o.SizeBytes, hash)))
@@ -61,7 +61,7 @@ func (d Documents) PutOriginal(ctx context.Context, hash string, o document.Orig
 func (d Documents) Original(ctx context.Context, hash string) (o document.Original, err error) {
 	rows := d.db.Query(ctx, `SELECT o.hash, o.name, o.bytes FROM document d JOIN original o ON o.document = d.id WHERE d.hash = $1`, hash)
 	if err := scanOrFail(rows, document.ErrNotFound, &o.Hash, &o.Name, &o.SizeBytes); err != nil {
-		return document.Original{}, wrap("look up original file of "+hash, err)
+		return document.Original{}, wrapError("look up original file of "+hash, err)
 	}
 	return o, nil
 }
@@ -70,14 +70,14 @@ func (d Documents) Original(ctx context.Context, hash string) (o document.Origin
 func (d Documents) ConvertedFrom(ctx context.Context, original string) (hash string, err error) {
 	rows := d.db.Query(ctx, `SELECT d.hash FROM original o JOIN document d ON d.id = o.document WHERE o.hash = $1 ORDER BY d.id DESC LIMIT 1`, original)
 	if err := scanOrFail(rows, document.ErrNotFound, &hash); err != nil {
-		return "", wrap("look up document converted from "+original, err)
+		return "", wrapError("look up document converted from "+original, err)
 	}
 	return hash, nil
 }
 
 // DeleteDocument implements document.Store. The deletion cascades to the document's pages.
 func (d Documents) DeleteDocument(ctx context.Context, hash string) error {
-	return wrap("delete document "+hash, updateRecords(ctx, d.db, codec.DocumentRecords(hash), nil, statement(`DELETE FROM document WHERE hash = $1`, hash)))
+	return wrapError("delete document "+hash, updateRecords(ctx, d.db, codec.DocumentRecords(hash), nil, statement(`DELETE FROM document WHERE hash = $1`, hash)))
 }
 
 // Text implements document.Store.
@@ -105,19 +105,19 @@ func (d Documents) ListPendingText(ctx context.Context) ([]document.PendingText,
 			END
 		FROM document d
 		WHERE (SELECT count(*) FROM page WHERE document = d.id AND number <= d.pages) < d.pages
-		ORDER BY d.hash`), pendingTextFields)
-	return pending, wrap("list documents with missing text", err)
+		ORDER BY d.hash`), pendingTextScanFields)
+	return pending, wrapError("list documents with missing text", err)
 }
 
 // ListOutdatedText implements document.Store.
 func (d Documents) ListOutdatedText(ctx context.Context, rendererVersion int) ([]document.PendingText, error) {
 	outdated, err := Collect(d.db.Query(ctx, `
 		SELECT d.hash, min(p.number) FROM page p JOIN document d ON d.id = p.document
-		WHERE p.edition < $1 GROUP BY d.id ORDER BY d.id DESC`, rendererVersion), pendingTextFields)
-	return outdated, wrap("list documents with outdated text", err)
+		WHERE p.edition < $1 GROUP BY d.id ORDER BY d.id DESC`, rendererVersion), pendingTextScanFields)
+	return outdated, wrapError("list documents with outdated text", err)
 }
 
-func pendingTextFields(p *document.PendingText) []any { return []any{&p.Hash, &p.NextPage} }
+func pendingTextScanFields(p *document.PendingText) []any { return []any{&p.Hash, &p.NextPage} }
 
 // ForEachMatch calls found for each row of document hash, page number and encoded page text, until found returns
 // false. It closes rows and reports whether found wants more.

@@ -9,7 +9,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Log implements the methods of engine.Log that neither append nor load events: receipts, summaries and epochs.
+// Log implements the methods of engine.Log that read command results, meeting summaries and epochs (history IDs). It
+// does not append or load events.
 type Log struct{ db Backend }
 
 // NewLog returns the shared part of the event log of db.
@@ -26,7 +27,7 @@ func (l Log) Receipt(ctx context.Context, owner string, key engine.CommandKey) (
 		err = codec.DecodeReceipt(encoded, &receipt)
 	}
 	if err != nil || !found {
-		return engine.Receipt{}, false, wrap("receipt of "+owner, err)
+		return engine.Receipt{}, false, wrapError("receipt of "+owner, err)
 	}
 	return receipt, true, nil
 }
@@ -34,8 +35,8 @@ func (l Log) Receipt(ctx context.Context, owner string, key engine.CommandKey) (
 // Summaries implements engine.Log. The summaries are ordered by meeting ID.
 func (l Log) Summaries(ctx context.Context) ([]engine.Summary, error) {
 	rows := l.db.Query(ctx, `SELECT meeting, changed, body FROM summary ORDER BY meeting`)
-	summaries, err := Collect(rows, func(s *engine.Summary) []any { return []any{&s.MeetingID, (*Millis)(&s.ChangedAt), &s.Body} })
-	return summaries, wrap("list meetings", err)
+	summaries, err := Collect(rows, func(s *engine.Summary) []any { return []any{&s.MeetingID, (*UnixMillisTime)(&s.ChangedAt), &s.Body} })
+	return summaries, wrapError("list meetings", err)
 }
 
 // Epoch implements engine.Log.
@@ -48,8 +49,9 @@ const streamHeadsSQL = `SELECT '' AS person, s.name AS stream, max(e.seq) AS seq
 	UNION ALL
 	SELECT b.person, 'person/' || b.meeting, max(e.seq) FROM note_entry e JOIN note_book b ON b.id = e.book GROUP BY b.id`
 
-// RenewEpoch implements engine.Log. Data that devices cached in the previous epoch stays valid only up to the
-// positions saved in the table named inherited. An epoch without writes does not replace the previous epoch.
+// RenewEpoch implements engine.Log: it gives the event history a new ID. It saves the last position of each stream in
+// the table "inherited"; data that devices cached earlier stays valid only up to these positions. If nothing was
+// written in the current epoch, the saved previous epoch is kept.
 func (l Log) RenewEpoch(ctx context.Context) (string, error) {
 	epoch := rand.Text()
 	err := l.db.Update(ctx, func(tx Tx) error {
@@ -71,7 +73,7 @@ func (l Log) RenewEpoch(ctx context.Context) (string, error) {
 		return tx.ExecBatch(append(batch, statement(`UPDATE setting SET value = $1 WHERE name = $2`, epoch, settingEpoch)))
 	})
 	if err != nil {
-		return "", wrap("begin a new epoch", err)
+		return "", wrapError("begin a new epoch", err)
 	}
 	return epoch, nil
 }
@@ -82,5 +84,5 @@ func (l Log) PreviousEpoch(ctx context.Context, person, stream string) (protocol
 	rows := l.db.Query(ctx, `SELECT coalesce((`+getSettingSQL+`), ''),
 		coalesce((SELECT seq FROM inherited WHERE person = $2 AND stream = $3), 0)`, settingPreviousEpoch, person, stream)
 	_, err := scanOptional(rows, &position.Epoch, &position.Seq)
-	return position, wrap("read previous epoch", err)
+	return position, wrapError("read previous epoch", err)
 }

@@ -8,8 +8,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// MailQueue implements mailqueue.Store. The table letter has one row per e-mail: its column about holds the metadata,
-// and its column said holds the mail server's reply.
+// MailQueue implements mailqueue.Store. The table "letter" has one row per e-mail. Its column "about" holds the
+// metadata, and its column "said" holds the mail server's reply.
 type MailQueue struct{ db Backend }
 
 // MailQueue returns the store for outgoing e-mail.
@@ -24,7 +24,7 @@ func (q *MailQueue) Add(ctx context.Context, m mailqueue.Mailing) error {
 	if err != nil {
 		return err
 	}
-	return wrap("queue e-mails", q.db.Update(ctx, func(tx Tx) error {
+	return wrapError("queue e-mails", q.db.Update(ctx, func(tx Tx) error {
 		var rowID int64
 		inserted, err := scanOptional(tx.Query(`INSERT INTO mailing (name, meeting, at, until, files) VALUES ($1, $2, $3, $4, $5)
 			ON CONFLICT (name) DO NOTHING RETURNING id`, m.ID, m.MeetingID, m.QueuedAt.UnixMilli(), m.Expires.UnixMilli(), string(files)), &rowID)
@@ -57,7 +57,7 @@ func (q *MailQueue) ListPending(ctx context.Context) ([]mailqueue.Mailing, error
 		FROM letter l JOIN mailing m ON m.id = l.mailing WHERE l.state = 'waiting' ORDER BY m.id, l.person`)
 	var out []mailqueue.Mailing
 	err := ForEach(rows, func(r *row) []any {
-		return []any{&r.ID, &r.MeetingID, (*Millis)(&r.QueuedAt), (*Millis)(&r.Expires), &r.files, &r.metadata, &r.body}
+		return []any{&r.ID, &r.MeetingID, (*UnixMillisTime)(&r.QueuedAt), (*UnixMillisTime)(&r.Expires), &r.files, &r.metadata, &r.body}
 	}, func(r row) error {
 		if len(out) == 0 || out[len(out)-1].ID != r.ID {
 			if err := json.Unmarshal([]byte(r.files), &r.Attachments); err != nil {
@@ -73,7 +73,7 @@ func (q *MailQueue) ListPending(ctx context.Context) ([]mailqueue.Mailing, error
 		return err
 	})
 	if err != nil {
-		return nil, wrap("read pending e-mails", err)
+		return nil, wrapError("read pending e-mails", err)
 	}
 	return out, nil
 }
@@ -82,12 +82,12 @@ func (q *MailQueue) ListPending(ctx context.Context) ([]mailqueue.Mailing, error
 func (q *MailQueue) IsPending(ctx context.Context, mailing string, person roster.PersonID) (bool, error) {
 	pending, err := scanOptional(q.db.Query(ctx, `SELECT 1 FROM letter l JOIN mailing m ON m.id = l.mailing
 		WHERE m.name = $1 AND l.person = $2 AND l.state = 'waiting'`, mailing, person), new(int))
-	return pending, wrap("check for pending e-mail", err)
+	return pending, wrapError("check for pending e-mail", err)
 }
 
 // SaveOutcome implements mailqueue.Store.
 func (q *MailQueue) SaveOutcome(ctx context.Context, d mailqueue.Delivery) error {
-	return wrap("save e-mail delivery status", q.db.Update(ctx, func(tx Tx) error {
+	return wrapError("save e-mail delivery status", q.db.Update(ctx, func(tx Tx) error {
 		return tx.ExecBatch([]Statement{
 			statement(`UPDATE letter SET state = $1, at = $2, code = $3, said = $4, body = ''
 				WHERE (state = 'waiting' OR state = 'replaced' AND $1 = 'sent') AND person = $5 AND mailing = (SELECT id FROM mailing WHERE name = $6)`,
@@ -102,14 +102,14 @@ func (q *MailQueue) Deliveries(ctx context.Context, meeting string) ([]mailqueue
 	rows := q.db.Query(ctx, `SELECT m.name, l.person, l.address, l.state, l.at, l.code, l.said, l.about
 		FROM letter l JOIN mailing m ON m.id = l.mailing WHERE m.meeting = $1 ORDER BY m.id, l.person`, meeting)
 	deliveries, err := Collect(rows, func(d *mailqueue.Delivery) []any {
-		return []any{&d.MailingID, &d.Person, &d.Address, &d.State, (*Millis)(&d.At), &d.Code, &d.ServerReply, (*[]byte)(&d.Metadata)}
+		return []any{&d.MailingID, &d.Person, &d.Address, &d.State, (*UnixMillisTime)(&d.At), &d.Code, &d.ServerReply, (*[]byte)(&d.Metadata)}
 	})
-	return deliveries, wrap("read e-mail delivery status", err)
+	return deliveries, wrapError("read e-mail delivery status", err)
 }
 
 // SetContact implements mailqueue.Store.
 func (q *MailQueue) SetContact(ctx context.Context, person roster.PersonID, contact roster.Contact) error {
-	return wrap("save contact details", q.db.Update(ctx, func(tx Tx) error {
+	return wrapError("save contact details", q.db.Update(ctx, func(tx Tx) error {
 		if contact == (roster.Contact{}) {
 			_, err := tx.Exec(`DELETE FROM contact WHERE person = $1`, person)
 			return err
@@ -137,7 +137,7 @@ func CollectContacts(rows Rows) (map[roster.PersonID]roster.Contact, error) {
 		return nil
 	})
 	if err != nil {
-		return nil, wrap("read contact details", err)
+		return nil, wrapError("read contact details", err)
 	}
 	return out, nil
 }

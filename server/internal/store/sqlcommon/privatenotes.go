@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Notes implements privatenotes.Store. The results of commands that have no entry are stored as receipts of the event
-// log.
+// Notes implements privatenotes.Store. If a command created no log entry, its result is stored in the event log's
+// receipt table.
 type Notes struct{ db Backend }
 
 // Notes returns the store for private notes.
@@ -21,7 +21,7 @@ func (s Stores) Notes() *Notes { return &Notes{s.db} }
 // notebookIDSQL selects the row ID of the notebook of person $1 in meeting $2.
 const notebookIDSQL = `(SELECT id FROM note_book WHERE person = $1 AND meeting = $2)`
 
-// lastNoteSeqSQL selects the last sequence number in that notebook, or 0.
+// lastNoteSeqSQL selects the last sequence number in the notebook of person $1 in meeting $2, or 0.
 const lastNoteSeqSQL = `coalesce((SELECT max(seq) FROM note_entry WHERE book = ` + notebookIDSQL + `), 0)`
 
 var errSnapshotAhead = errors.New("snapshot is ahead of the last entry")
@@ -41,19 +41,19 @@ func (n *Notes) Load(ctx context.Context, notebook privatenotes.NotebookID, redu
 		rows = tx.Query(`SELECT seq, client, command, at, body FROM note_entry WHERE book = `+notebookIDSQL+` AND seq > $3 ORDER BY seq`,
 			notebook.Person, notebook.Meeting, int64(snapshot.Seq))
 		saved.Entries, err = Collect(rows, func(e *privatenotes.Entry) []any {
-			return []any{&e.Seq, &e.Client, &e.Command, (*Millis)(&e.At), &e.Body}
+			return []any{&e.Seq, &e.Client, &e.Command, (*UnixMillisTime)(&e.At), &e.Body}
 		})
 		return err
 	})
 	if err != nil {
-		return privatenotes.LoadResult{}, wrap("load notes", err)
+		return privatenotes.LoadResult{}, wrapError("load notes", err)
 	}
 	return saved, nil
 }
 
 // Append implements privatenotes.Store.
 func (n *Notes) Append(ctx context.Context, notebook privatenotes.NotebookID, e privatenotes.Entry, results ...privatenotes.Result) error {
-	return wrap("save note", n.db.Update(ctx, func(tx Tx) error {
+	return wrapError("save note", n.db.Update(ctx, func(tx Tx) error {
 		_, err := tx.Exec(`INSERT INTO note_book (person, meeting) VALUES ($1, $2) ON CONFLICT (person, meeting) DO NOTHING`, notebook.Person, notebook.Meeting)
 		if err != nil {
 			return err
@@ -67,7 +67,7 @@ func (n *Notes) Append(ctx context.Context, notebook privatenotes.NotebookID, e 
 			return fmt.Errorf("%w: at sequence %d, got %d", privatenotes.ErrConflict, lastSeq, e.Seq)
 		}
 		inserted, err := tx.Exec(`INSERT INTO note_entry (book, seq, client, command, at, body) VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING`,
-			bookID, int64(e.Seq), e.Client, e.Command, e.At.UnixMilli(), NonNil(e.Body))
+			bookID, int64(e.Seq), e.Client, e.Command, e.At.UnixMilli(), EmptyIfNil(e.Body))
 		if err != nil {
 			return err
 		}
@@ -80,7 +80,7 @@ func (n *Notes) Append(ctx context.Context, notebook privatenotes.NotebookID, e 
 
 // SaveResults implements privatenotes.Store.
 func (n *Notes) SaveResults(ctx context.Context, notebook privatenotes.NotebookID, results ...privatenotes.Result) error {
-	return wrap("save command results", n.db.Update(ctx, func(tx Tx) error { return saveNoteResults(tx, notebook, results) }))
+	return wrapError("save command results", n.db.Update(ctx, func(tx Tx) error { return saveNoteResults(tx, notebook, results) }))
 }
 
 // noteReceiptOwner returns the owner under which the command results of a notebook are stored in the receipt table.
@@ -107,7 +107,7 @@ func (n *Notes) Find(ctx context.Context, notebook privatenotes.NotebookID, clie
 	rows := n.db.Query(ctx, `SELECT seq FROM note_entry WHERE book = `+notebookIDSQL+` AND client = $3 AND command = $4`, notebook.Person, notebook.Meeting, client, command)
 	found, err := scanOptional(rows, &result.Seq)
 	if err != nil {
-		return privatenotes.Result{}, false, wrap("find note", err)
+		return privatenotes.Result{}, false, wrapError("find note", err)
 	}
 	if found {
 		return result, true, nil
@@ -125,11 +125,11 @@ func (n *Notes) Find(ctx context.Context, notebook privatenotes.NotebookID, clie
 
 // SaveSnapshot implements privatenotes.Store. It rejects a snapshot that is ahead of the last entry.
 func (n *Notes) SaveSnapshot(ctx context.Context, notebook privatenotes.NotebookID, reducerVersion int, s privatenotes.Snapshot) error {
-	return wrap("save notes snapshot", n.db.Update(ctx, func(tx Tx) error {
+	return wrapError("save notes snapshot", n.db.Update(ctx, func(tx Tx) error {
 		return execOrFail(tx, errSnapshotAhead, `INSERT INTO note_snapshot (book, seq, reducer, state)
 			SELECT id, $3, $4, $5 FROM note_book WHERE person = $1 AND meeting = $2 AND $3 <= `+lastNoteSeqSQL+`
 			ON CONFLICT (book) DO UPDATE SET seq = excluded.seq, reducer = excluded.reducer, state = excluded.state`,
-			notebook.Person, notebook.Meeting, int64(s.Seq), reducerVersion, NonNil(s.State))
+			notebook.Person, notebook.Meeting, int64(s.Seq), reducerVersion, EmptyIfNil(s.State))
 	}))
 }
 
@@ -138,7 +138,7 @@ func (n *Notes) Compact(ctx context.Context, notebook privatenotes.NotebookID, s
 	if len(seqs) == 0 {
 		return ctx.Err()
 	}
-	return wrap("delete notes", n.db.Update(ctx, func(tx Tx) error {
+	return wrapError("delete notes", n.db.Update(ctx, func(tx Tx) error {
 		rows := tx.Query(`SELECT seq, client, command FROM note_entry WHERE book = `+notebookIDSQL+` AND seq BETWEEN $3 AND $4 AND seq < `+lastNoteSeqSQL,
 			notebook.Person, notebook.Meeting, int64(slices.Min(seqs)), int64(slices.Max(seqs)))
 		results, err := Collect(rows, func(r *privatenotes.Result) []any { return []any{&r.Seq, &r.Client, &r.Command} })

@@ -17,12 +17,12 @@ type Rows interface {
 
 // QueryFunc adapts a function that returns Rows to a codec.Query.
 func QueryFunc(query func(query string, args ...any) Rows) codec.Query {
-	return func(sql string, args []any, row func(codec.Scan) error) error {
+	return func(sql string, args []any, row func(codec.ScanFunc) error) error {
 		return scanEach(query(sql, args...), row)
 	}
 }
 
-func scanEach(rows Rows, row func(codec.Scan) error) error {
+func scanEach(rows Rows, row func(codec.ScanFunc) error) error {
 	defer rows.Close()
 	for rows.Next() {
 		if err := row(rows.Scan); err != nil {
@@ -34,7 +34,7 @@ func scanEach(rows Rows, row func(codec.Scan) error) error {
 
 // ForEach calls do for each row and closes rows. fields returns the scan destinations for one row.
 func ForEach[T any](rows Rows, fields func(*T) []any, do func(T) error) error {
-	return scanEach(rows, func(scan codec.Scan) error {
+	return scanEach(rows, func(scan codec.ScanFunc) error {
 		var row T
 		if err := scan(fields(&row)...); err != nil {
 			return err
@@ -54,7 +54,7 @@ func Collect[T any](rows Rows, fields func(*T) []any) ([]T, error) {
 
 // scanOptional reads a result of at most one row and closes it. found is false on error.
 func scanOptional(rows Rows, dest ...any) (found bool, err error) {
-	err = scanEach(rows, func(scan codec.Scan) error {
+	err = scanEach(rows, func(scan codec.ScanFunc) error {
 		found = true
 		return scan(dest...)
 	})
@@ -70,21 +70,21 @@ func scanOrFail(rows Rows, errNoRow error, dest ...any) error {
 	return err
 }
 
-// Millis scans a time stored as Unix milliseconds. The result is in UTC.
-type Millis time.Time
+// UnixMillisTime scans a time stored as Unix milliseconds. The result is in UTC.
+type UnixMillisTime time.Time
 
 // Scan implements sql.Scanner.
-func (m *Millis) Scan(value any) error {
+func (m *UnixMillisTime) Scan(value any) error {
 	n, ok := value.(int64)
 	if !ok {
 		return fmt.Errorf("unexpected type %T for a time column", value)
 	}
-	*m = Millis(time.UnixMilli(n).UTC())
+	*m = UnixMillisTime(time.UnixMilli(n).UTC())
 	return nil
 }
 
-// NonNil converts nil to an empty slice, because nil is stored as NULL.
-func NonNil(b []byte) []byte {
+// EmptyIfNil converts nil to an empty slice, because nil is stored as NULL.
+func EmptyIfNil(b []byte) []byte {
 	if b == nil {
 		return []byte{}
 	}

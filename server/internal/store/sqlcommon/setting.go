@@ -23,7 +23,8 @@ const (
 	putSettingSQL = `INSERT INTO setting (name, value) VALUES ($1, $2) ON CONFLICT (name) DO UPDATE SET value = excluded.value`
 )
 
-// InitSettings gives a new database its room ID and first epoch. It does not change an existing database.
+// InitSettings gives a new database its room ID and first epoch (the ID of its event history). It does not change an
+// existing database.
 func InitSettings(tx Tx) error {
 	roomID, err := uuid.NewRandom()
 	if err != nil {
@@ -42,7 +43,7 @@ func (s Stores) RoomID(ctx context.Context) (string, error) {
 // Setting returns a room setting. ok is false if it was never set.
 func (s Stores) Setting(ctx context.Context, name string) (value string, ok bool, err error) {
 	if ok, err = scanOptional(s.db.Query(ctx, getSettingSQL, name), &value); !ok {
-		return "", false, wrap("read setting "+name, err)
+		return "", false, wrapError("read setting "+name, err)
 	}
 	return value, true, nil
 }
@@ -52,7 +53,7 @@ func (s Stores) SetSetting(ctx context.Context, name, value string) error {
 	if name == SettingRoomID || name == settingEpoch {
 		return fmt.Errorf("setting %s is read-only", name)
 	}
-	return wrap("save setting "+name, s.db.Update(ctx, func(tx Tx) error {
+	return wrapError("save setting "+name, s.db.Update(ctx, func(tx Tx) error {
 		_, err := tx.Exec(putSettingSQL, name, value)
 		return err
 	}))

@@ -46,7 +46,7 @@ type Tx interface {
 	// AddReceipts stores the results of commands. The error wraps engine.ErrConflict if a command already has one.
 	AddReceipts(owner string, receipts []engine.Receipt) error
 	// LogChanges appends an entry to codec.ChangesStream.
-	LogChanges(changes []codec.Change) error
+	LogChanges(changes []codec.RecordChange) error
 }
 
 // Statement is an SQL statement with its arguments.
@@ -65,8 +65,8 @@ func NewStores(db Backend) Stores { return Stores{db} }
 
 // TrackRecords runs write and appends the digests of the records that it changed to the event log, in the same
 // transaction, so that the hash chain covers them.
-func TrackRecords(tx Tx, records []codec.Scope, write func() error) error {
-	changes, err := codec.Track(QueryFunc(tx.Query), records, write)
+func TrackRecords(tx Tx, records []codec.RecordSelector, write func() error) error {
+	changes, err := codec.TrackRecordChanges(QueryFunc(tx.Query), records, write)
 	if err != nil || len(changes) == 0 {
 		return err
 	}
@@ -75,7 +75,7 @@ func TrackRecords(tx Tx, records []codec.Scope, write func() error) error {
 
 // updateRecords runs one statement that may change the given records. If the statement changes no row, the error is
 // errNoRow, which may be nil.
-func updateRecords(ctx context.Context, db Backend, records []codec.Scope, errNoRow error, s Statement) error {
+func updateRecords(ctx context.Context, db Backend, records []codec.RecordSelector, errNoRow error, s Statement) error {
 	return db.Update(ctx, func(tx Tx) error {
 		return TrackRecords(tx, records, func() error { return execOrFail(tx, errNoRow, s.SQL, s.Args...) })
 	})
@@ -90,8 +90,8 @@ func execOrFail(tx Tx, errNoRow error, query string, args ...any) error {
 	return err
 }
 
-// wrap prefixes err with the operation that failed. It returns nil if err is nil.
-func wrap(operation string, err error) error {
+// wrapError prefixes err with the operation that failed. It returns nil if err is nil.
+func wrapError(operation string, err error) error {
 	if err == nil {
 		return nil
 	}

@@ -47,10 +47,10 @@ func TestAuditLogChain(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if got := verifyChains(t, dir, head).AuditLog; got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.FoundHeads[head] != 5 {
+	if got := verifyChains(t, dir, head).AuditLog; got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.EntryCountByFoundHead[head] != 5 {
 		t.Errorf("%+v", got)
 	}
-	tamper(t, dir, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
+	tamperWithDatabase(t, dir, `UPDATE sign_in SET person = 'p2' WHERE id = 4`)
 	if got := verifyChains(t, dir).AuditLog; got.FirstBreak == nil || got.FirstBreak.Index != 3 {
 		t.Errorf("got.Broken = %+v", got.FirstBreak)
 	}

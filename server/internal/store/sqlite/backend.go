@@ -132,7 +132,7 @@ func (c *txn) ExecBatch(statements []sqlcommon.Statement) error {
 }
 
 // LogChanges implements sqlcommon.Tx.
-func (c *txn) LogChanges(changes []codec.Change) error {
+func (c *txn) LogChanges(changes []codec.RecordChange) error {
 	stream, err := c.streamID(codec.RecordsOwner, codec.ChangesStream)
 	if err != nil {
 		return err
@@ -141,7 +141,7 @@ func (c *txn) LogChanges(changes []codec.Change) error {
 	if err != nil {
 		return err
 	}
-	entry, err := codec.ChangesEntry(codec.ChangesStream, last+1, changes)
+	entry, err := codec.NewChangesEntry(codec.ChangesStream, last+1, changes)
 	if err != nil {
 		return err
 	}

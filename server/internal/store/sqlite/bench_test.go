@@ -35,9 +35,9 @@ func commandBatch(seq uint64, size int) engine.Batch {
 	return b
 }
 
-// rawInsert returns a function that inserts equally sized rows into an unindexed table in one transaction, as a
-// baseline.
-func rawInsert(b *testing.B, size int) func() {
+// newBaselineInserter returns a function that inserts equally sized rows into an unindexed table in one transaction,
+// as a baseline.
+func newBaselineInserter(b *testing.B, size int) func() {
 	path := filepath.Join(b.TempDir(), "raw.db")
 	db, err := sql.Open("sqlite", path+"?_txlock=immediate&_journal_mode=WAL&_synchronous=FULL")
 	if err != nil {
@@ -75,7 +75,7 @@ func BenchmarkAppend(b *testing.B) {
 	for _, size := range []int{1, 16, 256} {
 		b.Run(fmt.Sprint(size), func(b *testing.B) {
 			l := openAt(b, b.TempDir()).Log()
-			raw := rawInsert(b, size)
+			raw := newBaselineInserter(b, size)
 			var storeTime, rawTime time.Duration
 			seq := uint64(1)
 			for b.Loop() {

@@ -12,9 +12,9 @@ import (
 const allEventsSQL = `SELECT e.id, o.name, s.name, e.seq, e.command, e.at, e.by, e."for", e.body, e.hash
 	FROM entry e CROSS JOIN stream s ON s.id = e.stream CROSS JOIN owner o ON o.id = s.owner ORDER BY e.id`
 
-// resumeChain loads the last hash of the event log's chain. If the log has no hashes because an older version wrote
-// it, the last entry gets a hash that covers all entries.
-func (w *writer) resumeChain(ctx context.Context) error {
+// loadLastChainHash loads the last hash of the event log's chain. If the log has no hashes because an older version
+// wrote it, the last entry gets a hash that covers all entries.
+func (w *writer) loadLastChainHash(ctx context.Context) error {
 	var hash []byte
 	err := w.conn.QueryRowContext(ctx, `SELECT hash FROM entry WHERE hash IS NOT NULL ORDER BY id DESC LIMIT 1`).Scan(&hash)
 	if err == nil {

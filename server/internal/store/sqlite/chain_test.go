@@ -12,8 +12,8 @@ import (
 	"phonghop/server/internal/store/sqlite"
 )
 
-// tamper runs a statement on a closed database, like an attacker with disk access.
-func tamper(t *testing.T, dir, statement string) {
+// tamperWithDatabase runs a statement on a closed database, like an attacker with disk access.
+func tamperWithDatabase(t *testing.T, dir, statement string) {
 	t.Helper()
 	db, err := sql.Open("sqlite", filepath.Join(dir, sqlite.FileName))
 	if err != nil {
@@ -69,8 +69,8 @@ func TestEventLogChain(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 	for i, head := range heads {
-		if got.FoundHeads[head] != 3*i+3 {
-			t.Errorf("the head after %d entries was found after %d", 3*i+3, got.FoundHeads[head])
+		if got.EntryCountByFoundHead[head] != 3*i+3 {
+			t.Errorf("the head after %d entries was found after %d", 3*i+3, got.EntryCountByFoundHead[head])
 		}
 	}
 }
@@ -85,7 +85,7 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 		`UPDATE stream SET name = 'meeting/other'`:                                                   1,
 	} {
 		dir, _ := newChainedLog(t)
-		tamper(t, dir, statement)
+		tamperWithDatabase(t, dir, statement)
 		if got := verifyChains(t, dir).Events; got.FirstBreak == nil || got.FirstBreak.Index != wantIndex {
 			t.Errorf("%s: %+v, want line %d", statement, got.FirstBreak, wantIndex)
 		}
@@ -100,9 +100,9 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 // Truncation is detected through a previously recorded head.
 func TestChainDetectsTruncation(t *testing.T) {
 	dir, heads := newChainedLog(t)
-	tamper(t, dir, `DELETE FROM entry WHERE id > 10`)
+	tamperWithDatabase(t, dir, `DELETE FROM entry WHERE id > 10`)
 	got := verifyChains(t, dir, heads...).Events
-	if got.FirstBreak != nil || len(got.FoundHeads) != 3 || got.FoundHeads[heads[3]] != 0 {
+	if got.FirstBreak != nil || len(got.EntryCountByFoundHead) != 3 || got.EntryCountByFoundHead[heads[3]] != 0 {
 		t.Errorf("%+v", got)
 	}
 }
@@ -110,7 +110,7 @@ func TestChainDetectsTruncation(t *testing.T) {
 func TestChainCoversLegacyLog(t *testing.T) {
 	newLegacyLog := func() string {
 		dir, _ := newChainedLog(t)
-		tamper(t, dir, `UPDATE entry SET hash = NULL`)
+		tamperWithDatabase(t, dir, `UPDATE entry SET hash = NULL`)
 		db, err := sqlite.Open(t.Context(), dir)
 		if err != nil {
 			t.Fatal(err)
@@ -128,13 +128,13 @@ func TestChainCoversLegacyLog(t *testing.T) {
 		`UPDATE entry SET by = 'x' WHERE id = 13`: {13, 12},
 	} {
 		dir := newLegacyLog()
-		tamper(t, dir, statement)
+		tamperWithDatabase(t, dir, statement)
 		if got := verifyChains(t, dir).Events; got.FirstBreak == nil || !slices.Equal([]int{got.FirstBreak.Index, got.LegacyEntries}, want) {
 			t.Errorf("%s: %+v, want %v", statement, got, want)
 		}
 	}
 	dir, _ := newChainedLog(t)
-	tamper(t, dir, fmt.Sprintf("PRAGMA user_version = %d", 6))
+	tamperWithDatabase(t, dir, fmt.Sprintf("PRAGMA user_version = %d", 6))
 	if _, err := sqlite.VerifyChains(t.Context(), filepath.Join(dir, sqlite.FileName), nil); !errors.Is(err, sqlite.ErrNoChain) {
 		t.Errorf("a log without a chain: %v", err)
 	}

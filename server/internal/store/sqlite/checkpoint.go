@@ -8,24 +8,25 @@ import (
 	"time"
 )
 
-// The WAL is checkpointed in the background. SQLite's automatic checkpoint runs inside a commit and would delay a page
-// turn. A checkpoint still competes with commits for the disk, so it waits for a pause in writes if possible.
+// The WAL is checkpointed in the background, because SQLite's automatic checkpoint runs inside a commit and would delay
+// a user's command. A checkpoint still competes with commits for the disk, so it waits for a pause in writes if
+// possible.
 
 const (
-	checkpointPollCommits = 16    // commits between two checks of the WAL size
-	checkpointMinPages    = 1000  // minimum WAL pages for a checkpoint
-	checkpointUrgentPages = 8000  // WAL pages at which to checkpoint even during writes
-	checkpointBlockPages  = 16000 // WAL pages at which to block the writer once, so that the WAL restarts
-	checkpointIdleWait    = 200 * time.Millisecond
+	commitsPerCheckpointCheck = 16    // commits between two checks of the WAL size
+	checkpointMinPages        = 1000  // minimum WAL pages for a checkpoint
+	checkpointUrgentPages     = 8000  // WAL pages at which to checkpoint even during writes
+	checkpointBlockPages      = 16000 // WAL pages at which to block the writer once, so that the WAL restarts
+	checkpointIdleWait        = 200 * time.Millisecond
 )
 
 // checkpointer holds the state of the background checkpoint goroutine.
 type checkpointer struct {
-	commits atomic.Int64
-	wake    chan struct{}
-	pause   func(context.Context) // waits to see whether more commits arrive
-	cancel  context.CancelFunc
-	done    chan struct{}
+	commitCount atomic.Int64
+	wake        chan struct{}
+	pause       func(context.Context) // waits to see whether more commits arrive
+	cancel      context.CancelFunc
+	done        chan struct{}
 }
 
 // startCheckpointer starts the background checkpoint goroutine.
@@ -59,7 +60,7 @@ func (db *DB) startCheckpointer() {
 
 // onCommit is called after each commit. It never blocks.
 func (c *checkpointer) onCommit() {
-	if c.commits.Add(1)%checkpointPollCommits != 0 {
+	if c.commitCount.Add(1)%commitsPerCheckpointCheck != 0 {
 		return
 	}
 	select {
@@ -77,7 +78,7 @@ func (c *checkpointer) stop() {
 // checkpoint.
 func (db *DB) checkpointIfNeeded(ctx context.Context) error {
 	for previousCommits := int64(-1); ; {
-		commits := db.checkpointer.commits.Load()
+		commits := db.checkpointer.commitCount.Load()
 		frames, checkpointed, err := checkpoint(ctx, db.readDB, "NOOP")
 		if err != nil || ctx.Err() != nil {
 			return err

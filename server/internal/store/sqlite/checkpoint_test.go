@@ -80,7 +80,7 @@ func TestWALIsPreallocated(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
-	if free, _, ok := blob.DiskSpace(filepath.Dir(db.path)); !ok || free < preallocMinFree {
+	if free, _, ok := blob.DiskSpace(filepath.Dir(db.path)); !ok || free < preallocMinFreeBytes {
 		t.Skip("not enough free disk space")
 	}
 	db.checkpointer.stop() // the test checkpoints manually
@@ -98,7 +98,7 @@ func TestWALIsPreallocated(t *testing.T) {
 			t.Fatal(err)
 		}
 		before := size()
-		for range 2 * checkpointPollCommits {
+		for range 2 * commitsPerCheckpointCheck {
 			seq++
 			appendRoomEntry(t, db, seq)
 		}
@@ -106,7 +106,7 @@ func TestWALIsPreallocated(t *testing.T) {
 			t.Fatalf("commits grew the WAL from %d to %d bytes", before, after)
 		}
 	}
-	if frames, _, err := checkpoint(t.Context(), db.readDB, "NOOP"); err != nil || frames < 6*checkpointPollCommits {
+	if frames, _, err := checkpoint(t.Context(), db.readDB, "NOOP"); err != nil || frames < 6*commitsPerCheckpointCheck {
 		t.Errorf("WAL has only %d frames (error %v)", frames, err)
 	}
 }

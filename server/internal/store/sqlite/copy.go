@@ -38,8 +38,8 @@ func Copy(ctx context.Context, dir, to string) error {
 	return nil
 }
 
-// Check runs SQLite's integrity check on a database file that no server uses.
-func Check(ctx context.Context, path string) error {
+// CheckFileIntegrity runs SQLite's integrity check on a database file that no server uses.
+func CheckFileIntegrity(ctx context.Context, path string) error {
 	db, err := sql.Open("sqlite", dsn(path, false))
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
@@ -49,7 +49,7 @@ func Check(ctx context.Context, path string) error {
 	if err == nil {
 		err = checkIntegrity(ctx, db)
 	}
-	if errors.Is(err, errIndexDamaged) {
+	if errors.Is(err, errSearchIndexDamaged) {
 		err = nil // Open rebuilds the search index
 	}
 	if err = errors.Join(err, db.Close()); err != nil {
@@ -117,9 +117,8 @@ func RoomName(ctx context.Context, dir string) (name string, err error) {
 	return name, nil
 }
 
-// RevokeAllSessions invalidates every session token and calendar-feed address. Sessions that were already ended with
-// an order to wipe the device stay, so that the device still receives the order. It must be called before the room is
-// served, because the account service caches sessions.
+// RevokeAllSessions invalidates every session token and calendar feed URL. It keeps ended sessions whose device must
+// still be told to erase its data. Call it before the room is served, because the account service caches sessions.
 func (db *DB) RevokeAllSessions(ctx context.Context) error {
 	err := db.update(ctx, func(c *txn) error {
 		if _, err := c.Exec(`DELETE FROM session WHERE wipe = ''`); err != nil {

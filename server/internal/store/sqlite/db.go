@@ -50,10 +50,10 @@ type DB struct {
 	writeDB *sql.DB
 	writer  chan *writer // holds the writer while it is idle; closed by Close
 
-	deferredCheck deferredCheck
-	checkpointer  checkpointer
-	closeOnce     sync.Once
-	closeErr      error
+	integrityCheck deferredIntegrityCheck
+	checkpointer   checkpointer
+	closeOnce      sync.Once
+	closeErr       error
 }
 
 // Open opens the database in a data directory, creating both if needed, then checks and migrates it. If the file is
@@ -109,7 +109,7 @@ func open(ctx context.Context, dir string, fullCheck bool) (*DB, error) {
 	write.SetMaxOpenConns(1)
 	db := &DB{path: path, writeDB: write, writer: make(chan *writer, 1)}
 	db.Stores = sqlcommon.NewStores(backend{db})
-	db.deferredCheck.pending = !fullCheck
+	db.integrityCheck.pending = !fullCheck
 	if err := db.prepare(ctx, path); err != nil {
 		if db.readDB != nil {
 			err = errors.Join(err, db.readDB.Close())
@@ -125,14 +125,14 @@ func (db *DB) prepare(ctx context.Context, path string) error {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
 	var err error
-	if db.deferredCheck.pending {
+	if db.integrityCheck.pending {
 		err = quickCheck(ctx, db.writeDB, path)
 	} else {
 		err = checkIntegrity(ctx, db.writeDB)
 	}
-	if errors.Is(err, errIndexDamaged) {
+	if errors.Is(err, errSearchIndexDamaged) {
 		slog.Warn("search index is corrupt; rebuilding it", "err", err)
-		err = wrapDiskFull(dropIndex(ctx, db.writeDB))
+		err = wrapDiskFull(dropSearchIndex(ctx, db.writeDB))
 	}
 	if err != nil {
 		return fmt.Errorf("check %s: %w", path, err)
@@ -140,7 +140,7 @@ func (db *DB) prepare(ctx context.Context, path string) error {
 	if err := migrate(ctx, db.writeDB); err != nil {
 		return fmt.Errorf("migrate %s: %w", path, wrapDiskFull(err))
 	}
-	if err := ensureIndex(ctx, db.writeDB); err != nil {
+	if err := ensureSearchIndex(ctx, db.writeDB); err != nil {
 		return fmt.Errorf("create search index in %s: %w", path, wrapDiskFull(err))
 	}
 	db.readDB, err = sql.Open("sqlite", dsn(path, false))
@@ -153,7 +153,7 @@ func (db *DB) prepare(ctx context.Context, path string) error {
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
-	w, err := newWriter(ctx, conn, db.deferredCheck.interrupt)
+	w, err := newWriter(ctx, conn, db.integrityCheck.interrupt)
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, wrapDiskFull(err))
 	}
@@ -169,7 +169,7 @@ func (db *DB) prepare(ctx context.Context, path string) error {
 // methods return ErrClosed. It is idempotent.
 func (db *DB) Close() error {
 	db.closeOnce.Do(func() {
-		db.deferredCheck.close()
+		db.integrityCheck.close()
 		db.checkpointer.stop()
 		w := <-db.writer
 		close(db.writer)
@@ -179,7 +179,7 @@ func (db *DB) Close() error {
 		if isWriteFailure(resultCode(err)) {
 			err = nil
 		}
-		errs = append(errs, err, w.close(), db.writeDB.Close(), db.deferredCheck.release())
+		errs = append(errs, err, w.close(), db.writeDB.Close(), db.integrityCheck.release())
 		db.lock.write(fileFingerprint(db.path, true))
 		errs = append(errs, db.lock.release())
 		if err := errors.Join(errs...); err != nil {

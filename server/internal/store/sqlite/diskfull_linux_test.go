@@ -14,8 +14,8 @@ import (
 	"phonghop/test/prereq"
 )
 
-// smallDisk mounts a tmpfs of the given size.
-func smallDisk(t *testing.T, bytes int) string {
+// mountSmallDisk mounts a tmpfs of the given size.
+func mountSmallDisk(t *testing.T, bytes int) string {
 	t.Helper()
 	prereq.FullTier(t, "root")
 	dir := t.TempDir()
@@ -31,7 +31,7 @@ func smallDisk(t *testing.T, bytes int) string {
 // TestDiskFull checks that a write to a full disk fails cleanly, earlier data stays readable, and writing resumes when
 // space is freed.
 func TestDiskFull(t *testing.T) {
-	dir := smallDisk(t, 1<<20)
+	dir := mountSmallDisk(t, 1<<20)
 	ballast := filepath.Join(dir, "ballast")
 	if err := os.WriteFile(ballast, make([]byte, 200<<10), 0o600); err != nil {
 		t.Fatal(err)
@@ -103,7 +103,7 @@ func largeEntryBatch(seq uint64) engine.Batch {
 }
 
 func TestOpenOnFullDisk(t *testing.T) {
-	dir := smallDisk(t, 64<<10)
+	dir := mountSmallDisk(t, 64<<10)
 	for i := 0; ; i++ {
 		if err := os.WriteFile(filepath.Join(dir, fmt.Sprint(i)), make([]byte, 4096), 0o600); err != nil {
 			break

@@ -19,8 +19,8 @@ type Documents struct {
 // Documents returns the store for document metadata and page text.
 func (db *DB) Documents() *Documents { return &Documents{sqlcommon.NewDocuments(backend{db}), db} }
 
-// UploadedBy implements document.Store. A document uploaded before uploaders were recorded has the uploader "", which
-// matches everyone, until it is attached to a meeting.
+// UploadedBy implements document.Store. Older versions did not record uploaders. For their documents it returns true
+// for everyone, until the document is attached to a meeting.
 func (d *Documents) UploadedBy(ctx context.Context, hash, person string) (uploaded bool, err error) {
 	err = d.db.readDB.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM document d JOIN upload u ON u.document = d.id
 		WHERE d.hash = ? AND u.person IN (?, ''))`, hash, person).Scan(&uploaded)
@@ -39,7 +39,7 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	plain := text.String()
 	err = d.db.update(ctx, func(c *txn) error {
 		return sqlcommon.TrackRecords(c, codec.PageRecord(hash, page), func() error {
-			saved, err := rowsAffected(c.execStmt(c.writer.putText, page, plain, encoded, text.RendererVersion, hash))
+			saved, err := rowsAffected(c.execStmt(c.writer.putTextStmt, page, plain, encoded, text.RendererVersion, hash))
 			if saved == 0 {
 				return cmp.Or(err, document.ErrNotFound)
 			}

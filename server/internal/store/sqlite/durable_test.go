@@ -36,7 +36,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-const killedOwner = "meeting/killed"
+const killTestOwner = "meeting/killed"
 
 // appendForever appends batches of one to eight entries to two streams, occasionally saves snapshots, and prints the
 // last saved sequence number after each batch.
@@ -46,17 +46,17 @@ func appendForever(ctx context.Context, dir string, out io.Writer) error {
 		return err
 	}
 	l := db.Log()
-	saved, err := l.Load(ctx, killedOwner, 0)
+	saved, err := l.Load(ctx, killTestOwner, 0)
 	if err != nil {
 		return err
 	}
 	seq := uint64(len(saved.Entries) / 2)
 	for n := 0; ; n++ {
-		b := engine.Batch{Owner: killedOwner}
+		b := engine.Batch{Owner: killTestOwner}
 		for range 1 + rand.IntN(8) {
 			seq++
-			b.Entries = append(b.Entries, killedEntry("a", seq), killedEntry("b", seq))
-			b.Receipts = append(b.Receipts, killedReceipt(seq))
+			b.Entries = append(b.Entries, killTestEntry("a", seq), killTestEntry("b", seq))
+			b.Receipts = append(b.Receipts, killTestReceipt(seq))
 		}
 		b.Summary = &engine.Summary{MeetingID: "killed", Body: fmt.Append(nil, seq)}
 		if err := l.Append(ctx, b); err != nil {
@@ -68,18 +68,18 @@ func appendForever(ctx context.Context, dir string, out io.Writer) error {
 		if n%50 == 49 {
 			// Use another reducer version, so that Load returns all entries.
 			s := []engine.Snapshot{{Stream: "a", Seq: seq, State: make([]byte, 20_000)}}
-			if err := l.SaveSnapshots(ctx, killedOwner, 1, s); err != nil {
+			if err := l.SaveSnapshots(ctx, killTestOwner, 1, s); err != nil {
 				return err
 			}
 		}
 	}
 }
 
-func killedEntry(stream string, seq uint64) engine.Entry {
+func killTestEntry(stream string, seq uint64) engine.Entry {
 	return engine.Entry{Stream: stream, Seq: seq, Body: fmt.Appendf(nil, "%s%0*d", stream, rand.IntN(600), seq)}
 }
 
-func killedReceipt(seq uint64) engine.Receipt {
+func killTestReceipt(seq uint64) engine.Receipt {
 	return engine.Receipt{
 		CommandKey: engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: fmt.Sprint(seq)},
 		Positions:  []protocol.Position{{Stream: "a", Seq: seq}},
@@ -158,7 +158,7 @@ func verifyAfterKill(t *testing.T, dir string, acknowledged uint64) uint64 {
 			t.Errorf("Close: %v", err)
 		}
 	}()
-	saved, err := db.Log().Load(t.Context(), killedOwner, 0)
+	saved, err := db.Log().Load(t.Context(), killTestOwner, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -173,8 +173,8 @@ func verifyAfterKill(t *testing.T, dir string, acknowledged uint64) uint64 {
 		t.Errorf("stream heads = %v, want equal and not behind the acknowledged write", heads)
 	}
 	for _, seq := range []uint64{acknowledged, stored} {
-		want := killedReceipt(seq)
-		got, ok, err := db.Log().Receipt(t.Context(), killedOwner, want.CommandKey)
+		want := killTestReceipt(seq)
+		got, ok, err := db.Log().Receipt(t.Context(), killTestOwner, want.CommandKey)
 		if !ok || err != nil || len(got.Positions) != 1 || got.Positions[0].Seq != seq {
 			t.Errorf("receipt of %d: %v, %t, %v", seq, got, ok, err)
 		}

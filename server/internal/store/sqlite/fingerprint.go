@@ -6,8 +6,8 @@ import (
 	"github.com/djherbis/times"
 )
 
-// fileFingerprint identifies a file by its creation time and, if it is closed, its change time (ctime). Unlike the
-// other timestamps, a copy cannot preserve these. A time is zero if the file system does not provide it.
+// fileFingerprint identifies a file by its creation time and, if the file is closed, its change time (ctime). A copy of
+// the file cannot have the same values for these two timestamps. A time is zero if the file system does not provide it.
 func fileFingerprint(path string, closed bool) string {
 	t, err := times.Stat(path)
 	if err != nil {

@@ -27,7 +27,8 @@ func readEpoch(t *testing.T, dir string) string {
 	return epoch
 }
 
-// A restored copy reuses sequence numbers that devices already have, however it was copied.
+// A restored copy of the database reuses sequence numbers that devices have already seen. It must therefore get a new
+// epoch (history ID), regardless of how it was copied.
 func TestCopyStartsNewEpoch(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("the test needs Unix tools")

@@ -11,9 +11,9 @@ import (
 	"sync"
 )
 
-// The database file last used in this directory, even after a power cut, is checked in two steps: the tables needed at
-// startup, then the rest in the background. Any other file, or one in which corruption was found, is checked fully
-// before use.
+// If the database is the same file that this directory last used, it is checked in two steps, even after a power cut.
+// The tables needed at startup are checked first, and the rest in the background. A different file, or a file in which
+// corruption was found, is checked fully before use.
 
 // largeTables lists the tables that grow with every meeting. Only a small part of them is read when a meeting starts.
 const largeTables = `'entry', 'receipt', 'snapshot', 'snapshot_part', 'page', 'note_entry', 'note_snapshot', 'sign_in', 'letter', 'drawer', 'task', 'task_person'`
@@ -47,8 +47,8 @@ func quickCheck(ctx context.Context, db *sql.DB, path string) error {
 	return nil
 }
 
-// deferredCheck is the state of the full integrity check that Open postponed. Only one runs at a time.
-type deferredCheck struct {
+// deferredIntegrityCheck is the state of the full integrity check that Open postponed. Only one runs at a time.
+type deferredIntegrityCheck struct {
 	mu      sync.Mutex
 	pending bool
 	closed  bool
@@ -60,8 +60,8 @@ type deferredCheck struct {
 	file *os.File
 }
 
-// begin starts an attempt and returns its context, or false if there is nothing to do.
-func (check *deferredCheck) begin(ctx context.Context) (context.Context, bool) {
+// begin starts an attempt of the integrity check and returns its context. It returns false if no check is needed.
+func (check *deferredIntegrityCheck) begin(ctx context.Context) (context.Context, bool) {
 	check.mu.Lock()
 	defer check.mu.Unlock()
 	if !check.pending || check.closed || check.cancel != nil {
@@ -72,7 +72,7 @@ func (check *deferredCheck) begin(ctx context.Context) (context.Context, bool) {
 	return ctx, true
 }
 
-func (check *deferredCheck) end(done bool) {
+func (check *deferredIntegrityCheck) end(done bool) {
 	check.mu.Lock()
 	defer check.mu.Unlock()
 	check.cancel()
@@ -81,7 +81,7 @@ func (check *deferredCheck) end(done bool) {
 }
 
 // interrupt cancels the running check, whose read transaction would block truncating the WAL.
-func (check *deferredCheck) interrupt() {
+func (check *deferredIntegrityCheck) interrupt() {
 	check.mu.Lock()
 	defer check.mu.Unlock()
 	if check.cancel != nil {
@@ -90,7 +90,7 @@ func (check *deferredCheck) interrupt() {
 }
 
 // close stops the check permanently.
-func (check *deferredCheck) close() {
+func (check *deferredIntegrityCheck) close() {
 	check.mu.Lock()
 	check.closed = true
 	check.mu.Unlock()
@@ -99,7 +99,7 @@ func (check *deferredCheck) close() {
 }
 
 // release closes the file. Call it after the connections are closed.
-func (check *deferredCheck) release() error {
+func (check *deferredIntegrityCheck) release() error {
 	if check.file == nil {
 		return nil
 	}
@@ -113,24 +113,24 @@ func (check *deferredCheck) release() error {
 // the next Open rebuilds it.
 func (db *DB) Monitor(ctx context.Context) error {
 	for {
-		attemptCtx, ok := db.deferredCheck.begin(ctx)
+		attemptCtx, ok := db.integrityCheck.begin(ctx)
 		if !ok {
 			return ctx.Err()
 		}
-		err := db.readAndCheck(attemptCtx)
+		err := db.runFullIntegrityCheck(attemptCtx)
 		stopped := err != nil && attemptCtx.Err() != nil
 		if errors.Is(err, ErrDamaged) { // includes the search index
 			stopped = false
 			db.lock.requireFullCheck(fileFingerprint(db.path, false))
-			if !errors.Is(err, errIndexDamaged) {
+			if !errors.Is(err, errSearchIndexDamaged) {
 				db.disableWrites(err)
 			}
 		}
-		db.deferredCheck.end(!stopped)
+		db.integrityCheck.end(!stopped)
 		switch {
 		case stopped && ctx.Err() == nil:
 			continue // interrupted by the writer; retry
-		case errors.Is(err, errIndexDamaged):
+		case errors.Is(err, errSearchIndexDamaged):
 			slog.Warn("search index is corrupt; it will be rebuilt at the next start", "err", err)
 			return nil
 		case err != nil:
@@ -140,13 +140,13 @@ func (db *DB) Monitor(ctx context.Context) error {
 	}
 }
 
-func (db *DB) readAndCheck(ctx context.Context) (err error) {
-	if db.deferredCheck.file == nil {
-		if db.deferredCheck.file, err = os.Open(db.path); err != nil { //nolint:gosec // the database
+func (db *DB) runFullIntegrityCheck(ctx context.Context) (err error) {
+	if db.integrityCheck.file == nil {
+		if db.integrityCheck.file, err = os.Open(db.path); err != nil { //nolint:gosec // the database
 			return err
 		}
 	}
-	if err := warmPageCache(ctx, db.deferredCheck.file); err != nil {
+	if err := warmPageCache(ctx, db.integrityCheck.file); err != nil {
 		return err
 	}
 	checkDB, err := sql.Open("sqlite", dsn(db.path, false))

@@ -120,7 +120,7 @@ func TestDeferredCheckFindsCorruptIndex(t *testing.T) {
 		t.Errorf("epoch changed from %s to %s (error %v)", epoch, again, err)
 	}
 	mustClose(t, db)
-	if err := sqlite.Check(t.Context(), filepath.Join(dir, sqlite.FileName)); err != nil {
+	if err := sqlite.CheckFileIntegrity(t.Context(), filepath.Join(dir, sqlite.FileName)); err != nil {
 		t.Error(err)
 	}
 	found := 0

@@ -60,7 +60,8 @@ func LockDir(dir string) (release func() error, err error) {
 	return l.release, nil
 }
 
-// lockFileSize is fixed, so that rewriting the lock file needs no free disk space.
+// lockFileSize is the size of the lock file in bytes. The size is fixed, so that rewriting the file needs no free disk
+// space.
 const lockFileSize = 80
 
 // fullCheckSuffix follows the fingerprint in the lock file when corruption was found.
@@ -82,8 +83,8 @@ func (l *dirLock) requireFullCheck(fingerprint string) {
 	l.write(fingerprint)
 }
 
-// write saves the process ID and the database fingerprint. If that fails, the next start begins a new epoch and no
-// data is lost.
+// write saves the process ID and the database fingerprint in the lock file. A failure loses no data: the next start
+// only treats the database as a restored copy.
 func (l *dirLock) write(fingerprint string) {
 	text := fmt.Sprintf("%d\n%s", os.Getpid(), fingerprint)
 	if l.needsFullCheck {

@@ -24,8 +24,8 @@ func tryExclusiveLock(path string) error {
 	return syscall.FcntlFlock(f.Fd(), syscall.F_SETLK, &syscall.Flock_t{Type: syscall.F_WRLCK, Whence: io.SeekStart, Start: 1<<30 + 2, Len: 510})
 }
 
-// Without the locks, another program such as sqlite3 would delete the WAL, and later writes would be lost in a power
-// cut.
+// The integrity check must not release SQLite's file locks. Another program such as sqlite3 could then delete the WAL,
+// and a power cut would lose later writes.
 func TestDeferredCheckKeepsFileLocks(t *testing.T) {
 	dir := newFilledDir(t)
 	db := openAt(t, dir)

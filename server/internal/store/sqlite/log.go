@@ -58,7 +58,7 @@ func (c *txn) appendBatch(b engine.Batch) error {
 		}
 	}
 	if s := b.Summary; s != nil {
-		_, err := c.execStmt(c.writer.putSummary, s.MeetingID, s.ChangedAt.UnixMilli(), sqlcommon.NonNil(s.Body))
+		_, err := c.execStmt(c.writer.putSummaryStmt, s.MeetingID, s.ChangedAt.UnixMilli(), sqlcommon.EmptyIfNil(s.Body))
 		return err
 	}
 	return nil
@@ -76,9 +76,9 @@ func (c *txn) appendEntry(owner string, e engine.Entry) error {
 	if e.Seq != last+1 {
 		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, last, e.Seq)
 	}
-	row := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.CommandID, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.NonNil(e.Body)}
+	row := codec.EventRow{Owner: owner, Stream: e.Stream, Seq: int64(e.Seq), Command: e.CommandID, At: e.At.UnixMilli(), By: e.By, For: e.For, Body: sqlcommon.EmptyIfNil(e.Body)}
 	hash := row.ComputeHash(c.lastHash, &c.writer.hasher)
-	_, err = c.execStmt(c.writer.addEntry, stream, row.Seq, row.Command, row.At, row.By, row.For, row.Body, hash[:])
+	_, err = c.execStmt(c.writer.addEntryStmt, stream, row.Seq, row.Command, row.At, row.By, row.For, row.Body, hash[:])
 	if err != nil {
 		return err
 	}
@@ -101,7 +101,7 @@ func (c *txn) AddReceipts(owner string, receipts []engine.Receipt) error {
 		if err != nil {
 			return err
 		}
-		_, err = c.execStmt(c.writer.addReceipt, id, r.PersonID, r.ClientID, r.CommandID, encoded)
+		_, err = c.execStmt(c.writer.addReceiptStmt, id, r.PersonID, r.ClientID, r.CommandID, encoded)
 		if isDuplicateKey(err) {
 			return fmt.Errorf("%w: command %s already has a receipt", engine.ErrConflict, r.CommandID)
 		}
@@ -123,8 +123,8 @@ func (l *Log) Load(ctx context.Context, owner string, reducerVersion int) (engin
 		if saved.Entries, err = queryEntries(ctx, tx, owner, reducerVersion); err != nil {
 			return err
 		}
-		var last sql.Null[sqlcommon.Millis]
-		err = tx.QueryRowContext(ctx, lastTimeSQL, owner).Scan(&last)
+		var last sql.Null[sqlcommon.UnixMillisTime]
+		err = tx.QueryRowContext(ctx, lastEntryTimeSQL, owner).Scan(&last)
 		saved.LastEntryAt = time.Time(last.V)
 		return err
 	})
@@ -134,8 +134,8 @@ func (l *Log) Load(ctx context.Context, owner string, reducerVersion int) (engin
 	return saved, nil
 }
 
-// lastTimeSQL reads only the newest entry of each stream, because times never decrease within a stream.
-const lastTimeSQL = `
+// lastEntryTimeSQL reads only the newest entry of each stream, because times never decrease within a stream.
+const lastEntryTimeSQL = `
 	SELECT max(e.at) FROM owner o JOIN stream s ON s.owner = o.id
 	JOIN entry e ON e.stream = s.id AND e.seq = (SELECT max(seq) FROM entry WHERE stream = s.id)
 	WHERE o.name = ?`
@@ -150,12 +150,12 @@ const loadEntriesSQL = `
 
 func queryEntries(ctx context.Context, tx *sql.Tx, owner string, reducerVersion int) ([]engine.Entry, error) {
 	return sqlcommon.Collect(queryRows(ctx, tx, loadEntriesSQL, reducerVersion, owner), func(e *engine.Entry) []any {
-		return []any{&e.Stream, &e.Seq, &e.CommandID, (*sqlcommon.Millis)(&e.At), &e.By, &e.For, &e.Body}
+		return []any{&e.Stream, &e.Seq, &e.CommandID, (*sqlcommon.UnixMillisTime)(&e.At), &e.By, &e.For, &e.Body}
 	})
 }
 
-// findAttachedSQL must use the index on document hashes; a test checks its query plan.
-const findAttachedSQL = `
+// findStreamsWithFileSQL must use the index on document hashes; a test checks its query plan.
+const findStreamsWithFileSQL = `
 	SELECT s.name FROM entry e JOIN stream s ON s.id = e.stream
 	WHERE substr(e.body, 1, 18) = X'7B226B696E64223A22646F63756D656E742E'
 	AND json_extract(CAST(e.body AS TEXT), '$.data.hash') = ?
@@ -163,7 +163,7 @@ const findAttachedSQL = `
 
 // StreamsWithFile implements engine.Log.
 func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error) {
-	out, err := collectStrings(queryRows(ctx, l.db.readDB, findAttachedSQL, hash))
+	out, err := collectStrings(queryRows(ctx, l.db.readDB, findStreamsWithFileSQL, hash))
 	if err != nil {
 		return nil, fmt.Errorf("find meetings that use a document: %w", err)
 	}

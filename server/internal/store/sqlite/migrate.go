@@ -67,7 +67,8 @@ func checkCompatible(ctx context.Context, db *sql.DB) error {
 	return nil
 }
 
-// checkIntegrity runs SQLite's integrity check. The error wraps errIndexDamaged if only the search index is corrupt.
+// checkIntegrity runs SQLite's integrity check. The error wraps errSearchIndexDamaged if only the search index is
+// corrupt.
 func checkIntegrity(ctx context.Context, db *sql.DB) error {
 	err := runIntegrityCheck(ctx, db, "3")
 	if !errors.Is(err, ErrDamaged) {
@@ -84,7 +85,7 @@ func checkIntegrity(ctx context.Context, db *sql.DB) error {
 			return other // interrupted, so the result is unknown
 		}
 	}
-	return fmt.Errorf("%w: %w", errIndexDamaged, err)
+	return fmt.Errorf("%w: %w", errSearchIndexDamaged, err)
 }
 
 // runIntegrityCheck runs PRAGMA integrity_check. The argument is a table name, or the maximum number of errors to

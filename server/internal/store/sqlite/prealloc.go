@@ -12,10 +12,10 @@ import (
 // extends the file.
 
 const (
-	pageSize        = 4096      // SQLite's default
-	preallocBytes   = 2 << 20   // bytes to allocate beyond the frames in use
-	preallocChunk   = 256 << 10 // bytes per write; a commit waits for at most one such write
-	preallocMinFree = 256 << 20 // do not preallocate with less free disk space
+	pageSize             = 4096      // SQLite's default
+	preallocBytes        = 2 << 20   // bytes to allocate beyond the frames in use
+	preallocChunkBytes   = 256 << 10 // bytes per write; a commit waits for at most one such write
+	preallocMinFreeBytes = 256 << 20 // do not preallocate with less free disk space
 )
 
 // Header sizes of SQLite's write-ahead log (https://sqlite.org/fileformat2.html#walformat).
@@ -24,7 +24,7 @@ const (
 	frameHeaderSize = 24
 )
 
-var zeros [preallocChunk]byte
+var zeros [preallocChunkBytes]byte
 
 // preallocateWAL extends the WAL file beyond the frames in use, up to walLimitBytes. If that fails, commits extend the
 // file as needed.
@@ -34,7 +34,7 @@ func (db *DB) preallocateWAL(ctx context.Context, frames int) {
 	if info, err := os.Stat(name); err != nil || info.Size() >= want {
 		return
 	}
-	if free, _, ok := blob.DiskSpace(filepath.Dir(name)); !ok || free < preallocMinFree {
+	if free, _, ok := blob.DiskSpace(filepath.Dir(name)); !ok || free < preallocMinFreeBytes {
 		return
 	}
 	f, err := os.OpenFile(name, os.O_WRONLY, 0) //nolint:gosec // the database's WAL
@@ -43,7 +43,7 @@ func (db *DB) preallocateWAL(ctx context.Context, frames int) {
 	}
 	defer func() { _ = f.Close() }()
 	for growing := true; growing && err == nil; {
-		// Hold the writer, because a commit could extend the file concurrently.
+		// Take exclusive use of the writer, because a commit could extend the file at the same time.
 		err = db.withWriter(ctx, func(*writer) error {
 			info, err := f.Stat()
 			if growing = err == nil && info.Size() < want; growing {

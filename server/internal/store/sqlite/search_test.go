@@ -52,7 +52,7 @@ func TestCorruptSearchIndexIsRebuilt(t *testing.T) {
 	if n := corruptPages(t, dir, `name LIKE 'page_text%'`, 3); n < 5 {
 		t.Fatalf("only %d pages are damaged", n)
 	}
-	if err := sqlite.Check(t.Context(), filepath.Join(dir, sqlite.FileName)); err != nil {
+	if err := sqlite.CheckFileIntegrity(t.Context(), filepath.Join(dir, sqlite.FileName)); err != nil {
 		t.Errorf("Check with a corrupt search index: %v", err)
 	}
 	db = openAt(t, dir)
@@ -203,7 +203,7 @@ func BenchmarkSearch(b *testing.B) {
 			for b.Loop() {
 				start, hits := time.Now(), 0
 				err := db.Documents().Search(b.Context(), hashes, q, 0, func(_ string, _ int, text document.Text) bool {
-					hits += len(q.Find(text.Strings(), 100))
+					hits += len(q.Find(text.WordTexts(), 100))
 					return hits < protocol.MaxHits
 				})
 				ours += time.Since(start)

@@ -6,12 +6,12 @@ import (
 	"errors"
 )
 
-// errIndexDamaged means that only the search index is corrupt.
-var errIndexDamaged = errors.New("the search index is damaged")
+// errSearchIndexDamaged means that only the search index is corrupt.
+var errSearchIndexDamaged = errors.New("the search index is damaged")
 
-// dropIndex removes a possibly corrupt search index without reading it: it deletes the tables from the schema and
-// vacuums the file.
-func dropIndex(ctx context.Context, db *sql.DB) error {
+// dropSearchIndex removes a possibly corrupt search index without reading it: it deletes the tables from the schema
+// and vacuums the file.
+func dropSearchIndex(ctx context.Context, db *sql.DB) error {
 	for _, text := range []string{
 		`PRAGMA writable_schema = ON`,
 		`DELETE FROM sqlite_schema WHERE tbl_name LIKE 'page_text%'`,
@@ -25,9 +25,9 @@ func dropIndex(ctx context.Context, db *sql.DB) error {
 	return checkIntegrity(ctx, db)
 }
 
-// ensureIndex rebuilds the search index from the stored page text if it is missing, like the migration that introduced
-// it.
-func ensureIndex(ctx context.Context, db *sql.DB) error {
+// ensureSearchIndex rebuilds the search index from the stored page text if it is missing, like the migration that
+// introduced it.
+func ensureSearchIndex(ctx context.Context, db *sql.DB) error {
 	var exists bool
 	err := db.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'page_text')`).Scan(&exists)
 	if err != nil || exists {

@@ -101,6 +101,6 @@ func (c *txn) finishSnapshot(owner string, reducerVersion int, s engine.Snapshot
 		return err
 	}
 	_, err = c.Exec(`INSERT OR REPLACE INTO snapshot (stream, seq, reducer, state) VALUES (?, ?, ?, ?)`,
-		stream, int64(s.Seq), reducerVersion, sqlcommon.NonNil(s.State))
+		stream, int64(s.Seq), reducerVersion, sqlcommon.EmptyIfNil(s.State))
 	return err
 }

@@ -20,7 +20,7 @@ func (c *txn) saveTask(t engine.TaskRow) error {
 	_, err := c.Exec(`INSERT INTO task (id, top, giver, meeting, due, over, changed, people, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
 		ON CONFLICT (id) DO UPDATE SET top = excluded.top, giver = excluded.giver, meeting = excluded.meeting, due = excluded.due,
 			over = excluded.over, changed = excluded.changed, people = excluded.people, body = excluded.body`,
-		t.TaskID, t.RootTaskID, t.AssignerID, t.MeetingID, t.DueDate, t.Finished, t.ChangedAt.UnixMilli(), people, sqlcommon.NonNil(t.Body))
+		t.TaskID, t.RootTaskID, t.AssignerID, t.MeetingID, t.DueDate, t.Finished, t.ChangedAt.UnixMilli(), people, sqlcommon.EmptyIfNil(t.Body))
 	if err != nil || oldPeople == people {
 		return err
 	}
@@ -52,13 +52,13 @@ func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]
 	}
 	var out []engine.TaskRow
 	err := sqlcommon.ForEach(queryRows(ctx, db, query, args...), func(r *row) []any {
-		return []any{&r.TaskID, &r.RootTaskID, &r.AssignerID, &r.MeetingID, &r.DueDate, &r.Finished, (*sqlcommon.Millis)(&r.ChangedAt), &r.people, &r.Body}
+		return []any{&r.TaskID, &r.RootTaskID, &r.AssignerID, &r.MeetingID, &r.DueDate, &r.Finished, (*sqlcommon.UnixMillisTime)(&r.ChangedAt), &r.people, &r.Body}
 	}, func(r row) error {
 		r.People = strings.Fields(r.people)
 		out = append(out, r.TaskRow)
 		return nil
 	})
-	// Sort here: a table scan reads sequentially, which an index scan would not.
+	// The rows are sorted in Go, because ORDER BY would replace the sequential table scan with a slower index scan.
 	slices.SortFunc(out, func(a, b engine.TaskRow) int { return strings.Compare(a.TaskID, b.TaskID) })
 	return out, err
 }

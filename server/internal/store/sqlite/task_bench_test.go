@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// cityTasks is the number of open tasks in a whole city.
-const cityTasks = 50_000
+// benchmarkTaskCount is the number of open tasks in a whole city.
+const benchmarkTaskCount = 50_000
 
 // BenchmarkTasks reads one person's tasks, and all open tasks with their reminders, and compares them with the bare
 // query.
@@ -22,10 +22,10 @@ func BenchmarkTasks(b *testing.B) {
 	dir := b.TempDir()
 	db := openAt(b, dir)
 	now := time.Date(2027, 1, 27, 9, 0, 0, 0, workday.Zone)
-	for from := 0; from < cityTasks; from += 1000 {
+	for from := 0; from < benchmarkTaskCount; from += 1000 {
 		batch := engine.Batch{Owner: "tasks"}
 		for n := from; n < from+1000; n++ {
-			batch.Tasks = append(batch.Tasks, cityTask(b, n, now))
+			batch.Tasks = append(batch.Tasks, newBenchmarkTask(b, n, now))
 		}
 		if err := db.Log().Append(b.Context(), batch); err != nil {
 			b.Fatal(err)
@@ -106,7 +106,7 @@ func decodeTasks(b *testing.B, rows []engine.TaskRow) []task.Task {
 	return out
 }
 
-func cityTask(b *testing.B, n int, now time.Time) engine.TaskRow {
+func newBenchmarkTask(b *testing.B, n int, now time.Time) engine.TaskRow {
 	party := func(n int) task.Party {
 		return task.Party{Person: task.PersonID(fmt.Sprint("p-", n%500)), Name: "Nguyễn Văn An", Position: "Giám đốc", Unit: "Sở Tài chính"}
 	}

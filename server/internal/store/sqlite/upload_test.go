@@ -10,7 +10,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// A legacy upload can still be attached to a meeting. One that is already attached is accessible only to its readers.
+// A document without a recorded uploader can still be attached to a meeting. Once it is attached, only the people who
+// may read it there can access it.
 func TestLegacyUploadsWithoutUploader(t *testing.T) {
 	dir := t.TempDir()
 	db := openAt(t, dir)

@@ -55,7 +55,7 @@ func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect
 		return out, fmt.Errorf("read audit log: %w", wrapCorrupt(err))
 	}
 	for _, f := range inspect {
-		if err := f(newView(ctx, tx, out)); err != nil {
+		if err := f(newVerificationView(ctx, tx, out)); err != nil {
 			return out, wrapCorrupt(err)
 		}
 	}
@@ -71,8 +71,8 @@ func ignoreMissingTable(err error) error {
 	return err
 }
 
-func newView(ctx context.Context, tx *sql.Tx, chains codec.ChainReports) codec.View {
-	query := func(query string, args []any, row func(codec.Scan) error) error {
+func newVerificationView(ctx context.Context, tx *sql.Tx, chains codec.ChainReports) codec.View {
+	query := func(query string, args []any, row func(codec.ScanFunc) error) error {
 		return ignoreMissingTable(sqlcommon.QueryFunc(querier{ctx, tx}.Query)(query, args, row))
 	}
 	return codec.View{
@@ -84,8 +84,8 @@ func newView(ctx context.Context, tx *sql.Tx, chains codec.ChainReports) codec.V
 			tasks, err := queryTasks(ctx, tx, engine.TaskFilter{})
 			return tasks, ignoreMissingTable(err)
 		},
-		BadIndexes: func() (bad []string, err error) {
-			err = query(badTaskPeopleSQL, nil, func(scan codec.Scan) error {
+		ListCorruptIndexes: func() (bad []string, err error) {
+			err = query(findWrongTaskPeopleSQL, nil, func(scan codec.ScanFunc) error {
 				var task string
 				err := scan(&task)
 				bad = append(bad, fmt.Sprintf("task list: %q is indexed under the wrong people", task))
@@ -97,9 +97,9 @@ func newView(ctx context.Context, tx *sql.Tx, chains codec.ChainReports) codec.V
 	}
 }
 
-// badTaskPeopleSQL finds the tasks whose rows in task_person are not the space-separated ids in task.people: a row
-// that is not listed there, or the wrong number of rows.
-const badTaskPeopleSQL = `
+// findWrongTaskPeopleSQL finds the tasks whose rows in task_person are not the space-separated ids in task.people: a
+// row that is not listed there, or the wrong number of rows.
+const findWrongTaskPeopleSQL = `
 	SELECT task FROM task_person p
 	WHERE NOT EXISTS (SELECT 1 FROM task t WHERE t.id = p.task AND instr(p.person, ' ') = 0 AND instr(' ' || t.people || ' ', ' ' || p.person || ' ') > 0)
 	UNION SELECT id FROM task t

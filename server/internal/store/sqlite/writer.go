@@ -12,23 +12,23 @@ import (
 
 // writer is the write connection with its prepared statements. Receiving it from DB.writer gives exclusive access.
 type writer struct {
-	conn             *sql.Conn
-	commitInDoubt    bool   // a commit failed while syncing the WAL
-	interruptReaders func() // cancels long-running reads
-	disabledErr      error  // why writes are disabled
-	owners           map[string]int64
-	streams          map[streamKey]int64
-	lastSeqByStream  map[int64]uint64 // last sequence number by stream ID
-	lastHash         codec.ChainHash  // hash of the newest log entry
-	hasher           codec.ChainHasher
+	conn                     *sql.Conn
+	lastCommitOutcomeUnknown bool   // a commit failed while syncing the WAL
+	interruptReaders         func() // cancels long-running reads
+	writesDisabledErr        error  // why writes are disabled
+	ownerIDByName            map[string]int64
+	streamIDByKey            map[streamKey]int64
+	lastSeqByStream          map[int64]uint64 // last sequence number by stream ID
+	lastHash                 codec.ChainHash  // hash of the newest log entry
+	hasher                   codec.ChainHasher
 
-	begin, commit         *sql.Stmt
-	findOwner, addOwner   *sql.Stmt
-	findStream, addStream *sql.Stmt
-	selectLastSeq         *sql.Stmt
-	addEntry, addReceipt  *sql.Stmt
-	putSummary            *sql.Stmt
-	putText               *sql.Stmt
+	beginStmt, commitStmt         *sql.Stmt
+	findOwnerStmt, addOwnerStmt   *sql.Stmt
+	findStreamStmt, addStreamStmt *sql.Stmt
+	selectLastSeqStmt             *sql.Stmt
+	addEntryStmt, addReceiptStmt  *sql.Stmt
+	putSummaryStmt                *sql.Stmt
+	putTextStmt                   *sql.Stmt
 }
 
 type streamKey struct{ owner, name string }
@@ -37,23 +37,23 @@ type streamKey struct{ owner, name string }
 const maxCachedIDs = 10_000
 
 func newWriter(ctx context.Context, db *sql.Conn, interruptReaders func()) (*writer, error) {
-	w := &writer{conn: db, interruptReaders: interruptReaders, owners: map[string]int64{}, streams: map[streamKey]int64{}, lastSeqByStream: map[int64]uint64{}}
+	w := &writer{conn: db, interruptReaders: interruptReaders, ownerIDByName: map[string]int64{}, streamIDByKey: map[streamKey]int64{}, lastSeqByStream: map[int64]uint64{}}
 	for _, s := range []struct {
 		to   **sql.Stmt
 		text string
 	}{
-		{&w.begin, `BEGIN IMMEDIATE`},
-		{&w.commit, `COMMIT`},
-		{&w.findOwner, `SELECT id FROM owner WHERE name = ?`},
-		{&w.addOwner, `INSERT INTO owner (name) VALUES (?)`},
-		{&w.findStream, `SELECT id FROM stream WHERE owner = ? AND name = ?`},
-		{&w.addStream, `INSERT INTO stream (owner, name) VALUES (?, ?)`},
-		{&w.selectLastSeq, `SELECT ifnull(max(seq), 0) FROM entry WHERE stream = ?`},
-		{&w.addEntry, `INSERT INTO entry (stream, seq, command, at, by, "for", body, hash) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`},
-		{&w.addReceipt, `INSERT INTO receipt (owner, person, client, command, positions) VALUES (?, ?, ?, ?, ?)`},
-		{&w.putSummary, `INSERT INTO summary (meeting, changed, body) VALUES (?, ?, ?)
+		{&w.beginStmt, `BEGIN IMMEDIATE`},
+		{&w.commitStmt, `COMMIT`},
+		{&w.findOwnerStmt, `SELECT id FROM owner WHERE name = ?`},
+		{&w.addOwnerStmt, `INSERT INTO owner (name) VALUES (?)`},
+		{&w.findStreamStmt, `SELECT id FROM stream WHERE owner = ? AND name = ?`},
+		{&w.addStreamStmt, `INSERT INTO stream (owner, name) VALUES (?, ?)`},
+		{&w.selectLastSeqStmt, `SELECT ifnull(max(seq), 0) FROM entry WHERE stream = ?`},
+		{&w.addEntryStmt, `INSERT INTO entry (stream, seq, command, at, by, "for", body, hash) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`},
+		{&w.addReceiptStmt, `INSERT INTO receipt (owner, person, client, command, positions) VALUES (?, ?, ?, ?, ?)`},
+		{&w.putSummaryStmt, `INSERT INTO summary (meeting, changed, body) VALUES (?, ?, ?)
 			ON CONFLICT (meeting) DO UPDATE SET changed = excluded.changed, body = excluded.body`},
-		{&w.putText, `INSERT INTO page (document, number, text, words, edition) SELECT id, ?, ?, ?, ? FROM document WHERE hash = ?
+		{&w.putTextStmt, `INSERT INTO page (document, number, text, words, edition) SELECT id, ?, ?, ?, ? FROM document WHERE hash = ?
 			ON CONFLICT (document, number) DO UPDATE SET text = excluded.text, words = excluded.words, edition = excluded.edition`},
 	} {
 		var err error
@@ -61,7 +61,7 @@ func newWriter(ctx context.Context, db *sql.Conn, interruptReaders func()) (*wri
 			return nil, errors.Join(err, w.close())
 		}
 	}
-	if err := w.resumeChain(ctx); err != nil {
+	if err := w.loadLastChainHash(ctx); err != nil {
 		return nil, errors.Join(err, w.close())
 	}
 	return w, nil
@@ -70,8 +70,8 @@ func newWriter(ctx context.Context, db *sql.Conn, interruptReaders func()) (*wri
 func (w *writer) close() error {
 	var errs []error
 	for _, s := range []*sql.Stmt{
-		w.begin, w.commit, w.findOwner, w.addOwner, w.findStream, w.addStream, w.selectLastSeq,
-		w.addEntry, w.addReceipt, w.putSummary, w.putText,
+		w.beginStmt, w.commitStmt, w.findOwnerStmt, w.addOwnerStmt, w.findStreamStmt, w.addStreamStmt, w.selectLastSeqStmt,
+		w.addEntryStmt, w.addReceiptStmt, w.putSummaryStmt, w.putTextStmt,
 	} {
 		if s != nil {
 			errs = append(errs, s.Close())
@@ -110,19 +110,19 @@ func (db *DB) withWriter(ctx context.Context, f func(*writer) error) error {
 // corrupt database is acknowledged.
 func (db *DB) disableWrites(cause error) {
 	if w, open := <-db.writer; open {
-		w.disabledErr = cause
+		w.writesDisabledErr = cause
 		db.writer <- w
 	}
 }
 
 func (w *writer) update(ctx context.Context, f func(*txn) error) error {
-	if w.disabledErr != nil {
-		return w.disabledErr
+	if w.writesDisabledErr != nil {
+		return w.writesDisabledErr
 	}
 	if err := w.discardFailedCommit(ctx); err != nil {
 		return err
 	}
-	if _, err := w.begin.ExecContext(ctx); err != nil {
+	if _, err := w.beginStmt.ExecContext(ctx); err != nil {
 		return err
 	}
 	c := &txn{ctx: ctx, conn: w.conn, writer: w, lastSeqByStream: map[int64]uint64{}, lastHash: w.lastHash}
@@ -130,13 +130,13 @@ func (w *writer) update(ctx context.Context, f func(*txn) error) error {
 		w.rollBack(ctx)
 		return err
 	}
-	if _, err := w.commit.ExecContext(ctx); err != nil {
+	if _, err := w.commitStmt.ExecContext(ctx); err != nil {
 		w.rollBack(ctx)
-		w.commitInDoubt = w.commitInDoubt || isSyncFailure(resultCode(err))
+		w.lastCommitOutcomeUnknown = w.lastCommitOutcomeUnknown || isSyncFailure(resultCode(err))
 		return errors.Join(err, w.discardFailedCommit(ctx))
 	}
-	mergeCache(w.owners, c.owners)
-	mergeCache(w.streams, c.streams)
+	mergeCache(w.ownerIDByName, c.ownerIDByName)
+	mergeCache(w.streamIDByKey, c.streamIDByKey)
 	mergeCache(w.lastSeqByStream, c.lastSeqByStream)
 	w.lastHash = c.lastHash
 	return nil
@@ -155,11 +155,11 @@ func mergeCache[K comparable, V any](committedCache, added map[K]V) {
 	maps.Copy(committedCache, added)
 }
 
-// discardFailedCommit undoes a commit that failed while syncing the WAL. The complete transaction may be in the WAL
-// and would be recovered after a crash. It checkpoints the earlier commits and truncates the WAL. Writes fail until
-// this succeeds.
+// discardFailedCommit undoes a commit that failed while syncing the WAL. The WAL may contain the complete transaction,
+// which SQLite would recover after a crash. The function therefore checkpoints the earlier commits and truncates the
+// WAL. Writes fail until it succeeds.
 func (w *writer) discardFailedCommit(ctx context.Context) error {
-	if !w.commitInDoubt {
+	if !w.lastCommitOutcomeUnknown {
 		return nil
 	}
 	w.interruptReaders()
@@ -171,7 +171,7 @@ func (w *writer) discardFailedCommit(ctx context.Context) error {
 	if busy != 0 {
 		return errors.New("discard failed commit: blocked by readers")
 	}
-	w.commitInDoubt = false
+	w.lastCommitOutcomeUnknown = false
 	return nil
 }
 
@@ -181,8 +181,8 @@ type txn struct {
 	conn   *sql.Conn
 	writer *writer
 
-	owners          map[string]int64 // merged into the writer's caches on commit
-	streams         map[streamKey]int64
+	ownerIDByName   map[string]int64 // merged into the writer's caches on commit
+	streamIDByKey   map[streamKey]int64
 	lastSeqByStream map[int64]uint64
 	lastHash        codec.ChainHash
 }
@@ -201,21 +201,21 @@ func (c *txn) queryID(s *sql.Stmt, args ...any) (id int64, ok bool, err error) {
 	return id, err == nil, err
 }
 
-// ownerID returns the row ID of an owner, inserting it if needed.
+// ownerID returns the row ID of a stream owner, such as a meeting. It inserts the row if needed.
 func (c *txn) ownerID(name string) (int64, error) {
-	return cachedID(&c.owners, c.writer.owners, name, func() (int64, error) {
-		return c.findOrInsert(c.writer.findOwner, c.writer.addOwner, name)
+	return cachedID(&c.ownerIDByName, c.writer.ownerIDByName, name, func() (int64, error) {
+		return c.findOrInsert(c.writer.findOwnerStmt, c.writer.addOwnerStmt, name)
 	})
 }
 
 // streamID returns the row ID of a stream, inserting it if needed.
 func (c *txn) streamID(owner, name string) (int64, error) {
-	return cachedID(&c.streams, c.writer.streams, streamKey{owner, name}, func() (int64, error) {
+	return cachedID(&c.streamIDByKey, c.writer.streamIDByKey, streamKey{owner, name}, func() (int64, error) {
 		o, err := c.ownerID(owner)
 		if err != nil {
 			return 0, err
 		}
-		return c.findOrInsert(c.writer.findStream, c.writer.addStream, o, name)
+		return c.findOrInsert(c.writer.findStreamStmt, c.writer.addStreamStmt, o, name)
 	})
 }
 
@@ -259,6 +259,6 @@ func (c *txn) lastSeq(stream int64) (uint64, error) {
 	if seq, ok := c.writer.lastSeqByStream[stream]; ok {
 		return seq, nil
 	}
-	seq, _, err := c.queryID(c.writer.selectLastSeq, stream)
+	seq, _, err := c.queryID(c.writer.selectLastSeqStmt, stream)
 	return uint64(seq), err
 }

@@ -43,7 +43,7 @@ func TestUnsyncedCommitIsDiscarded(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := <-db.writer
-	w.commitInDoubt = true
+	w.lastCommitOutcomeUnknown = true
 	db.writer <- w
 	appendRoomEntry(t, db, 51)
 	after, err := os.Stat(walPath)
@@ -92,7 +92,7 @@ func TestAppendUsesCachedIDs(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := <-db.writer
-	for _, s := range []*sql.Stmt{w.findOwner, w.findStream, w.selectLastSeq} {
+	for _, s := range []*sql.Stmt{w.findOwnerStmt, w.findStreamStmt, w.selectLastSeqStmt} {
 		if err := s.Close(); err != nil {
 			t.Error(err)
 		}
@@ -140,7 +140,7 @@ func TestQueryPlans(t *testing.T) {
 		id, parent, unused int
 		text               string
 	}
-	for query, values := range map[string][]any{loadEntriesSQL: {1, "room"}, lastTimeSQL: {"room"}, findAttachedSQL: {strings.Repeat("a", 64)}} {
+	for query, values := range map[string][]any{loadEntriesSQL: {1, "room"}, lastEntryTimeSQL: {"room"}, findStreamsWithFileSQL: {strings.Repeat("a", 64)}} {
 		rows := queryRows(t.Context(), db.readDB, "EXPLAIN QUERY PLAN "+query, values...)
 		plan, err := sqlcommon.Collect(rows, func(l *planStep) []any { return []any{&l.id, &l.parent, &l.unused, &l.text} })
 		if err != nil {

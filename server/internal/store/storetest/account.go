@@ -27,11 +27,11 @@ func RunAccountStoreTests(t *testing.T, setup func(t *testing.T) (open func() ac
 		{"SessionWithOldSecret", testAccountOldSecret},
 		{"DuplicateToken", testAccountDuplicateToken},
 		{"SessionLimit", testAccountSessionLimit},
-		{"Expired", testAccountExpired},
+		{"Expired", testAccountExpiredSessions},
 		{"EndSession", testAccountEndSession},
 		{"SecretEndsSessions", testAccountSecretEndsSessions},
-		{"Wipe", testAccountWipe},
-		{"CancelledContext", testAccountCancelled},
+		{"Wipe", testAccountDeviceWipe},
+		{"CancelledContext", testAccountCancelledContext},
 		{"Concurrent", testAccountConcurrent},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
@@ -52,16 +52,16 @@ func newSession(person roster.PersonID, number byte, minutes int) account.Stored
 func setSecret(t *testing.T, s account.Store, person roster.PersonID, secret string, ended ...account.StoredSession) {
 	t.Helper()
 	got, err := s.SetSecret(t.Context(), person, secret)
-	sameSessions(t, "SetSecret", got, err, ended...)
+	wantSameSessions(t, "SetSecret", got, err, ended...)
 }
 
 func addSession(t *testing.T, s account.Store, r account.StoredSession, secret string, limit int, ended ...account.StoredSession) {
 	t.Helper()
 	got, err := s.AddSession(t.Context(), r, secret, limit)
-	sameSessions(t, "AddSession", got, err, ended...)
+	wantSameSessions(t, "AddSession", got, err, ended...)
 }
 
-func sameSessions(t *testing.T, op string, got []account.StoredSession, err error, want ...account.StoredSession) {
+func wantSameSessions(t *testing.T, op string, got []account.StoredSession, err error, want ...account.StoredSession) {
 	t.Helper()
 	if err != nil || len(got) != len(want) || len(want) > 0 && !reflect.DeepEqual(got, want) {
 		t.Errorf("%s ended %v (error %v), want %v", op, got, err, want)
@@ -109,7 +109,7 @@ func testAccountSecrets(t *testing.T, open func() account.Store) {
 	wantSecret(t, s, "p2", "$two")
 	for range 2 {
 		ended, err := s.RemoveSecret(t.Context(), "p1")
-		sameSessions(t, "RemoveSecret", ended, err)
+		wantSameSessions(t, "RemoveSecret", ended, err)
 		wantSecret(t, s, "p1", "")
 	}
 	s = open()
@@ -142,7 +142,7 @@ func testAccountState(t *testing.T, open func() account.Store) {
 	s = open()
 	want("a change and a rehash", 2, "a")
 	ended, err := s.RemoveSecret(ctx, "p1")
-	sameSessions(t, "RemoveSecret", ended, err)
+	wantSameSessions(t, "RemoveSecret", ended, err)
 	if _, err := s.Account(ctx, "p1"); !errors.Is(err, account.ErrNoSecret) {
 		t.Errorf("after removal: %v", err)
 	}
@@ -169,7 +169,7 @@ func testAccountSecretChanged(t *testing.T, open func() account.Store) {
 	}
 	wantSessions(t, s, a, b)
 	ended, err := s.ChangeSecret(t.Context(), "p1", "$two", "$three", b.TokenHash)
-	sameSessions(t, "ChangeSecret", ended, err, a)
+	wantSameSessions(t, "ChangeSecret", ended, err, a)
 	s = open()
 	wantSecret(t, s, "p1", "$three")
 	a.PendingWipe = protocol.WipeSynced
@@ -232,7 +232,8 @@ func testAccountSessionLimit(t *testing.T, open func() account.Store) {
 	addSession(t, s, other, "$two", 3)
 	var all []account.StoredSession
 	for i := range 5 {
-		// Start times decrease: insertion order decides which session is oldest.
+		// Each session has an earlier start time than the previous one, to check that the oldest session is chosen by
+		// insertion order.
 		r := newSession("p1", byte(i+1), -i)
 		all = append(all, r)
 		if i < 3 {
@@ -250,7 +251,7 @@ func testAccountSessionLimit(t *testing.T, open func() account.Store) {
 	wantSessions(t, s, last)
 }
 
-func testAccountExpired(t *testing.T, open func() account.Store) {
+func testAccountExpiredSessions(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	setSecret(t, s, "p2", "$two")
@@ -275,7 +276,7 @@ func testAccountEndSession(t *testing.T, open func() account.Store) {
 	}
 	addSession(t, s, d, "$two", 9)
 	got, err := s.EndSession(t.Context(), b.TokenHash)
-	sameSessions(t, "EndSession", []account.StoredSession{got}, err, b)
+	wantSameSessions(t, "EndSession", []account.StoredSession{got}, err, b)
 	if _, err := s.EndSession(t.Context(), b.TokenHash); !errors.Is(err, account.ErrNoSession) {
 		t.Errorf("EndSession again: %v, want ErrNoSession", err)
 	}
@@ -286,22 +287,22 @@ func testAccountEndSession(t *testing.T, open func() account.Store) {
 	}
 	for range 2 {
 		got, err = s.WipeSession(t.Context(), "p1", a.ID)
-		sameSessions(t, "WipeSession", []account.StoredSession{got}, err, a)
+		wantSameSessions(t, "WipeSession", []account.StoredSession{got}, err, a)
 		a.PendingWipe = protocol.WipeAll
 	}
 	s = open()
 	wantNoSessions(t, s, b)
 	wantSessions(t, s, a, c, d)
 	all, err := s.Sessions(t.Context(), "p1")
-	sameSessions(t, "Sessions", all, err, c, a)
+	wantSameSessions(t, "Sessions", all, err, c, a)
 	all, err = s.Sessions(t.Context(), "nobody")
-	sameSessions(t, "Sessions of nobody", all, err)
+	wantSameSessions(t, "Sessions of nobody", all, err)
 	wantSecret(t, s, "p1", "$one")
 }
 
-// testAccountWipe checks that a session with a pending wipe is kept longer, does not count towards the limit, and is
-// not ended twice.
-func testAccountWipe(t *testing.T, open func() account.Store) {
+// testAccountDeviceWipe checks a session whose device must still erase its data. The session is kept longer, does not
+// count towards the session limit, and is not ended twice.
+func testAccountDeviceWipe(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	a, b := newSession("p1", 1, 0), newSession("p1", 2, 1)
@@ -333,15 +334,16 @@ func testAccountSecretEndsSessions(t *testing.T, open func() account.Store) {
 	c := newSession("p1", 4, 0)
 	addSession(t, s, c, "$three", 9)
 	ended, err := s.RemoveSecret(t.Context(), "p1")
-	sameSessions(t, "RemoveSecret", ended, err, c)
+	wantSameSessions(t, "RemoveSecret", ended, err, c)
 	s = open()
 	a.PendingWipe, b.PendingWipe, c.PendingWipe = protocol.WipeSynced, protocol.WipeSynced, protocol.WipeSynced
 	wantSessions(t, s, a, b, c)
 	wantSessions(t, s, other)
 }
 
-// testAccountCancelled checks that a call with a cancelled context either fails without effect or succeeds completely.
-func testAccountCancelled(t *testing.T, open func() account.Store) {
+// testAccountCancelledContext checks that a call with a cancelled context either fails without effect or succeeds
+// completely.
+func testAccountCancelledContext(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
 	ctx, cancel := context.WithCancel(t.Context())

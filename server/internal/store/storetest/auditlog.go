@@ -16,7 +16,7 @@ func RunAuditStoreTests(t *testing.T, setup func(t *testing.T) (open func() audi
 	t.Run("Retention", func(t *testing.T) { testAuditRetention(t, setup(t)) })
 }
 
-func signInAt(minutes int, person, kind string) protocol.SignInRecord {
+func newSignInRecord(minutes int, person, kind string) protocol.SignInRecord {
 	return protocol.SignInRecord{At: testTime.Add(time.Duration(minutes) * time.Minute), What: kind, Person: person, Name: "Đỗ Khắc Tường",
 		Device: protocol.Device{ID: "d1", Name: "Máy tính bảng 12", Shared: true}, From: protocol.FromNetwork, Unencrypted: true, Code: "wrong_pin", Times: 3, By: "Trần Thu Vân"}
 }
@@ -27,7 +27,7 @@ func testAuditFind(t *testing.T, open func() audit.Store) {
 		t.Errorf("Head of an empty log = %q, %v", head, err)
 	}
 	all := []protocol.SignInRecord{
-		signInAt(0, "p1", protocol.SignedIn), signInAt(1, "", protocol.SignInRefused), signInAt(2, "p1", protocol.SignInRefused), signInAt(3, "p2", protocol.SignedIn),
+		newSignInRecord(0, "p1", protocol.SignedIn), newSignInRecord(1, "", protocol.SignInRefused), newSignInRecord(2, "p1", protocol.SignInRefused), newSignInRecord(3, "p2", protocol.SignedIn),
 	}
 	if err := s.Add(t.Context(), all[:3]...); err != nil {
 		t.Fatal(err)
@@ -72,7 +72,7 @@ func testAuditFind(t *testing.T, open func() audit.Store) {
 // testAuditRetention checks that entries are deleted by age only, however many newer ones there are.
 func testAuditRetention(t *testing.T, open func() audit.Store) {
 	s := open()
-	old := signInAt(0, "p1", protocol.SignedIn)
+	old := newSignInRecord(0, "p1", protocol.SignedIn)
 	late := old
 	late.At = old.At.Add(audit.EntryRetention + time.Minute)
 	for _, r := range []protocol.SignInRecord{old, late} {

@@ -10,7 +10,7 @@ import (
 	"phonghop/server/internal/vote/ballotbox"
 )
 
-const vote = "m/i/v"
+const testVoteID = "m/i/v"
 
 // RunBallotStoreTests tests an implementation of ballotbox.Store. See storetest.RunEventLogTests for setup.
 func RunBallotStoreTests(t *testing.T, setup func(t *testing.T) (open func() ballotbox.Store)) {
@@ -42,7 +42,7 @@ func NewBallot(vote string, n, mark int) ballotbox.Ballot {
 	return b
 }
 
-func testBallot(n, mark int) ballotbox.Ballot { return NewBallot(vote, n, mark) }
+func testBallot(n, mark int) ballotbox.Ballot { return NewBallot(testVoteID, n, mark) }
 
 // AddBallots adds ballots and returns the result for each.
 func AddBallots(t testing.TB, s ballotbox.Store, all ...ballotbox.Ballot) []error {
@@ -57,7 +57,7 @@ func AddBallots(t testing.TB, s ballotbox.Store, all ...ballotbox.Ballot) []erro
 func testBallotsPersist(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	ctx := t.Context()
-	CreateBox(t, s, vote, 1, 20)
+	CreateBox(t, s, testVoteID, 1, 20)
 	first, second := testBallot(1, 0), testBallot(2, 1)
 	for i, err := range AddBallots(t, s, first, second, first) {
 		if want := []error{nil, nil, ballotbox.ErrDuplicate}[i]; !errors.Is(err, want) {
@@ -75,10 +75,10 @@ func testBallotsPersist(t *testing.T, open func() ballotbox.Store) {
 	if got := AddBallots(t, s, first)[0]; !errors.Is(got, ballotbox.ErrDuplicate) {
 		t.Errorf("after a restart: %v", got)
 	}
-	if _, err := s.Ballots(ctx, vote); !errors.Is(err, ballotbox.ErrNoVote) {
+	if _, err := s.Ballots(ctx, testVoteID); !errors.Is(err, ballotbox.ErrNoVote) {
 		t.Errorf("read while the vote is open: %v", err)
 	}
-	list, err := s.Seal(ctx, vote)
+	list, err := s.Seal(ctx, testVoteID)
 	if err != nil || len(list) != 2 || bytes.Compare(list[0].Token[:], list[1].Token[:]) >= 0 {
 		t.Fatalf("Seal() = %v, %v", list, err)
 	}
@@ -87,14 +87,14 @@ func testBallotsPersist(t *testing.T, open func() ballotbox.Store) {
 		if b.Token == second.Token {
 			want = second
 		}
-		if !bytes.Equal(b.Signature, want.Signature) || !slices.Equal(b.Marks, want.Marks) || b.Vote != vote {
+		if !bytes.Equal(b.Signature, want.Signature) || !slices.Equal(b.Marks, want.Marks) || b.Vote != testVoteID {
 			t.Errorf("b = %+v", b)
 		}
 	}
 	if got := AddBallots(t, s, testBallot(4, 0), second); !errors.Is(got[0], ballotbox.ErrVoteEnded) || !errors.Is(got[1], ballotbox.ErrDuplicate) {
 		t.Errorf("after the close: %v", got)
 	}
-	if again, err := s.Seal(ctx, vote); err != nil || len(again) != 2 {
+	if again, err := s.Seal(ctx, testVoteID); err != nil || len(again) != 2 {
 		t.Errorf("sealed again: %d, %v", len(again), err)
 	}
 }
@@ -102,19 +102,19 @@ func testBallotsPersist(t *testing.T, open func() ballotbox.Store) {
 func testBallotClaims(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	ctx := t.Context()
-	CreateBox(t, s, vote, 1, 20)
+	CreateBox(t, s, testVoteID, 1, 20)
 	for _, c := range []struct{ person, blinded, want string }{{"anh", "one", "one"}, {"anh", "two", "one"}, {"binh", "two", "two"}} {
-		if got, err := s.Claim(ctx, vote, c.person, []byte(c.blinded)); err != nil || string(got) != c.want {
+		if got, err := s.Claim(ctx, testVoteID, c.person, []byte(c.blinded)); err != nil || string(got) != c.want {
 			t.Errorf("%s: %s, %v", c.person, got, err)
 		}
 	}
-	if _, err := s.Seal(ctx, vote); err != nil {
+	if _, err := s.Seal(ctx, testVoteID); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := s.Claim(ctx, vote, "chi", []byte("three")); !errors.Is(err, ballotbox.ErrVoteEnded) {
+	if _, err := s.Claim(ctx, testVoteID, "chi", []byte("three")); !errors.Is(err, ballotbox.ErrVoteEnded) {
 		t.Errorf("after the close: %v", err)
 	}
-	if b, err := s.Find(ctx, vote); err != nil || len(b.PrivateKey) > 0 || !b.Sealed {
+	if b, err := s.Find(ctx, testVoteID); err != nil || len(b.PrivateKey) > 0 || !b.Sealed {
 		t.Errorf("Find after Seal = %v, %v, want a sealed box without a private key", b, err)
 	}
 	if _, err := s.Claim(ctx, "m/i/w", "chi", []byte("three")); !errors.Is(err, ballotbox.ErrNoVote) {
@@ -125,31 +125,31 @@ func testBallotClaims(t *testing.T, open func() ballotbox.Store) {
 // testBoxKeys checks that a vote's key never changes until the vote is closed.
 func testBoxKeys(t *testing.T, open func() ballotbox.Store) {
 	s := open()
-	first := ballotbox.Box{Vote: vote, PrivateKey: []byte("first"), PublicKey: []byte("public 1")}
-	for _, b := range []ballotbox.Box{first, {Vote: vote, PrivateKey: []byte("second"), PublicKey: []byte("public 2")}} {
+	first := ballotbox.Box{Vote: testVoteID, PrivateKey: []byte("first"), PublicKey: []byte("public 1")}
+	for _, b := range []ballotbox.Box{first, {Vote: testVoteID, PrivateKey: []byte("second"), PublicKey: []byte("public 2")}} {
 		if got, err := s.Create(t.Context(), b); err != nil || string(got.PrivateKey) != "first" || string(got.PublicKey) != "public 1" {
 			t.Errorf("Create = %+v, %v, want the first keys", got, err)
 		}
 	}
 	s = open()
-	if got, err := s.Find(t.Context(), vote); err != nil || string(got.PrivateKey) != "first" || string(got.PublicKey) != "public 1" || got.Sealed || len(got.PollJSON) > 0 {
+	if got, err := s.Find(t.Context(), testVoteID); err != nil || string(got.PrivateKey) != "first" || string(got.PublicKey) != "public 1" || got.Sealed || len(got.PollJSON) > 0 {
 		t.Errorf("Find = %+v, %v, want an open box with the first keys", got, err)
 	}
 	if got := AddBallots(t, s, testBallot(1, 0))[0]; !errors.Is(got, ballotbox.ErrNoVote) {
 		t.Errorf("a ballot before the first claim: %v", got)
 	}
-	if n, err := s.Count(t.Context(), vote); n != 0 || err != nil {
+	if n, err := s.Count(t.Context(), testVoteID); n != 0 || err != nil {
 		t.Errorf("%d ballots, %v", n, err)
 	}
-	if list, err := s.Seal(t.Context(), vote); len(list) > 0 || err != nil { // no voter used it
+	if list, err := s.Seal(t.Context(), testVoteID); len(list) > 0 || err != nil { // no voter used it
 		t.Errorf("Seal() = %v, %v", list, err)
 	}
 	for range 2 {
-		if err := s.Discard(t.Context(), vote); err != nil {
+		if err := s.Discard(t.Context(), testVoteID); err != nil {
 			t.Error(err)
 		}
 	}
-	if _, err := s.Find(t.Context(), vote); !errors.Is(err, ballotbox.ErrNoVote) {
+	if _, err := s.Find(t.Context(), testVoteID); !errors.Is(err, ballotbox.ErrNoVote) {
 		t.Errorf("a discarded vote: %v", err)
 	}
 }
@@ -157,7 +157,7 @@ func testBoxKeys(t *testing.T, open func() ballotbox.Store) {
 // testBallotsOverflowSlot checks that a full slot grows, so that no ballot is rejected.
 func testBallotsOverflowSlot(t *testing.T, open func() ballotbox.Store) {
 	s := open()
-	CreateBox(t, s, vote, 1, 1)
+	CreateBox(t, s, testVoteID, 1, 1)
 	var all []ballotbox.Ballot
 	for n := range 300 {
 		all = append(all, testBallot(n, n%3))
@@ -167,14 +167,14 @@ func testBallotsOverflowSlot(t *testing.T, open func() ballotbox.Store) {
 			t.Fatalf("ballot %d: %v", i, err)
 		}
 	}
-	if n, err := s.Count(t.Context(), vote); n != 300 || err != nil {
+	if n, err := s.Count(t.Context(), testVoteID); n != 300 || err != nil {
 		t.Errorf("Count() = %d, %v", n, err)
 	}
 }
 
 func testBallotWithManyMarks(t *testing.T, open func() ballotbox.Store) {
 	s := open()
-	CreateBox(t, s, vote, 100, 50)
+	CreateBox(t, s, testVoteID, 100, 50)
 	b := testBallot(1, 0)
 	b.Marks = nil
 	for i := range 100 {
@@ -189,7 +189,7 @@ func testBallotWithManyMarks(t *testing.T, open func() ballotbox.Store) {
 	if got[0] != nil || got[1] != nil || !errors.Is(got[2], ballotbox.ErrInvalidBallot) || !errors.Is(got[3], ballotbox.ErrInvalidBallot) {
 		t.Fatalf("AddBallots() = %v", got)
 	}
-	list, err := s.Seal(t.Context(), vote)
+	list, err := s.Seal(t.Context(), testVoteID)
 	if err != nil || len(list) != 2 {
 		t.Fatal(list, err)
 	}

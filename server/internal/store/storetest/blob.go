@@ -121,8 +121,8 @@ func testBlobsDelete(t *testing.T, open func() document.Blobs) {
 
 var errConnectionLost = errors.New("connection lost")
 
-// failAfter returns a reader that yields data and then fails.
-func failAfter(data []byte) io.Reader {
+// readerFailingAfter returns a reader that yields data and then fails.
+func readerFailingAfter(data []byte) io.Reader {
 	return io.MultiReader(bytes.NewReader(data), iotest.ErrReader(errConnectionLost))
 }
 
@@ -136,7 +136,7 @@ func testBlobsFailures(t *testing.T, open func() document.Blobs) {
 		want error
 	}{
 		"one byte too many": {t.Context(), strings.NewReader("12345678901"), blob.ErrTooLarge},
-		"cut off":           {t.Context(), failAfter([]byte("12345")), errConnectionLost},
+		"cut off":           {t.Context(), readerFailingAfter([]byte("12345")), errConnectionLost},
 		"cut off by HTTP":   {t.Context(), io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(io.ErrUnexpectedEOF)), io.ErrUnexpectedEOF},
 		"cancelled context": {cancelled, strings.NewReader("12345"), errConnectionLost},
 	} {
@@ -176,7 +176,7 @@ func testBlobsResumeUpload(t *testing.T, open func() document.Blobs) {
 			if err != nil || progress.Hash != sha256Hex(content[:progress.SizeBytes]) {
 				t.Fatalf("UploadProgress() = %+v, %v", progress, err)
 			}
-			if _, err = s.ResumeUpload(t.Context(), key, progress.SizeBytes, size, failAfter(content[progress.SizeBytes:max(cutAt, int(progress.SizeBytes))]), 1<<20, nil); !errors.Is(err, errConnectionLost) {
+			if _, err = s.ResumeUpload(t.Context(), key, progress.SizeBytes, size, readerFailingAfter(content[progress.SizeBytes:max(cutAt, int(progress.SizeBytes))]), 1<<20, nil); !errors.Is(err, errConnectionLost) {
 				t.Fatal(err)
 			}
 			s = open()
@@ -194,14 +194,14 @@ func testBlobsResumeUpload(t *testing.T, open func() document.Blobs) {
 
 func testBlobsUploadLimits(t *testing.T, open func() document.Blobs) {
 	s := open()
-	_, _ = s.ResumeUpload(t.Context(), "a", 0, 10, failAfter([]byte("01234")), 100, nil)
+	_, _ = s.ResumeUpload(t.Context(), "a", 0, 10, readerFailingAfter([]byte("01234")), 100, nil)
 	for name, c := range map[string]struct {
 		from, size int64
 		body       []byte
 		want       error
 	}{
-		"offset too high":              {6, 10, []byte("6789"), blob.ErrOffset},
-		"offset too low":               {4, 10, []byte("456789"), blob.ErrOffset},
+		"offset too high":              {6, 10, []byte("6789"), blob.ErrWrongResumeOffset},
+		"offset too low":               {4, 10, []byte("456789"), blob.ErrWrongResumeOffset},
 		"declared size over the limit": {0, 200, nil, blob.ErrTooLarge},
 	} {
 		if _, err := s.ResumeUpload(t.Context(), "a", c.from, c.size, bytes.NewReader(c.body), 100, nil); !errors.Is(err, c.want) {

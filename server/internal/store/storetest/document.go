@@ -19,13 +19,13 @@ func RunDocumentStoreTests(t *testing.T, setup func(t *testing.T) (open func() d
 		{"Records", testDocumentRecords},
 		{"Texts", testDocumentTexts},
 		{"PendingText", testDocumentPendingText},
-		{"Outdated", testDocumentOutdated},
+		{"Outdated", testDocumentOutdatedText},
 		{"Uploaders", testDocumentUploaders},
 		{"Originals", testDocumentOriginals},
 		{"Delete", testDocumentDelete},
 		{"Search", testDocumentSearch},
 		{"SearchAll", testDocumentSearchAll},
-		{"Coverage", testDocumentCoverage},
+		{"Coverage", testDocumentTextCoverage},
 	} {
 		t.Run(c.name, func(t *testing.T) { c.test(t, setup(t)) })
 	}
@@ -156,7 +156,7 @@ func testDocumentPendingText(t *testing.T, open func() document.Store) {
 	check()
 }
 
-func testDocumentOutdated(t *testing.T, open func() document.Store) {
+func testDocumentOutdatedText(t *testing.T, open func() document.Store) {
 	s := open()
 	for _, digit := range []string{"b", "c", "a"} {
 		putDocument(t, s, newDocument(digit, 3))

@@ -31,9 +31,9 @@ func RunEventLogTests(t *testing.T, setup func(t *testing.T) (open func() engine
 		{"ReceiptsWithoutEntries", testLogReceiptsWithoutEntries},
 		{"DuplicateReceipt", testLogDuplicateReceipt},
 		{"Snapshots", testLogSnapshots},
-		{"SnapshotOfOtherReducer", testLogOtherReducer},
+		{"SnapshotOfOtherReducer", testLogIgnoresSnapshotOfOtherReducerVersion},
 		{"SnapshotsReplaced", testLogSnapshotsReplaced},
-		{"SnapshotAhead", testLogSnapshotAhead},
+		{"SnapshotAhead", testLogRejectsSnapshotAheadOfStream},
 		{"SnapshotLarge", testLogSnapshotLarge},
 		{"StreamsWithFile", testLogStreamsWithFile},
 		{"Summaries", testLogSummaries},
@@ -41,7 +41,7 @@ func RunEventLogTests(t *testing.T, setup func(t *testing.T) (open func() engine
 		{"Tasks", testLogTasks},
 		{"Reopen", testLogReopen},
 		{"Owners", testLogOwners},
-		{"Cancelled", testLogCancelled},
+		{"Cancelled", testLogCancelledContext},
 		{"Concurrent", testLogConcurrent},
 		{"AgainstModel", testLogAgainstModel},
 	} {
@@ -50,31 +50,33 @@ func RunEventLogTests(t *testing.T, setup func(t *testing.T) (open func() engine
 }
 
 const (
-	owner   = "meeting/m1"
-	stream  = "meeting/m1"
-	item    = "item/m1/i1"
-	reducer = 3
+	testStreamOwner    = "meeting/m1"
+	meetingStream      = "meeting/m1"
+	agendaItemStream   = "item/m1/i1"
+	testReducerVersion = 3
 )
 
 var testTime = time.Date(2026, 3, 5, 12, 0, 0, 123_000_000, time.UTC)
 
-func entry(stream string, seq uint64) engine.Entry {
+func newEntry(stream string, seq uint64) engine.Entry {
 	return engine.Entry{
 		Stream: stream, Seq: seq, CommandID: fmt.Sprintf("command-%s-%d", stream, seq), At: testTime, By: "p1",
 		Body: fmt.Appendf(nil, `{"kind":"page-turned","v":1,"data":{"page":%d}}`, seq),
 	}
 }
 
-func batch(entries ...engine.Entry) engine.Batch { return engine.Batch{Owner: owner, Entries: entries} }
+func newBatch(entries ...engine.Entry) engine.Batch {
+	return engine.Batch{Owner: testStreamOwner, Entries: entries}
+}
 
-func appendOK(t *testing.T, l engine.Log, b engine.Batch) {
+func mustAppend(t *testing.T, l engine.Log, b engine.Batch) {
 	t.Helper()
 	if err := l.Append(t.Context(), b); err != nil {
 		t.Fatalf("Append: %v", err)
 	}
 }
 
-func loadOwner(t *testing.T, l engine.Log, owner string, reducerVersion int) engine.LoadResult {
+func loadOwnerStreams(t *testing.T, l engine.Log, owner string, reducerVersion int) engine.LoadResult {
 	t.Helper()
 	saved, err := l.Load(t.Context(), owner, reducerVersion)
 	if err != nil {
@@ -89,11 +91,11 @@ func wantEntries(t *testing.T, got engine.LoadResult, want ...engine.Entry) {
 		return
 	}
 	if !reflect.DeepEqual(got.Entries, want) {
-		t.Fatalf("entries:\n got %v\nwant %v", summarize(got.Entries), summarize(want))
+		t.Fatalf("entries:\n got %v\nwant %v", describeEntries(got.Entries), describeEntries(want))
 	}
 }
 
-func summarize(all []engine.Entry) (out []string) {
+func describeEntries(all []engine.Entry) (out []string) {
 	for _, e := range all {
 		out = append(out, fmt.Sprintf("%s:%d %s %s/%s %s %s", e.Stream, e.Seq, e.At, e.By, e.For, e.CommandID, e.Body))
 	}
@@ -102,10 +104,10 @@ func summarize(all []engine.Entry) (out []string) {
 
 func testLogEmpty(t *testing.T, open func() engine.Log) {
 	l := open()
-	if saved := loadOwner(t, l, owner, reducer); len(saved.Entries)+len(saved.Snapshots) != 0 {
+	if saved := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion); len(saved.Entries)+len(saved.Snapshots) != 0 {
 		t.Errorf("Load of an unknown owner = %v, want nothing", saved)
 	}
-	if _, ok, err := l.Receipt(t.Context(), owner, engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}); ok || err != nil {
+	if _, ok, err := l.Receipt(t.Context(), testStreamOwner, engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}); ok || err != nil {
 		t.Errorf("Receipt of an unknown owner: %t, %v", ok, err)
 	}
 	if all, err := l.Summaries(t.Context()); len(all) != 0 || err != nil {
@@ -114,8 +116,8 @@ func testLogEmpty(t *testing.T, open func() engine.Log) {
 	if epoch, err := l.Epoch(t.Context()); epoch == "" || err != nil {
 		t.Errorf("Epoch: %q, %v", epoch, err)
 	}
-	appendOK(t, l, engine.Batch{Owner: owner})
-	if saved := loadOwner(t, l, owner, reducer); len(saved.Entries) != 0 {
+	mustAppend(t, l, engine.Batch{Owner: testStreamOwner})
+	if saved := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion); len(saved.Entries) != 0 {
 		t.Errorf("an empty batch left %v", saved.Entries)
 	}
 }
@@ -123,15 +125,15 @@ func testLogEmpty(t *testing.T, open func() engine.Log) {
 func testLogStreamsWithFile(t *testing.T, open func() engine.Log) {
 	l := open()
 	eventEntry := func(stream string, seq uint64, b meeting.Body) engine.Entry {
-		e := entry(stream, seq)
+		e := newEntry(stream, seq)
 		var err error
 		if e.Body, err = meeting.EncodeBody(b); err != nil {
 			t.Fatal(err)
 		}
 		return e
 	}
-	appendOK(t, l, batch(
-		eventEntry(item, 1, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("a"), Title: "Tờ trình"}),
+	mustAppend(t, l, newBatch(
+		eventEntry(agendaItemStream, 1, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("a"), Title: "Tờ trình"}),
 		eventEntry("item/m1/i2", 1, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("b")}),
 		eventEntry("item/m1/i2", 2, meeting.DocumentReplaced{Document: "d1", Hash: fakeHash("a")}),
 		eventEntry("item/m1/i2", 3, meeting.DocumentRemoved{Document: "d1"}),
@@ -150,48 +152,48 @@ func testLogStreamsWithFile(t *testing.T, open func() engine.Log) {
 
 func testLogOrder(t *testing.T, open func() engine.Log) {
 	l := open()
-	want := []engine.Entry{entry(stream, 1), entry(item, 1), entry(stream, 2), entry(item, 2), entry(item, 3), entry(stream, 3)}
-	appendOK(t, l, batch(want[:3]...))
-	appendOK(t, l, batch(want[3]))
-	appendOK(t, l, batch(want[4:]...))
-	wantEntries(t, loadOwner(t, l, owner, reducer), want...)
+	want := []engine.Entry{newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2), newEntry(agendaItemStream, 2), newEntry(agendaItemStream, 3), newEntry(meetingStream, 3)}
+	mustAppend(t, l, newBatch(want[:3]...))
+	mustAppend(t, l, newBatch(want[3]))
+	mustAppend(t, l, newBatch(want[4:]...))
+	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), want...)
 }
 
 func testLogValues(t *testing.T, open func() engine.Log) {
 	l := open()
 	e := engine.Entry{
-		Stream: item, Seq: 1, CommandID: "lệnh “một”", At: time.Date(1969, 7, 20, 20, 17, 40, 999_000_000, time.UTC),
+		Stream: agendaItemStream, Seq: 1, CommandID: "lệnh “một”", At: time.Date(1969, 7, 20, 20, 17, 40, 999_000_000, time.UTC),
 		By: "đồng chí'; --", For: "ông/bà", Body: []byte("{\"data\":\"\\u0000 ữ\"}\xff\x00"),
 	}
-	appendOK(t, l, batch(e))
-	wantEntries(t, loadOwner(t, l, owner, reducer), e)
+	mustAppend(t, l, newBatch(e))
+	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), e)
 
-	local := entry(stream, 1)
+	local := newEntry(meetingStream, 1)
 	local.At = testTime.In(time.FixedZone("", 7*3600))
-	appendOK(t, l, batch(local))
-	wantEntries(t, loadOwner(t, l, owner, reducer), e, entry(stream, 1))
+	mustAppend(t, l, newBatch(local))
+	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), e, newEntry(meetingStream, 1))
 }
 
 func testLogConflict(t *testing.T, open func() engine.Log) {
 	l := open()
-	appendOK(t, l, batch(entry(stream, 1), entry(stream, 2)))
+	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(meetingStream, 2)))
 	for name, b := range map[string]engine.Batch{
-		"duplicate sequence number":      batch(entry(stream, 2)),
-		"gap":                            batch(entry(stream, 4)),
-		"zero":                           batch(entry(stream, 0)),
-		"huge":                           batch(entry(stream, 1<<63)),
-		"new stream starting at 2":       batch(entry(item, 2)),
-		"duplicate within the batch":     batch(entry(stream, 3), entry(stream, 3)),
-		"gap within the batch":           batch(entry(stream, 3), entry(stream, 5)),
-		"backwards":                      batch(entry(stream, 4), entry(stream, 3)),
-		"valid entry before a duplicate": batch(entry(item, 1), entry(stream, 2)),
+		"duplicate sequence number":      newBatch(newEntry(meetingStream, 2)),
+		"gap":                            newBatch(newEntry(meetingStream, 4)),
+		"zero":                           newBatch(newEntry(meetingStream, 0)),
+		"huge":                           newBatch(newEntry(meetingStream, 1<<63)),
+		"new stream starting at 2":       newBatch(newEntry(agendaItemStream, 2)),
+		"duplicate within the batch":     newBatch(newEntry(meetingStream, 3), newEntry(meetingStream, 3)),
+		"gap within the batch":           newBatch(newEntry(meetingStream, 3), newEntry(meetingStream, 5)),
+		"backwards":                      newBatch(newEntry(meetingStream, 4), newEntry(meetingStream, 3)),
+		"valid entry before a duplicate": newBatch(newEntry(agendaItemStream, 1), newEntry(meetingStream, 2)),
 	} {
 		if err := l.Append(t.Context(), b); !errors.Is(err, engine.ErrConflict) {
 			t.Errorf("%s: %v, want ErrConflict", name, err)
 		}
 	}
-	wantEntries(t, loadOwner(t, l, owner, reducer), entry(stream, 1), entry(stream, 2))
-	appendOK(t, l, batch(entry(stream, 3)))
+	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), newEntry(meetingStream, 1), newEntry(meetingStream, 2))
+	mustAppend(t, l, newBatch(newEntry(meetingStream, 3)))
 }
 
 // testLogAtomic checks that a rejected batch stores nothing.
@@ -199,17 +201,17 @@ func testLogAtomic(t *testing.T, open func() engine.Log) {
 	l := open()
 	key := engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}
 	bad := engine.Batch{
-		Owner:    owner,
-		Entries:  []engine.Entry{entry(item, 1), entry(item, 2), entry(stream, 7)},
-		Receipts: []engine.Receipt{{CommandKey: key, Positions: []protocol.Position{{Stream: item, Seq: 2}}}},
+		Owner:    testStreamOwner,
+		Entries:  []engine.Entry{newEntry(agendaItemStream, 1), newEntry(agendaItemStream, 2), newEntry(meetingStream, 7)},
+		Receipts: []engine.Receipt{{CommandKey: key, Positions: []protocol.Position{{Stream: agendaItemStream, Seq: 2}}}},
 		Summary:  &engine.Summary{MeetingID: "m1", ChangedAt: testTime, Body: []byte("{}")},
 	}
 	if err := l.Append(t.Context(), bad); !errors.Is(err, engine.ErrConflict) {
 		t.Fatalf("Append: %v, want ErrConflict", err)
 	}
 	for range 2 {
-		wantEntries(t, loadOwner(t, l, owner, reducer))
-		if _, ok, err := l.Receipt(t.Context(), owner, key); ok || err != nil {
+		wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion))
+		if _, ok, err := l.Receipt(t.Context(), testStreamOwner, key); ok || err != nil {
 			t.Errorf("Receipt: %t, %v", ok, err)
 		}
 		if all, err := l.Summaries(t.Context()); len(all) != 0 || err != nil {
@@ -219,22 +221,22 @@ func testLogAtomic(t *testing.T, open func() engine.Log) {
 	}
 }
 
-// testLogCancelled checks that a batch with a cancelled context is not written, and that a later cancellation does not
-// affect a written batch.
-func testLogCancelled(t *testing.T, open func() engine.Log) {
+// testLogCancelledContext checks that a batch with a cancelled context is not written, and that a later cancellation
+// does not affect a written batch.
+func testLogCancelledContext(t *testing.T, open func() engine.Log) {
 	l := open()
 	ctx, cancel := context.WithCancel(t.Context())
-	if err := l.Append(ctx, batch(entry(stream, 1))); err != nil {
+	if err := l.Append(ctx, newBatch(newEntry(meetingStream, 1))); err != nil {
 		t.Fatalf("Append: %v", err)
 	}
 	cancel()
-	if err := l.Append(ctx, batch(entry(stream, 2))); !errors.Is(err, ctx.Err()) {
+	if err := l.Append(ctx, newBatch(newEntry(meetingStream, 2))); !errors.Is(err, ctx.Err()) {
 		t.Errorf("Append: %v, want %v", err, ctx.Err())
 	}
-	if _, err := l.Load(ctx, owner, reducer); !errors.Is(err, ctx.Err()) {
+	if _, err := l.Load(ctx, testStreamOwner, testReducerVersion); !errors.Is(err, ctx.Err()) {
 		t.Errorf("Load: %v, want %v", err, ctx.Err())
 	}
-	wantEntries(t, loadOwner(t, l, owner, reducer), entry(stream, 1))
+	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), newEntry(meetingStream, 1))
 }
 
 func testLogReopen(t *testing.T, open func() engine.Log) {
@@ -244,50 +246,50 @@ func testLogReopen(t *testing.T, open func() engine.Log) {
 		t.Fatal(err)
 	}
 	key := engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}
-	receipt := engine.Receipt{CommandKey: key, Positions: []protocol.Position{{Stream: item, Seq: 1}, {Stream: stream, Seq: 2}}}
+	receipt := engine.Receipt{CommandKey: key, Positions: []protocol.Position{{Stream: agendaItemStream, Seq: 1}, {Stream: meetingStream, Seq: 2}}}
 	summary := engine.Summary{MeetingID: "m1", ChangedAt: testTime, Body: []byte(`{"title":"Phiên họp"}`)}
-	appendOK(t, l, engine.Batch{
-		Owner: owner, Entries: []engine.Entry{entry(stream, 1), entry(item, 1), entry(stream, 2)},
+	mustAppend(t, l, engine.Batch{
+		Owner: testStreamOwner, Entries: []engine.Entry{newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2)},
 		Receipts: []engine.Receipt{receipt}, Summary: &summary,
 	})
-	if err := l.SaveSnapshots(t.Context(), owner, reducer, []engine.Snapshot{{Stream: stream, Seq: 1, State: []byte("s")}}); err != nil {
+	if err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{{Stream: meetingStream, Seq: 1, State: []byte("s")}}); err != nil {
 		t.Fatal(err)
 	}
-	before := loadOwner(t, l, owner, reducer)
+	before := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion)
 	for range 2 {
 		l = open()
-		if after := loadOwner(t, l, owner, reducer); !reflect.DeepEqual(before, after) {
+		if after := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion); !reflect.DeepEqual(before, after) {
 			t.Fatalf("loaded after opening again:\n got %v\nwant %v", after, before)
 		}
 		if got, err := l.Epoch(t.Context()); got != epoch || err != nil {
 			t.Errorf("Epoch: %q, %v, want %q", got, err, epoch)
 		}
-		if got, ok, err := l.Receipt(t.Context(), owner, key); !ok || err != nil || !reflect.DeepEqual(got, receipt) {
+		if got, ok, err := l.Receipt(t.Context(), testStreamOwner, key); !ok || err != nil || !reflect.DeepEqual(got, receipt) {
 			t.Errorf("Receipt: %v, %t, %v", got, ok, err)
 		}
 		if got, err := l.Summaries(t.Context()); err != nil || !reflect.DeepEqual(got, []engine.Summary{summary}) {
 			t.Errorf("Summaries: %v, %v", got, err)
 		}
 	}
-	if err := l.Append(t.Context(), batch(entry(stream, 2))); !errors.Is(err, engine.ErrConflict) {
+	if err := l.Append(t.Context(), newBatch(newEntry(meetingStream, 2))); !errors.Is(err, engine.ErrConflict) {
 		t.Errorf("Append with a used sequence number: %v", err)
 	}
-	appendOK(t, l, batch(entry(stream, 3)))
+	mustAppend(t, l, newBatch(newEntry(meetingStream, 3)))
 }
 
 func testLogOwners(t *testing.T, open func() engine.Log) {
 	l := open()
-	appendOK(t, l, batch(entry(stream, 1)))
-	appendOK(t, l, engine.Batch{Owner: "room", Entries: []engine.Entry{entry("room", 1), entry("room", 2)}})
-	if err := l.SaveSnapshots(t.Context(), "room", reducer, []engine.Snapshot{{Stream: "room", Seq: 1, State: []byte("r")}}); err != nil {
+	mustAppend(t, l, newBatch(newEntry(meetingStream, 1)))
+	mustAppend(t, l, engine.Batch{Owner: "room", Entries: []engine.Entry{newEntry("room", 1), newEntry("room", 2)}})
+	if err := l.SaveSnapshots(t.Context(), "room", testReducerVersion, []engine.Snapshot{{Stream: "room", Seq: 1, State: []byte("r")}}); err != nil {
 		t.Fatal(err)
 	}
-	if err := l.SaveSnapshots(t.Context(), owner, reducer, nil); err != nil {
+	if err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, nil); err != nil {
 		t.Fatal(err)
 	}
-	wantEntries(t, loadOwner(t, l, owner, reducer), entry(stream, 1))
-	saved := loadOwner(t, l, "room", reducer)
-	wantEntries(t, saved, entry("room", 2))
+	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), newEntry(meetingStream, 1))
+	saved := loadOwnerStreams(t, l, "room", testReducerVersion)
+	wantEntries(t, saved, newEntry("room", 2))
 	if len(saved.Snapshots) != 1 {
 		t.Errorf("snapshots of the room: %v", saved.Snapshots)
 	}
@@ -306,7 +308,7 @@ func testLogConcurrent(t *testing.T, open func() engine.Log) {
 			for n := range batches {
 				b := engine.Batch{Owner: name}
 				for i := range size {
-					b.Entries = append(b.Entries, entry(name, uint64(n*size+i+1)))
+					b.Entries = append(b.Entries, newEntry(name, uint64(n*size+i+1)))
 				}
 				if err := l.Append(ctx, b); err != nil {
 					t.Errorf("Append: %v", err)
@@ -316,7 +318,7 @@ func testLogConcurrent(t *testing.T, open func() engine.Log) {
 		})
 		reading.Go(func() {
 			for last := 0; ; {
-				saved, err := l.Load(ctx, name, reducer)
+				saved, err := l.Load(ctx, name, testReducerVersion)
 				if n := len(saved.Entries); err != nil || n < last || n%size != 0 {
 					t.Errorf("Load: %d entries after %d, %v", n, last, err)
 					return
@@ -335,7 +337,7 @@ func testLogConcurrent(t *testing.T, open func() engine.Log) {
 	reading.Wait()
 	for w := range writers {
 		name := fmt.Sprintf("meeting/w%d", w)
-		if n := len(loadOwner(t, l, name, reducer).Entries); n != batches*size {
+		if n := len(loadOwnerStreams(t, l, name, testReducerVersion).Entries); n != batches*size {
 			t.Errorf("%s has %d entries, want %d", name, n, batches*size)
 		}
 	}

@@ -14,21 +14,21 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func receipt(command string, positions ...protocol.Position) engine.Receipt {
+func newReceipt(command string, positions ...protocol.Position) engine.Receipt {
 	return engine.Receipt{CommandKey: engine.CommandKey{PersonID: "p1", ClientID: "c1", CommandID: command}, Positions: positions}
 }
 
 func testLogReceipts(t *testing.T, open func() engine.Log) {
 	l := open()
-	one := receipt("x", protocol.Position{Stream: stream, Seq: 2}, protocol.Position{Stream: item, Seq: 1})
-	two := receipt("y", protocol.Position{Stream: item, Seq: 1})
-	b := batch(entry(stream, 1), entry(stream, 2), entry(item, 1))
-	refused := receipt("no")
+	one := newReceipt("x", protocol.Position{Stream: meetingStream, Seq: 2}, protocol.Position{Stream: agendaItemStream, Seq: 1})
+	two := newReceipt("y", protocol.Position{Stream: agendaItemStream, Seq: 1})
+	b := newBatch(newEntry(meetingStream, 1), newEntry(meetingStream, 2), newEntry(agendaItemStream, 1))
+	refused := newReceipt("no")
 	refused.Code, refused.RefusalSubject = "not_allowed", "page.show"
-	b.Receipts = []engine.Receipt{one, two, refused, receipt("nothing")}
-	appendOK(t, l, b)
+	b.Receipts = []engine.Receipt{one, two, refused, newReceipt("nothing")}
+	mustAppend(t, l, b)
 	for _, want := range b.Receipts {
-		got, ok, err := l.Receipt(t.Context(), owner, want.CommandKey)
+		got, ok, err := l.Receipt(t.Context(), testStreamOwner, want.CommandKey)
 		if !ok || err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("Receipt: %v, %t, %v, want %v", got, ok, err, want)
 		}
@@ -37,7 +37,7 @@ func testLogReceipts(t *testing.T, open func() engine.Log) {
 		{PersonID: "p2", ClientID: "c1", CommandID: "x"}, {PersonID: "p1", ClientID: "c2", CommandID: "x"},
 		{PersonID: "p1", ClientID: "c1", CommandID: "z"}, {PersonID: "p1", ClientID: "c1"},
 	} {
-		if got, ok, err := l.Receipt(t.Context(), owner, k); ok || err != nil {
+		if got, ok, err := l.Receipt(t.Context(), testStreamOwner, k); ok || err != nil {
 			t.Errorf("Receipt of %v: %v, %v", k, got, err)
 		}
 	}
@@ -49,59 +49,59 @@ func testLogReceipts(t *testing.T, open func() engine.Log) {
 // testLogReceiptsWithoutEntries checks that receipts without entries are stored and do not create a meeting.
 func testLogReceiptsWithoutEntries(t *testing.T, open func() engine.Log) {
 	l := open()
-	b := batch()
-	b.Receipts = []engine.Receipt{receipt("x")}
-	appendOK(t, l, b)
-	wantEntries(t, loadOwner(t, l, owner, reducer))
-	if _, ok, err := l.Receipt(t.Context(), owner, b.Receipts[0].CommandKey); !ok || err != nil {
+	b := newBatch()
+	b.Receipts = []engine.Receipt{newReceipt("x")}
+	mustAppend(t, l, b)
+	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion))
+	if _, ok, err := l.Receipt(t.Context(), testStreamOwner, b.Receipts[0].CommandKey); !ok || err != nil {
 		t.Errorf("Receipt: %t, %v", ok, err)
 	}
-	appendOK(t, l, batch(entry(stream, 1)))
+	mustAppend(t, l, newBatch(newEntry(meetingStream, 1)))
 }
 
 // testLogDuplicateReceipt checks that a second receipt for a command is rejected. It would mean that another server
 // writes to the same log.
 func testLogDuplicateReceipt(t *testing.T, open func() engine.Log) {
 	l := open()
-	b := batch(entry(stream, 1))
-	b.Receipts = []engine.Receipt{receipt("x", protocol.Position{Stream: stream, Seq: 1})}
-	appendOK(t, l, b)
-	again := batch(entry(stream, 2))
-	again.Receipts = []engine.Receipt{receipt("x", protocol.Position{Stream: stream, Seq: 2})}
+	b := newBatch(newEntry(meetingStream, 1))
+	b.Receipts = []engine.Receipt{newReceipt("x", protocol.Position{Stream: meetingStream, Seq: 1})}
+	mustAppend(t, l, b)
+	again := newBatch(newEntry(meetingStream, 2))
+	again.Receipts = []engine.Receipt{newReceipt("x", protocol.Position{Stream: meetingStream, Seq: 2})}
 	if err := l.Append(t.Context(), again); !errors.Is(err, engine.ErrConflict) {
 		t.Errorf("Append: %v, want ErrConflict", err)
 	}
-	again.Receipts = []engine.Receipt{receipt("y"), receipt("y")}
+	again.Receipts = []engine.Receipt{newReceipt("y"), newReceipt("y")}
 	if err := l.Append(t.Context(), again); !errors.Is(err, engine.ErrConflict) {
 		t.Errorf("Append of two receipts at once: %v, want ErrConflict", err)
 	}
-	wantEntries(t, loadOwner(t, l, owner, reducer), entry(stream, 1))
-	again.Receipts = []engine.Receipt{receipt("y", protocol.Position{Stream: stream, Seq: 2})}
-	appendOK(t, l, again)
+	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), newEntry(meetingStream, 1))
+	again.Receipts = []engine.Receipt{newReceipt("y", protocol.Position{Stream: meetingStream, Seq: 2})}
+	mustAppend(t, l, again)
 }
 
 func testLogSnapshots(t *testing.T, open func() engine.Log) {
 	l := open()
-	appendOK(t, l, batch(entry(stream, 1), entry(item, 1), entry(stream, 2), entry(stream, 3), entry(item, 2)))
+	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2), newEntry(meetingStream, 3), newEntry(agendaItemStream, 2)))
 	snapshots := []engine.Snapshot{
-		{Stream: stream, Seq: 2, State: []byte("state\x00of the meeting")},
-		{Stream: item, Seq: 0, State: []byte("empty")},
+		{Stream: meetingStream, Seq: 2, State: []byte("state\x00of the meeting")},
+		{Stream: agendaItemStream, Seq: 0, State: []byte("empty")},
 	}
-	saveSnapshots(t, l, reducer, snapshots...)
-	saved := loadOwner(t, l, owner, reducer)
+	saveSnapshots(t, l, testReducerVersion, snapshots...)
+	saved := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion)
 	wantSnapshots(t, saved, snapshots...)
-	wantEntries(t, saved, entry(item, 1), entry(stream, 3), entry(item, 2))
+	wantEntries(t, saved, newEntry(agendaItemStream, 1), newEntry(meetingStream, 3), newEntry(agendaItemStream, 2))
 
 	// Saving a snapshot of one stream keeps those of the others.
-	saveSnapshots(t, l, reducer, engine.Snapshot{Stream: item, Seq: 2, State: []byte("i")})
-	saved = loadOwner(t, l, owner, reducer)
-	wantSnapshots(t, saved, snapshots[0], engine.Snapshot{Stream: item, Seq: 2, State: []byte("i")})
-	wantEntries(t, saved, entry(stream, 3))
+	saveSnapshots(t, l, testReducerVersion, engine.Snapshot{Stream: agendaItemStream, Seq: 2, State: []byte("i")})
+	saved = loadOwnerStreams(t, l, testStreamOwner, testReducerVersion)
+	wantSnapshots(t, saved, snapshots[0], engine.Snapshot{Stream: agendaItemStream, Seq: 2, State: []byte("i")})
+	wantEntries(t, saved, newEntry(meetingStream, 3))
 }
 
 func saveSnapshots(t *testing.T, l engine.Log, reducerVersion int, all ...engine.Snapshot) {
 	t.Helper()
-	if err := l.SaveSnapshots(t.Context(), owner, reducerVersion, all); err != nil {
+	if err := l.SaveSnapshots(t.Context(), testStreamOwner, reducerVersion, all); err != nil {
 		t.Fatalf("SaveSnapshots: %v", err)
 	}
 }
@@ -121,72 +121,72 @@ func wantSnapshots(t *testing.T, got engine.LoadResult, want ...engine.Snapshot)
 	}
 }
 
-func testLogOtherReducer(t *testing.T, open func() engine.Log) {
+func testLogIgnoresSnapshotOfOtherReducerVersion(t *testing.T, open func() engine.Log) {
 	l := open()
-	appendOK(t, l, batch(entry(stream, 1), entry(item, 1)))
-	saveSnapshots(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
-	for _, other := range []int{reducer - 1, reducer + 1} {
-		saved := loadOwner(t, l, owner, other)
+	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(agendaItemStream, 1)))
+	saveSnapshots(t, l, testReducerVersion, engine.Snapshot{Stream: meetingStream, Seq: 1, State: []byte("s")})
+	for _, other := range []int{testReducerVersion - 1, testReducerVersion + 1} {
+		saved := loadOwnerStreams(t, l, testStreamOwner, other)
 		wantSnapshots(t, saved)
-		wantEntries(t, saved, entry(stream, 1), entry(item, 1))
+		wantEntries(t, saved, newEntry(meetingStream, 1), newEntry(agendaItemStream, 1))
 	}
-	saveSnapshots(t, l, reducer+1, engine.Snapshot{Stream: item, Seq: 1, State: []byte("i")})
-	saved := loadOwner(t, l, owner, reducer)
-	wantSnapshots(t, saved, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
-	wantEntries(t, saved, entry(item, 1))
-	saved = loadOwner(t, l, owner, reducer+1)
-	wantSnapshots(t, saved, engine.Snapshot{Stream: item, Seq: 1, State: []byte("i")})
-	wantEntries(t, saved, entry(stream, 1))
+	saveSnapshots(t, l, testReducerVersion+1, engine.Snapshot{Stream: agendaItemStream, Seq: 1, State: []byte("i")})
+	saved := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion)
+	wantSnapshots(t, saved, engine.Snapshot{Stream: meetingStream, Seq: 1, State: []byte("s")})
+	wantEntries(t, saved, newEntry(agendaItemStream, 1))
+	saved = loadOwnerStreams(t, l, testStreamOwner, testReducerVersion+1)
+	wantSnapshots(t, saved, engine.Snapshot{Stream: agendaItemStream, Seq: 1, State: []byte("i")})
+	wantEntries(t, saved, newEntry(meetingStream, 1))
 }
 
 func testLogSnapshotsReplaced(t *testing.T, open func() engine.Log) {
 	l := open()
-	appendOK(t, l, batch(entry(stream, 1), entry(stream, 2)))
-	saveSnapshots(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 2, State: []byte("new")})
-	saveSnapshots(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("old")})
-	saved := loadOwner(t, l, owner, reducer)
-	wantSnapshots(t, saved, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("old")})
-	wantEntries(t, saved, entry(stream, 2))
-	saveSnapshots(t, l, reducer) // an empty list changes nothing
-	saved = loadOwner(t, l, owner, reducer)
-	wantSnapshots(t, saved, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("old")})
-	wantEntries(t, saved, entry(stream, 2))
+	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(meetingStream, 2)))
+	saveSnapshots(t, l, testReducerVersion, engine.Snapshot{Stream: meetingStream, Seq: 2, State: []byte("new")})
+	saveSnapshots(t, l, testReducerVersion, engine.Snapshot{Stream: meetingStream, Seq: 1, State: []byte("old")})
+	saved := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion)
+	wantSnapshots(t, saved, engine.Snapshot{Stream: meetingStream, Seq: 1, State: []byte("old")})
+	wantEntries(t, saved, newEntry(meetingStream, 2))
+	saveSnapshots(t, l, testReducerVersion) // an empty list changes nothing
+	saved = loadOwnerStreams(t, l, testStreamOwner, testReducerVersion)
+	wantSnapshots(t, saved, engine.Snapshot{Stream: meetingStream, Seq: 1, State: []byte("old")})
+	wantEntries(t, saved, newEntry(meetingStream, 2))
 }
 
 // testLogSnapshotLarge checks snapshots of several megabytes, as for a layer with thousands of strokes.
 func testLogSnapshotLarge(t *testing.T, open func() engine.Log) {
 	l := open()
-	appendOK(t, l, batch(entry(stream, 1), entry(item, 1), entry(stream, 2)))
+	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2)))
 	state := make([]byte, 1<<20)
 	for i := range state {
 		state[i] = byte(i >> 10)
 	}
-	small := engine.Snapshot{Stream: item, Seq: 1, State: []byte("i")}
+	small := engine.Snapshot{Stream: agendaItemStream, Seq: 1, State: []byte("i")}
 	for _, s := range []engine.Snapshot{
-		{Stream: stream, Seq: 1, State: state},
-		{Stream: stream, Seq: 2, State: state[100:]},
-		{Stream: stream, Seq: 2, State: state[:300<<10]},
-		{Stream: stream, Seq: 2, State: []byte("s")},
+		{Stream: meetingStream, Seq: 1, State: state},
+		{Stream: meetingStream, Seq: 2, State: state[100:]},
+		{Stream: meetingStream, Seq: 2, State: state[:300<<10]},
+		{Stream: meetingStream, Seq: 2, State: []byte("s")},
 	} {
-		saveSnapshots(t, l, reducer, s, small)
-		wantSnapshots(t, loadOwner(t, l, owner, reducer), s, small)
+		saveSnapshots(t, l, testReducerVersion, s, small)
+		wantSnapshots(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), s, small)
 	}
 }
 
-// testLogSnapshotAhead checks that a snapshot ahead of its stream is rejected, because it would hide later entries,
-// and that earlier snapshots stay.
-func testLogSnapshotAhead(t *testing.T, open func() engine.Log) {
+// testLogRejectsSnapshotAheadOfStream checks that a snapshot ahead of its stream is rejected, because it would hide
+// later entries, and that earlier snapshots stay.
+func testLogRejectsSnapshotAheadOfStream(t *testing.T, open func() engine.Log) {
 	l := open()
-	appendOK(t, l, batch(entry(stream, 1), entry(stream, 2)))
-	saveSnapshots(t, l, reducer, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
-	for _, s := range []engine.Snapshot{{Stream: stream, Seq: 3}, {Stream: item, Seq: 1}} {
-		if err := l.SaveSnapshots(t.Context(), owner, reducer, []engine.Snapshot{s}); err == nil {
+	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(meetingStream, 2)))
+	saveSnapshots(t, l, testReducerVersion, engine.Snapshot{Stream: meetingStream, Seq: 1, State: []byte("s")})
+	for _, s := range []engine.Snapshot{{Stream: meetingStream, Seq: 3}, {Stream: agendaItemStream, Seq: 1}} {
+		if err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{s}); err == nil {
 			t.Errorf("SaveSnapshots accepted a snapshot at %d, ahead of stream %s", s.Seq, s.Stream)
 		}
 	}
-	saved := loadOwner(t, l, owner, reducer)
-	wantSnapshots(t, saved, engine.Snapshot{Stream: stream, Seq: 1, State: []byte("s")})
-	wantEntries(t, saved, entry(stream, 2))
+	saved := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion)
+	wantSnapshots(t, saved, engine.Snapshot{Stream: meetingStream, Seq: 1, State: []byte("s")})
+	wantEntries(t, saved, newEntry(meetingStream, 2))
 }
 
 func testLogSummaries(t *testing.T, open func() engine.Log) {
@@ -196,9 +196,9 @@ func testLogSummaries(t *testing.T, open func() engine.Log) {
 		{MeetingID: "m1", ChangedAt: testTime, Body: []byte("1")},
 		{MeetingID: "m2", ChangedAt: testTime.AddDate(0, 0, 1), Body: []byte("2 again")},
 	} {
-		appendOK(t, l, engine.Batch{Owner: "meeting/" + s.MeetingID, Summary: &s})
+		mustAppend(t, l, engine.Batch{Owner: "meeting/" + s.MeetingID, Summary: &s})
 	}
-	appendOK(t, l, batch(entry(stream, 1))) // without a summary: unchanged
+	mustAppend(t, l, newBatch(newEntry(meetingStream, 1))) // without a summary: unchanged
 	got, err := l.Summaries(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -222,10 +222,10 @@ func testLogAgainstModel(t *testing.T, open func() engine.Log) {
 	l := open()
 	rapid.Check(t, func(r *rapid.T) {
 		run++ // the log is reused across runs
-		m := &logModel{owner: fmt.Sprintf("meeting/%d", run), heads: map[string]uint64{}}
+		m := &logModel{owner: fmt.Sprintf("meeting/%d", run), lastSeqByStream: map[string]uint64{}}
 		r.Repeat(map[string]func(*rapid.T){
 			"append":   func(r *rapid.T) { m.append(r, t.Context(), l) },
-			"snapshot": func(r *rapid.T) { m.save(r, t.Context(), l) },
+			"snapshot": func(r *rapid.T) { m.saveSnapshot(r, t.Context(), l) },
 			"reopen": func(r *rapid.T) {
 				if rapid.IntRange(0, 9).Draw(r, "reopen if zero") == 0 {
 					l = open()
@@ -237,10 +237,10 @@ func testLogAgainstModel(t *testing.T, open func() engine.Log) {
 }
 
 type logModel struct {
-	owner        string
-	heads        map[string]uint64
-	entries      []engine.Entry
-	snapshotSeqs map[string]uint64
+	owner               string
+	lastSeqByStream     map[string]uint64
+	entries             []engine.Entry
+	snapshotSeqByStream map[string]uint64
 }
 
 var modelStreams = []string{"meeting/a", "item/a/1", "item/a/2"}
@@ -252,7 +252,7 @@ func (m *logModel) append(r *rapid.T, ctx context.Context, l engine.Log) {
 	for range rapid.IntRange(1, 6).Draw(r, "entries") {
 		s := rapid.SampledFrom(modelStreams).Draw(r, "stream")
 		if _, ok := heads[s]; !ok {
-			heads[s] = m.heads[s]
+			heads[s] = m.lastSeqByStream[s]
 		}
 		step := uint64(1)
 		if rapid.IntRange(0, 19).Draw(r, "wrong") == 0 {
@@ -260,7 +260,7 @@ func (m *logModel) append(r *rapid.T, ctx context.Context, l engine.Log) {
 		}
 		heads[s] += step
 		valid = valid && step == 1
-		e := entry(s, heads[s])
+		e := newEntry(s, heads[s])
 		e.At = testTime.Add(time.Duration(len(m.entries)+len(b.Entries)) * time.Millisecond)
 		b.Entries = append(b.Entries, e)
 	}
@@ -270,46 +270,46 @@ func (m *logModel) append(r *rapid.T, ctx context.Context, l engine.Log) {
 	}
 	if err == nil {
 		for s, seq := range heads {
-			m.heads[s] = seq
+			m.lastSeqByStream[s] = seq
 		}
 		m.entries = append(m.entries, b.Entries...)
 	}
 }
 
-func (m *logModel) save(r *rapid.T, ctx context.Context, l engine.Log) {
-	if m.snapshotSeqs == nil {
-		m.snapshotSeqs = map[string]uint64{}
+func (m *logModel) saveSnapshot(r *rapid.T, ctx context.Context, l engine.Log) {
+	if m.snapshotSeqByStream == nil {
+		m.snapshotSeqByStream = map[string]uint64{}
 	}
 	var all []engine.Snapshot
 	for _, s := range modelStreams {
 		if rapid.Bool().Draw(r, "with "+s) {
-			m.snapshotSeqs[s] = rapid.Uint64Range(0, m.heads[s]).Draw(r, "seq")
-			all = append(all, engine.Snapshot{Stream: s, Seq: m.snapshotSeqs[s], State: []byte(s)})
+			m.snapshotSeqByStream[s] = rapid.Uint64Range(0, m.lastSeqByStream[s]).Draw(r, "seq")
+			all = append(all, engine.Snapshot{Stream: s, Seq: m.snapshotSeqByStream[s], State: []byte(s)})
 		}
 	}
-	if err := l.SaveSnapshots(ctx, m.owner, reducer, all); err != nil {
+	if err := l.SaveSnapshots(ctx, m.owner, testReducerVersion, all); err != nil {
 		r.Fatalf("SaveSnapshots: %v", err)
 	}
 }
 
 func (m *logModel) compare(r *rapid.T, ctx context.Context, l engine.Log) {
-	saved, err := l.Load(ctx, m.owner, reducer)
+	saved, err := l.Load(ctx, m.owner, testReducerVersion)
 	if err != nil {
 		r.Fatalf("Load: %v", err)
 	}
 	var want []engine.Entry
 	for _, e := range m.entries {
-		if e.Seq > m.snapshotSeqs[e.Stream] {
+		if e.Seq > m.snapshotSeqByStream[e.Stream] {
 			want = append(want, e)
 		}
 	}
 	if len(want)+len(saved.Entries) > 0 && !reflect.DeepEqual(want, saved.Entries) {
-		r.Fatalf("entries:\n got %v\nwant %v", summarize(saved.Entries), summarize(want))
+		r.Fatalf("entries:\n got %v\nwant %v", describeEntries(saved.Entries), describeEntries(want))
 	}
 	if n := len(m.entries); n > 0 && !saved.LastEntryAt.Equal(m.entries[n-1].At) {
 		r.Fatalf("time of the last entry = %v, want %v", saved.LastEntryAt, m.entries[n-1].At)
 	}
-	if len(saved.Snapshots) != len(m.snapshotSeqs) {
-		r.Fatalf("%d snapshots, want %d", len(saved.Snapshots), len(m.snapshotSeqs))
+	if len(saved.Snapshots) != len(m.snapshotSeqByStream) {
+		r.Fatalf("%d snapshots, want %d", len(saved.Snapshots), len(m.snapshotSeqByStream))
 	}
 }

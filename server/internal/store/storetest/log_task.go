@@ -14,10 +14,10 @@ import (
 func testLogMultiOwnerBatch(t *testing.T, open func() engine.Log) {
 	l := open()
 	batchFor := func(name string, seq uint64) engine.Batch {
-		return engine.Batch{Owner: name, Entries: []engine.Entry{entry(name, seq)}}
+		return engine.Batch{Owner: name, Entries: []engine.Entry{newEntry(name, seq)}}
 	}
 	receipt := engine.Receipt{CommandKey: engine.CommandKey{PersonID: "an", ClientID: "c", CommandID: "k1"}}
-	appendOK(t, l, engine.Batch{Owner: "tasks", Receipts: []engine.Receipt{receipt}, OtherOwners: []engine.Batch{batchFor("task/t1", 1), batchFor("tasks/an", 1), batchFor("tasks/binh", 1)}})
+	mustAppend(t, l, engine.Batch{Owner: "tasks", Receipts: []engine.Receipt{receipt}, OtherOwners: []engine.Batch{batchFor("task/t1", 1), batchFor("tasks/an", 1), batchFor("tasks/binh", 1)}})
 	row := engine.TaskRow{TaskID: "t9", RootTaskID: "t9", People: []string{"an"}}
 	err := l.Append(t.Context(), engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{row}, OtherOwners: []engine.Batch{batchFor("task/t1", 2), batchFor("tasks/an", 2), batchFor("tasks/binh", 1)}})
 	if !errors.Is(err, engine.ErrConflict) {
@@ -25,7 +25,7 @@ func testLogMultiOwnerBatch(t *testing.T, open func() engine.Log) {
 	}
 	for range 2 {
 		for _, name := range []string{"task/t1", "tasks/an", "tasks/binh"} {
-			wantEntries(t, loadOwner(t, l, name, reducer), entry(name, 1))
+			wantEntries(t, loadOwnerStreams(t, l, name, testReducerVersion), newEntry(name, 1))
 		}
 		if _, ok, err := l.Receipt(t.Context(), "tasks", receipt.CommandKey); !ok || err != nil {
 			t.Errorf("the receipt: %t, %v", ok, err)
@@ -47,8 +47,8 @@ func testLogTasks(t *testing.T, open func() engine.Log) {
 	}
 	local := all[3]
 	local.ChangedAt = testTime.In(time.FixedZone("", 7*3600))
-	appendOK(t, l, engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{row("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local}})
-	appendOK(t, l, engine.Batch{Owner: "tasks", Tasks: all[:1]}) // replaces the first
+	mustAppend(t, l, engine.Batch{Owner: "tasks", Tasks: []engine.TaskRow{row("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local}})
+	mustAppend(t, l, engine.Batch{Owner: "tasks", Tasks: all[:1]}) // replaces the first
 	for range 2 {
 		for _, c := range []struct {
 			filter engine.TaskFilter

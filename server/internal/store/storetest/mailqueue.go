@@ -78,7 +78,7 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 	if !reflect.DeepEqual(records, want) {
 		t.Errorf("%+v\nwant\n%+v", records, want)
 	}
-	// It was being sent when it was replaced.
+	// This e-mail was already being sent when a newer one replaced it.
 	want[2].State, want[2].At = mailqueue.Sent, at.Add(2*time.Hour)
 	saveOutcome(want[2])
 	if records, err = s.Deliveries(t.Context(), "m"); err != nil || !reflect.DeepEqual(records, want) {

@@ -26,7 +26,7 @@ func RunNotesStoreTests(t *testing.T, setup func(t *testing.T) (open func() priv
 
 var testNotebook = privatenotes.NotebookID{Person: "an", Meeting: "m1"}
 
-func note(seq uint64) privatenotes.Entry {
+func newNoteEntry(seq uint64) privatenotes.Entry {
 	return privatenotes.Entry{Seq: seq, Client: "c", Command: fmt.Sprint("k", seq), At: testTime, Body: fmt.Appendf(nil, `{"n":%d}`, seq)}
 }
 
@@ -56,32 +56,32 @@ func wantNotes(t *testing.T, s privatenotes.Store, notebook privatenotes.Noteboo
 func testNotesOrder(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{})
-	local := note(2)
+	local := newNoteEntry(2)
 	local.At = testTime.In(time.FixedZone("", 7*3600))
-	appendNotes(t, s, testNotebook, note(1), local, note(3))
-	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
+	appendNotes(t, s, testNotebook, newNoteEntry(1), local, newNoteEntry(3))
+	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)}})
 }
 
 func testNotesConflict(t *testing.T, open func() privatenotes.Store) {
 	s := open()
-	appendNotes(t, s, testNotebook, note(1), note(2))
-	duplicate := note(3)
+	appendNotes(t, s, testNotebook, newNoteEntry(1), newNoteEntry(2))
+	duplicate := newNoteEntry(3)
 	duplicate.Command = "k1"
-	for name, e := range map[string]privatenotes.Entry{"duplicate sequence number": note(2), "gap": note(4), "zero": note(0), "duplicate command": duplicate} {
+	for name, e := range map[string]privatenotes.Entry{"duplicate sequence number": newNoteEntry(2), "gap": newNoteEntry(4), "zero": newNoteEntry(0), "duplicate command": duplicate} {
 		if err := s.Append(t.Context(), testNotebook, e); !errors.Is(err, privatenotes.ErrConflict) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if err := s.Append(t.Context(), privatenotes.NotebookID{Person: "new", Meeting: "m1"}, note(2)); !errors.Is(err, privatenotes.ErrConflict) {
+	if err := s.Append(t.Context(), privatenotes.NotebookID{Person: "new", Meeting: "m1"}, newNoteEntry(2)); !errors.Is(err, privatenotes.ErrConflict) {
 		t.Errorf("Append to a new notebook at sequence 2: %v", err)
 	}
-	appendNotes(t, s, testNotebook, note(3))
-	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
+	appendNotes(t, s, testNotebook, newNoteEntry(3))
+	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)}})
 }
 
 func testNotesFindCommand(t *testing.T, open func() privatenotes.Store) {
 	s := open()
-	appendNotes(t, s, testNotebook, note(1), note(2))
+	appendNotes(t, s, testNotebook, newNoteEntry(1), newNoteEntry(2))
 	for _, c := range []struct {
 		book            privatenotes.NotebookID
 		client, command string
@@ -103,13 +103,13 @@ func testNotesResultsWithoutEntries(t *testing.T, open func() privatenotes.Store
 	s := open()
 	noChange := privatenotes.Result{Client: "c", Command: "nothing"}
 	refused := privatenotes.Result{Client: "c", Command: "refused", Code: "not_found", What: "document"}
-	if err := s.Append(t.Context(), testNotebook, note(1), noChange); err != nil {
+	if err := s.Append(t.Context(), testNotebook, newNoteEntry(1), noChange); err != nil {
 		t.Fatal(err)
 	}
 	if err := s.SaveResults(t.Context(), testNotebook, refused); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.Append(t.Context(), testNotebook, note(2), noChange); !errors.Is(err, privatenotes.ErrConflict) {
+	if err := s.Append(t.Context(), testNotebook, newNoteEntry(2), noChange); !errors.Is(err, privatenotes.ErrConflict) {
 		t.Errorf("Append with a duplicate result: %v", err)
 	}
 	s = open()
@@ -121,7 +121,7 @@ func testNotesResultsWithoutEntries(t *testing.T, open func() privatenotes.Store
 			t.Errorf("Find in another book: %+v, %v", result, err)
 		}
 	}
-	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1)}})
+	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{newNoteEntry(1)}})
 }
 
 // testNotesIsolation checks that notebooks are separate, even with similar names.
@@ -132,12 +132,12 @@ func testNotesIsolation(t *testing.T, open func() privatenotes.Store) {
 		{Person: "a", Meeting: "nm1"}, {Person: "anm", Meeting: "1"}, {Person: "An", Meeting: "m1"},
 	}
 	for i, b := range all {
-		e := note(1)
+		e := newNoteEntry(1)
 		e.Command = fmt.Sprint("of ", i)
 		appendNotes(t, s, b, e)
 	}
 	for i, b := range all {
-		e := note(1)
+		e := newNoteEntry(1)
 		e.Command = fmt.Sprint("of ", i)
 		wantNotes(t, s, b, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{e}})
 	}
@@ -151,7 +151,7 @@ func testNotesSnapshots(t *testing.T, open func() privatenotes.Store) {
 	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, snap(1)); err == nil {
 		t.Error("a snapshot of a missing notebook was accepted")
 	}
-	appendNotes(t, s, testNotebook, note(1), note(2), note(3))
+	appendNotes(t, s, testNotebook, newNoteEntry(1), newNoteEntry(2), newNoteEntry(3))
 	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, snap(4)); err == nil {
 		t.Error("a snapshot ahead of the last entry was accepted")
 	}
@@ -161,21 +161,21 @@ func testNotesSnapshots(t *testing.T, open func() privatenotes.Store) {
 		}
 	}
 	want := snap(2)
-	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Snapshot: &want, Entries: []privatenotes.Entry{note(3)}})
-	wantNotes(t, s, testNotebook, 2, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1), note(2), note(3)}})
+	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Snapshot: &want, Entries: []privatenotes.Entry{newNoteEntry(3)}})
+	wantNotes(t, s, testNotebook, 2, privatenotes.LoadResult{Entries: []privatenotes.Entry{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)}})
 }
 
 func testNotesReopen(t *testing.T, open func() privatenotes.Store) {
 	s := open()
-	appendNotes(t, s, testNotebook, note(1), note(2))
+	appendNotes(t, s, testNotebook, newNoteEntry(1), newNoteEntry(2))
 	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, privatenotes.Snapshot{Seq: 1, State: []byte("s")}); err != nil {
 		t.Fatal(err)
 	}
 	for range 2 {
 		s = open()
-		wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Snapshot: &privatenotes.Snapshot{Seq: 1, State: []byte("s")}, Entries: []privatenotes.Entry{note(2)}})
+		wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Snapshot: &privatenotes.Snapshot{Seq: 1, State: []byte("s")}, Entries: []privatenotes.Entry{newNoteEntry(2)}})
 	}
-	appendNotes(t, s, testNotebook, note(3))
+	appendNotes(t, s, testNotebook, newNoteEntry(3))
 }
 
 func testNotesConcurrent(t *testing.T, open func() privatenotes.Store) {
@@ -185,7 +185,7 @@ func testNotesConcurrent(t *testing.T, open func() privatenotes.Store) {
 		b := privatenotes.NotebookID{Person: fmt.Sprint("p", w), Meeting: "m"}
 		wg.Go(func() {
 			for n := range uint64(30) {
-				if err := s.Append(t.Context(), b, note(n+1)); err != nil {
+				if err := s.Append(t.Context(), b, newNoteEntry(n+1)); err != nil {
 					t.Errorf("Append: %v", err)
 					return
 				}
@@ -206,8 +206,8 @@ func testNotesConcurrent(t *testing.T, open func() privatenotes.Store) {
 func testNotesCompact(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	other := privatenotes.NotebookID{Person: "an", Meeting: "m2"}
-	appendNotes(t, s, testNotebook, note(1), note(2), note(3), note(4), note(5))
-	appendNotes(t, s, other, note(1), note(2))
+	appendNotes(t, s, testNotebook, newNoteEntry(1), newNoteEntry(2), newNoteEntry(3), newNoteEntry(4), newNoteEntry(5))
+	appendNotes(t, s, other, newNoteEntry(1), newNoteEntry(2))
 	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, privatenotes.Snapshot{Seq: 2, State: []byte("s")}); err != nil {
 		t.Fatal(err)
 	}
@@ -220,14 +220,14 @@ func testNotesCompact(t *testing.T, open func() privatenotes.Store) {
 		t.Error(err)
 	}
 	s = open()
-	wantNotes(t, s, testNotebook, 2, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1), note(3), note(5)}})
-	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Snapshot: &privatenotes.Snapshot{Seq: 2, State: []byte("s")}, Entries: []privatenotes.Entry{note(3), note(5)}})
-	wantNotes(t, s, other, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{note(1), note(2)}})
+	wantNotes(t, s, testNotebook, 2, privatenotes.LoadResult{Entries: []privatenotes.Entry{newNoteEntry(1), newNoteEntry(3), newNoteEntry(5)}})
+	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Snapshot: &privatenotes.Snapshot{Seq: 2, State: []byte("s")}, Entries: []privatenotes.Entry{newNoteEntry(3), newNoteEntry(5)}})
+	wantNotes(t, s, other, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{newNoteEntry(1), newNoteEntry(2)}})
 	if result, ok, err := s.Find(t.Context(), testNotebook, "c", "k4"); !ok || err != nil || result.Seq != 4 || result.Code != "" {
 		t.Errorf("Find for a compacted entry = %+v, %v, %v", result, ok, err)
 	}
-	if err := s.Append(t.Context(), testNotebook, note(4)); !errors.Is(err, privatenotes.ErrConflict) {
+	if err := s.Append(t.Context(), testNotebook, newNoteEntry(4)); !errors.Is(err, privatenotes.ErrConflict) {
 		t.Errorf("Append with the sequence number of a compacted entry: %v", err)
 	}
-	appendNotes(t, s, testNotebook, note(6))
+	appendNotes(t, s, testNotebook, newNoteEntry(6))
 }

@@ -34,7 +34,7 @@ func searchPages(t *testing.T, s document.Store, input string, skip, limit int, 
 		hashes = append(hashes, fakeHash(d))
 	}
 	err := s.Search(t.Context(), hashes, q, skip, func(hash string, page int, text document.Text) bool {
-		if len(q.Find(text.Strings(), 1)) == 0 {
+		if len(q.Find(text.WordTexts(), 1)) == 0 {
 			t.Errorf("%q is not on page %d of %s: %v", input, page, hash, text)
 		}
 		out = append(out, fmt.Sprint(hash[:1], page))
@@ -132,7 +132,7 @@ func testDocumentSearchAll(t *testing.T, open func() document.Store) {
 	check("dau tu", map[string]int{fakeHash("c"): 1})
 }
 
-func testDocumentCoverage(t *testing.T, open func() document.Store) {
+func testDocumentTextCoverage(t *testing.T, open func() document.Store) {
 	s := open()
 	putDocument(t, s, newDocument("a", 4))
 	putDocument(t, s, newDocument("b", 2))

@@ -253,5 +253,5 @@ func (h *DocumentHandler) rotatePages(w http.ResponseWriter, r *http.Request, ca
 	if err != nil {
 		return 0, nil, err
 	}
-	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.SizeBytes}, nil
+	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.PageCount(), Bytes: d.SizeBytes}, nil
 }

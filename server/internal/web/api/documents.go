@@ -112,7 +112,7 @@ func (h *DocumentHandler) serveDocumentInfo(w http.ResponseWriter, r *http.Reque
 	if err != nil {
 		return 0, nil, err
 	}
-	out := protocol.DocumentInfo{Hash: hash, Pages: record.Info.Pages(), Sizes: make([][2]float64, 0, record.Info.Pages()), NoCopy: record.Info.NoCopy,
+	out := protocol.DocumentInfo{Hash: hash, Pages: record.Info.PageCount(), Sizes: make([][2]float64, 0, record.Info.PageCount()), NoCopy: record.Info.NoCopy,
 		Signatures: toProtocolSignatures(record.Info)}
 	for _, size := range record.Info.PageSizes {
 		out.Sizes = append(out.Sizes, [2]float64{roundToHundredthOfPoint(size.W), roundToHundredthOfPoint(size.H)})

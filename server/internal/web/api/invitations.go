@@ -117,7 +117,7 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 		return 0, nil, err
 	}
 	if len(recipients) > 0 {
-		mailing, err := inv.Mailing(body.ID, h.Mail.From, recipients)
+		mailing, err := inv.BuildMailing(body.ID, h.Mail.From, recipients)
 		if err != nil {
 			return 0, nil, err
 		}

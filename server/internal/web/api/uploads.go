@@ -27,7 +27,7 @@ func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller 
 	}
 	body := &idleTimeoutReader{body: r.Body, controller: http.NewResponseController(w)}
 	d, err := h.receiveUpload(r, caller, body)
-	if errors.Is(err, document.ErrOffset) {
+	if errors.Is(err, document.ErrUploadOffsetMismatch) {
 		return 0, nil, httpx.NewError(http.StatusConflict, protocol.CodeOffset, "from")
 	}
 	if err != nil {
@@ -40,7 +40,7 @@ func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller 
 	if err := h.Documents.RecordUploader(r.Context(), d.Hash, caller.ID()); err != nil {
 		return 0, nil, err
 	}
-	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.Pages(), Bytes: d.SizeBytes, MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts}, nil
+	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.PageCount(), Bytes: d.SizeBytes, MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts}, nil
 }
 
 // receiveUpload stores an upload, either whole or, given an upload ID, resuming at an offset.

@@ -11,11 +11,11 @@ import (
 )
 
 const (
-	// minLongSide is the least number of pixels kept on the longer side when downscaling: 300 dpi.
-	minLongSide = 3_600
-	// maxPassthroughBytes is the size above which a JPEG is encoded again.
-	maxPassthroughBytes = 2_500_000
-	jpegQuality         = 82
+	// minLongSidePixels is the least number of pixels kept on the longer side when downscaling: 300 dpi.
+	minLongSidePixels = 3_600
+	// maxUnchangedJPEGBytes is the size above which a JPEG is encoded again.
+	maxUnchangedJPEGBytes = 2_500_000
+	jpegQuality           = 82
 )
 
 // pdfImage is the data of a PDF image object.
@@ -29,9 +29,9 @@ type pdfImage struct {
 // JPEG for photos.
 func encodeImage(s sourceImage) (pdfImage, error) {
 	size := s.image.Bounds().Size()
-	factor := max(1, max(size.X, size.Y)/minLongSide)
+	factor := max(1, max(size.X, size.Y)/minLongSidePixels)
 	passthrough := factor == 1 && s.jpegData != nil && hasPortableColors(s.image)
-	if passthrough && len(s.jpegData) <= maxPassthroughBytes {
+	if passthrough && len(s.jpegData) <= maxUnchangedJPEGBytes {
 		return jpegImage(s.image, s.jpegData), nil
 	}
 	scaled := downscale(s.image, factor)

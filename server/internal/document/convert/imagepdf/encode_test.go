@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// Output is small, and text stays sharp.
+// The encoded image is small, and text in it stays sharp.
 func TestEncodeImage(t *testing.T) {
 	textScan := image.NewGray(image.Rect(0, 0, 1654, 2339)) // A4 at 200 dpi
 	noisy := image.NewRGBA(image.Rect(0, 0, 7300, 200))

@@ -49,10 +49,10 @@ const maxPixels = 130_000_000
 
 // sourceImage is a decoded image with its metadata.
 type sourceImage struct {
-	image       image.Image
-	jpegData    []byte  // the original JPEG, if it can be embedded directly
-	orientation int     // EXIF orientation, 1 to 8; other values mean 1
-	pixelAspect float64 // pixel width / height; 0 means square
+	image            image.Image
+	jpegData         []byte  // the original JPEG, if it can be embedded directly
+	orientation      int     // EXIF orientation, 1 to 8; other values mean 1
+	pixelAspectRatio float64 // pixel width / height; 0 means square
 }
 
 // Write writes a PDF of the images in file to out. It returns a *document.Refusal if the file is at fault.

@@ -9,12 +9,12 @@ import (
 
 // Tags used from TIFF 6.0 and its supplements.
 const (
-	tagSubfile       = 254
+	tagSubfileType   = 254
 	tagWidth         = 256
 	tagHeight        = 257
 	tagCompression   = 259
 	tagPhotometric   = 262
-	tagStrips        = 273
+	tagStripOffsets  = 273
 	tagOrientation   = 274
 	tagRowsPerStrip  = 278
 	tagStripBytes    = 279
@@ -22,7 +22,7 @@ const (
 	tagYResolution   = 283
 	tagTileWidth     = 322
 	tagTileHeight    = 323
-	tagTiles         = 324
+	tagTileOffsets   = 324
 	tagTileBytes     = 325
 	tagJPEGTables    = 347
 	tagOldJPEG       = 513
@@ -30,21 +30,21 @@ const (
 )
 
 const (
-	maxTags   = 1_000
-	maxValues = 100_000 // per tag
+	maxTags         = 1_000
+	maxValuesPerTag = 100_000 // per tag
 )
 
 var errCorruptDirectory = errors.New("corrupt TIFF directory")
 
 // tiffDirectory is a TIFF image file directory (IFD). EXIF uses the same structure.
 type tiffDirectory struct {
-	values     map[int][]int
-	byteValues map[int][]byte // values of byte tags
-	nextOffset int64          // offset of the next directory; 0 if none
+	valuesByTag map[int][]int
+	bytesByTag  map[int][]byte // values of byte tags
+	nextOffset  int64          // offset of the next directory; 0 if none
 }
 
 func (dir tiffDirectory) get(tag, fallback int) int {
-	if v := dir.values[tag]; len(v) > 0 {
+	if v := dir.valuesByTag[tag]; len(v) > 0 {
 		return v[0]
 	}
 	return fallback
@@ -65,7 +65,7 @@ func readHeader(file io.ReaderAt) (binary.ByteOrder, int64, error) {
 
 // readDirectory reads the directory at the given offset.
 func readDirectory(file io.ReaderAt, order binary.ByteOrder, offset int64) (tiffDirectory, error) {
-	dir := tiffDirectory{values: map[int][]int{}, byteValues: map[int][]byte{}}
+	dir := tiffDirectory{valuesByTag: map[int][]int{}, bytesByTag: map[int][]byte{}}
 	count := make([]byte, 2)
 	if _, err := file.ReadAt(count, offset); err != nil {
 		return dir, errCorruptDirectory
@@ -89,7 +89,7 @@ func readDirectory(file io.ReaderAt, order binary.ByteOrder, offset int64) (tiff
 // readEntry reads the values of a tag, stored inline or at an offset. Rationals are converted to thousandths.
 func (dir tiffDirectory) readEntry(file io.ReaderAt, order binary.ByteOrder, tag int, valueType uint16, count int64, value []byte) {
 	size := map[uint16]int64{1: 1, 3: 2, 4: 4, 5: 8, 7: 1}[valueType]
-	if size == 0 || count > maxValues {
+	if size == 0 || count > maxValuesPerTag {
 		return // unused type or too many values
 	}
 	if size*count > int64(len(value)) {
@@ -102,19 +102,19 @@ func (dir tiffDirectory) readEntry(file io.ReaderAt, order binary.ByteOrder, tag
 	value = value[:size*count]
 	switch valueType {
 	case 1, 7:
-		dir.byteValues[tag] = value
+		dir.bytesByTag[tag] = value
 	case 3:
 		for ; len(value) > 0; value = value[2:] {
-			dir.values[tag] = append(dir.values[tag], int(order.Uint16(value)))
+			dir.valuesByTag[tag] = append(dir.valuesByTag[tag], int(order.Uint16(value)))
 		}
 	case 4:
 		for ; len(value) > 0; value = value[4:] {
-			dir.values[tag] = append(dir.values[tag], int(order.Uint32(value)))
+			dir.valuesByTag[tag] = append(dir.valuesByTag[tag], int(order.Uint32(value)))
 		}
 	case 5:
 		for ; len(value) > 0; value = value[8:] {
 			if denominator := int(order.Uint32(value[4:])); denominator > 0 {
-				dir.values[tag] = append(dir.values[tag], int(order.Uint32(value))*1000/denominator)
+				dir.valuesByTag[tag] = append(dir.valuesByTag[tag], int(order.Uint32(value))*1000/denominator)
 			}
 		}
 	}
@@ -140,7 +140,8 @@ func exifOrientation(data []byte) int {
 	return 1
 }
 
-// StripExif returns a JPEG without its EXIF segments, which reveal when, where and with which phone it was taken.
+// StripExif returns a JPEG without its EXIF segments, which reveal when, where and with which phone the photo was
+// taken.
 func StripExif(data []byte) []byte {
 	if len(data) < 2 {
 		return data

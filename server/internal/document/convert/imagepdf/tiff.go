@@ -38,7 +38,7 @@ func forEachPage(file io.ReaderAt, size int64, maxPages int, use func(sourceImag
 		if err != nil {
 			return toRefusal(err)
 		}
-		if dir.get(tagSubfile, 0)&1 == 0 { // otherwise a thumbnail of another page
+		if dir.get(tagSubfileType, 0)&1 == 0 { // otherwise a thumbnail of another page
 			if pages++; pages > maxPages {
 				return document.Refuse(document.CodeTooManyPages, "more than %d pages", maxPages)
 			}
@@ -64,7 +64,7 @@ func readPage(file io.ReaderAt, size int64, order binary.ByteOrder, at int64, di
 	}
 	s.orientation = dir.get(tagOrientation, 1)
 	if x, y := dir.get(tagXResolution, 0), dir.get(tagYResolution, 0); x > 0 && y > 0 && x < 5*y && y < 5*x {
-		s.pixelAspect = float64(y) / float64(x) // faxes have half the vertical resolution
+		s.pixelAspectRatio = float64(y) / float64(x) // faxes have half the vertical resolution
 	}
 	switch dir.get(tagCompression, 1) {
 	case compressionJPEG:
@@ -101,10 +101,10 @@ var errCorruptTiles = errors.New("corrupt TIFF strips or tiles")
 // readTiles assembles a page from JPEG-compressed strips or tiles.
 func readTiles(file io.ReaderAt, dir tiffDirectory) (image.Image, error) {
 	width, height := dir.get(tagWidth, 0), dir.get(tagHeight, 0)
-	offsets, lengths := dir.values[tagStrips], dir.values[tagStripBytes]
+	offsets, lengths := dir.valuesByTag[tagStripOffsets], dir.valuesByTag[tagStripBytes]
 	w, h := width, min(dir.get(tagRowsPerStrip, height), height)
-	if len(dir.values[tagTiles]) > 0 {
-		offsets, lengths = dir.values[tagTiles], dir.values[tagTileBytes]
+	if len(dir.valuesByTag[tagTileOffsets]) > 0 {
+		offsets, lengths = dir.valuesByTag[tagTileOffsets], dir.valuesByTag[tagTileBytes]
 		w, h = dir.get(tagTileWidth, 0), dir.get(tagTileHeight, 0)
 	}
 	if w <= 0 || h <= 0 || len(offsets) != len(lengths) || len(offsets) < ((width+w-1)/w)*((height+h-1)/h) {
@@ -139,7 +139,7 @@ func readJPEG(file io.ReaderAt, dir tiffDirectory, at, length int) (image.Image,
 	if dir.get(tagPhotometric, 0) == 2 { // plain RGB, signalled by an Adobe marker
 		stream = append(stream, "\xff\xee\x00\x0eAdobe\x00\x64\x00\x00\x00\x00\x00"...)
 	}
-	if tables := dir.byteValues[tagJPEGTables]; len(tables) > 4 {
+	if tables := dir.bytesByTag[tagJPEGTables]; len(tables) > 4 {
 		stream = append(stream, tables[2:len(tables)-2]...)
 	}
 	stream = append(stream, data[2:]...)

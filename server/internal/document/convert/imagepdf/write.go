@@ -8,19 +8,19 @@ import (
 
 // A4 size in points.
 const (
-	a4Short = 595.28
-	a4Long  = 841.89
+	a4ShortSidePoints = 595.28
+	a4LongSidePoints  = 841.89
 	// maxPageAspect is the height/width ratio above which an image, such as a chat screenshot, gets a longer page.
 	maxPageAspect = 2.2
 )
 
 // pdfWriter writes a PDF one page at a time.
 type pdfWriter struct {
-	out           io.Writer
-	offset        int64
-	objectOffsets []int64 // index 0 is object 1
-	pages         []int
-	err           error
+	out               io.Writer
+	offset            int64
+	objectOffsets     []int64 // index 0 is object 1
+	pageObjectNumbers []int
+	err               error
 }
 
 func (w *pdfWriter) print(format string, args ...any) {
@@ -55,7 +55,7 @@ func (w *pdfWriter) addPage(s sourceImage) error {
 	content := fmt.Sprintf("q %s cm /P Do Q", matrix)
 	contentObject := w.beginObject()
 	w.print("<</Length %d>>\nstream\n%s\nendstream\nendobj\n", len(content), content)
-	w.pages = append(w.pages, w.beginObject())
+	w.pageObjectNumbers = append(w.pageObjectNumbers, w.beginObject())
 	w.print("<</Type /Page /Parent 2 0 R /MediaBox [0 0 %.2f %.2f] /Contents %d 0 R /Resources <</XObject <</P %d 0 R>>>>>>\nendobj\n", page[0], page[1], contentObject, imageObject)
 	return w.err
 }
@@ -64,18 +64,18 @@ func (w *pdfWriter) addPage(s sourceImage) error {
 func layoutPage(s sourceImage) (page [2]float64, matrix string) {
 	size := s.image.Bounds().Size()
 	w, h := float64(size.X), float64(size.Y)
-	if s.pixelAspect > 0 {
-		w *= s.pixelAspect
+	if s.pixelAspectRatio > 0 {
+		w *= s.pixelAspectRatio
 	}
 	if s.orientation >= 5 && s.orientation <= 8 {
 		w, h = h, w
 	}
-	page = [2]float64{a4Short, a4Long}
+	page = [2]float64{a4ShortSidePoints, a4LongSidePoints}
 	switch {
 	case w > h:
-		page = [2]float64{a4Long, a4Short}
+		page = [2]float64{a4LongSidePoints, a4ShortSidePoints}
 	case h > maxPageAspect*w:
-		page[1] = min(a4Short*h/w, 14_400)
+		page[1] = min(a4ShortSidePoints*h/w, 14_400)
 	}
 	scale := min(page[0]/w, page[1]/h, 1) // never enlarge
 	w, h = w*scale, h*scale
@@ -105,8 +105,8 @@ func (w *pdfWriter) close() error {
 	w.objectOffsets[0] = w.offset
 	w.print("1 0 obj\n<</Type /Catalog /Pages 2 0 R>>\nendobj\n")
 	w.objectOffsets[1] = w.offset
-	w.print("2 0 obj\n<</Type /Pages /Count %d /Kids [", len(w.pages))
-	for _, p := range w.pages {
+	w.print("2 0 obj\n<</Type /Pages /Count %d /Kids [", len(w.pageObjectNumbers))
+	for _, p := range w.pageObjectNumbers {
 		w.print("%d 0 R ", p)
 	}
 	w.print("]>>\nendobj\n")

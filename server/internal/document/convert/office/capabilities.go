@@ -18,7 +18,7 @@ type Capabilities struct {
 // Capabilities returns the tools that the converter found when it was opened.
 func (c *Converter) Capabilities() Capabilities {
 	return Capabilities{
-		LibreOffice: c.libreOfficePath != "", HasHEICDecoder: c.heicDecoderPath != "", HasSandbox: c.sandbox.bwrap != nil, HasFaketime: c.sandbox.faketime != "",
+		LibreOffice: c.libreOfficePath != "", HasHEICDecoder: c.heicDecoderPath != "", HasSandbox: c.sandbox.bwrapPrefix != nil, HasFaketime: c.sandbox.faketimePath != "",
 		HasCarlitoFont: c.installedFonts == nil || c.installedFonts["carlito"],
 	}
 }

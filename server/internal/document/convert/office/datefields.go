@@ -2,8 +2,9 @@ package office
 
 import "bytes"
 
-// mayUseCurrentDate reports whether a file part may have a field or formula that shows the current date. Such a file
-// must be converted with the clock set to its last save time. An equivalent regexp takes seconds on a long file.
+// mayUseCurrentDate reports whether a part of an office file may have a field or formula that shows the current date.
+// Such a file must be converted with the clock set to its last save time. The search avoids regexp, which takes seconds
+// on a long file.
 func mayUseCurrentDate(data []byte) bool {
 	for _, name := range []string{"SAVEDATE", "CREATEDATE", "PRINTDATE", `"datetime`} {
 		if bytes.Contains(data, []byte(name)) {

@@ -16,8 +16,8 @@ var volatilePDFFields = []*regexp.Regexp{
 	regexp.MustCompile(`/DocChecksum /([0-9A-F]{32})`),
 }
 
-// makeDeterministic rewrites a PDF so that the same input always gives the same bytes. Uploading a file again then
-// gives the same document, and repairs a damaged one.
+// makeDeterministic rewrites a PDF so that the same input always gives the same bytes. A second upload of a file then
+// has the same hash, and so replaces a damaged stored copy.
 func makeDeterministic(file string) error {
 	data, err := os.ReadFile(file) //nolint:gosec // private work directory
 	if err != nil {

@@ -17,21 +17,21 @@ import (
 type fileFormat string
 
 const (
-	unknown   fileFormat = ""
-	encrypted fileFormat = "locked" // needs a password
-	docx      fileFormat = "docx"
-	xlsx      fileFormat = "xlsx"
-	pptx      fileFormat = "pptx"
-	doc       fileFormat = "doc"
-	xls       fileFormat = "xls"
-	ppt       fileFormat = "ppt"
-	odt       fileFormat = "odt"
-	ods       fileFormat = "ods"
-	odp       fileFormat = "odp"
-	rtf       fileFormat = "rtf"
-	html      fileFormat = "html" // some programs save HTML with a .doc extension
-	photo     fileFormat = "photo"
-	heic      fileFormat = "heic" // iPhone photo
+	formatUnknown   fileFormat = ""
+	formatEncrypted fileFormat = "locked" // needs a password
+	docx            fileFormat = "docx"
+	xlsx            fileFormat = "xlsx"
+	pptx            fileFormat = "pptx"
+	formatDOC       fileFormat = "doc"
+	xls             fileFormat = "xls"
+	ppt             fileFormat = "ppt"
+	odt             fileFormat = "odt"
+	ods             fileFormat = "ods"
+	odp             fileFormat = "odp"
+	rtf             fileFormat = "rtf"
+	html            fileFormat = "html" // some programs save HTML with a .doc extension
+	formatPhoto     fileFormat = "photo"
+	heic            fileFormat = "heic" // iPhone photo
 )
 
 // ooxmlContentTypes identifies Office Open XML formats by the content type of the main part (ECMA-376, Part 1, section
@@ -56,20 +56,20 @@ var odfMIMETypes = map[string]fileFormat{
 func detectFormat(file string) (fileFormat, error) {
 	f, err := os.Open(file) //nolint:gosec // an uploaded file
 	if err != nil {
-		return unknown, err
+		return formatUnknown, err
 	}
 	defer func() { _ = f.Close() }() // read-only
 	head := make([]byte, 1024)
 	n, err := io.ReadFull(f, head)
 	if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) && !errors.Is(err, io.EOF) {
-		return unknown, err
+		return formatUnknown, err
 	}
 	switch imagepdf.DetectFormat(head[:n]) {
 	case imagepdf.Unknown:
 	case imagepdf.HEIC:
 		return heic, nil
 	default:
-		return photo, nil
+		return formatPhoto, nil
 	}
 	head = bytes.TrimLeft(bytes.TrimPrefix(head[:n], []byte("\xef\xbb\xbf")), " \t\r\n")
 	switch {
@@ -84,14 +84,14 @@ func detectFormat(file string) (fileFormat, error) {
 	if bytes.HasPrefix(head, []byte("<!doctype html")) || bytes.Contains(head, []byte("<html")) {
 		return html, nil
 	}
-	return unknown, nil
+	return formatUnknown, nil
 }
 
 // detectZipFormat detects the format of a ZIP archive.
 func detectZipFormat(file string) fileFormat {
 	z, err := zip.OpenReader(file)
 	if err != nil {
-		return unknown
+		return formatUnknown
 	}
 	defer func() { _ = z.Close() }() // read-only
 	types, _ := readPart(&z.Reader, "[Content_Types].xml")
@@ -104,8 +104,8 @@ func detectZipFormat(file string) fileFormat {
 	}
 	mimetype, _ := readPart(&z.Reader, "mimetype")
 	found := odfMIMETypes[strings.TrimSuffix(strings.TrimSpace(string(mimetype)), "-template")]
-	if manifest, _ := readPart(&z.Reader, "META-INF/manifest.xml"); found != unknown && bytes.Contains(manifest, []byte("encryption-data")) {
-		return encrypted
+	if manifest, _ := readPart(&z.Reader, "META-INF/manifest.xml"); found != formatUnknown && bytes.Contains(manifest, []byte("encryption-data")) {
+		return formatEncrypted
 	}
 	return found
 }
@@ -115,7 +115,7 @@ func detectZipFormat(file string) fileFormat {
 func detectCFBFormat(f io.ReaderAt) fileFormat {
 	c, err := mscfb.New(f)
 	if err != nil {
-		return unknown
+		return formatUnknown
 	}
 	for _, e := range c.File {
 		if len(e.Path) > 0 {
@@ -123,19 +123,19 @@ func detectCFBFormat(f io.ReaderAt) fileFormat {
 		}
 		switch e.Name {
 		case "EncryptedPackage":
-			return encrypted
+			return formatEncrypted
 		case "WordDocument":
 			if hasPassword(e) {
-				return encrypted
+				return formatEncrypted
 			}
-			return doc
+			return formatDOC
 		case "Workbook", "Book":
 			return xls
 		case "PowerPoint Document":
 			return ppt
 		}
 	}
-	return unknown
+	return formatUnknown
 }
 
 // hasPassword reports whether the fEncrypted bit of a Word document is set ([MS-DOC], 2.5.2).

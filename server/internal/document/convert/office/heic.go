@@ -29,12 +29,12 @@ func (c *Converter) heicToJPEG(ctx context.Context, file, work string) (string, 
 	ctx, cancel := context.WithTimeoutCause(ctx, runTimeout, errTimeout)
 	defer cancel()
 	r := conversion{dir: work, format: heic}
-	if err := r.copyIn(file); err != nil {
+	if err := r.copyInputFile(file); err != nil {
 		return "", err
 	}
 	jpegPath := filepath.Join(work, "photo.jpg")
-	command := append(append(append([]string{}, c.sandbox.bwrap...), c.sandbox.prlimit...), c.heicDecoderPath, "-q", "88", r.file(), jpegPath)
-	cmd, err := c.sandbox.process(ctx, work, command)
+	command := append(append(append([]string{}, c.sandbox.bwrapPrefix...), c.sandbox.prlimitPrefix...), c.heicDecoderPath, "-q", "88", r.currentFilePath(), jpegPath)
+	cmd, err := c.sandbox.buildCommand(ctx, work, command)
 	if err != nil {
 		return "", err
 	}

@@ -25,17 +25,17 @@ var vniLetters = map[rune]rune{'ñ': 'đ', 'ô': 'ơ', 'ö': 'ư', 'ì': 'ì', '
 
 // legacyFont is a font with a pre-Unicode Vietnamese encoding.
 type legacyFont struct {
-	toUnicode   func(string) string
-	replacement string // name of a Unicode font
+	toUnicode       func(string) string
+	replacementFont string // name of a Unicode font
 }
 
 // lookupLegacyFont returns the legacy font with the given name, if it is one.
 func lookupLegacyFont(name string) (legacyFont, bool) {
 	lower := strings.ToLower(name)
-	f := legacyFont{replacement: "Times New Roman"}
+	f := legacyFont{replacementFont: "Times New Roman"}
 	for _, sansSerif := range []string{"arial", "helve", "avant", "univer", "swiss", "tahoma", "verdana"} {
 		if strings.Contains(lower, sansSerif) {
-			f.replacement = "Arial"
+			f.replacementFont = "Arial"
 		}
 	}
 	switch {

@@ -8,7 +8,7 @@ import (
 
 // Each Vietnamese letter and its legacy encodings, in code chart order.
 const (
-	letters         = "aàảãáạăằẳẵắặâầẩẫấậbcdđeèẻẽéẹêềểễếệghiìỉĩíịklmnoòỏõóọôồổỗốộơờởỡớợpqrstuùủũúụưừửữứựvxyỳỷỹýỵ"
+	lettersUnicode  = "aàảãáạăằẳẵắặâầẩẫấậbcdđeèẻẽéẹêềểễếệghiìỉĩíịklmnoòỏõóọôồổỗốộơờởỡớợpqrstuùủũúụưừửữứựvxyỳỷỹýỵ"
 	lettersTCVN3    = "aµ¶·¸¹¨»¼½¾Æ©ÇÈÉÊËbcd®eÌÎÏÐÑªÒÓÔÕÖghi×ØÜÝÞklmnoßáâãä«åæçèé¬êëìíîpqrstuïñòóô\u00adõö÷øùvxyúûüýþ"
 	lettersVNI      = "a aø aû aõ aù aï aê aè aú aü aé aë aâ aà aå aã aá aä b c d ñ e eø eû eõ eù eï eâ eà eå eã eá eä g h i ì æ ó í ò k l m n o oø oû oõ où oï oâ oà oå oã oá oä ô ôø ôû ôõ ôù ôï p q r s t u uø uû uõ uù uï ö öø öû öõ öù öï v x y yø yû yõ yù î"
 	capitalsUnicode = "ĂÂÊÔƠƯĐ"
@@ -20,7 +20,7 @@ func TestLegacyEncodings(t *testing.T) {
 	capitals, _ := lookupLegacyFont(".VnArialH")
 	vni, _ := lookupLegacyFont("VNI-Times")
 	old, pairs := []rune(lettersTCVN3), strings.Fields(lettersVNI)
-	for n, want := range []rune(letters) {
+	for n, want := range []rune(lettersUnicode) {
 		upper := string(unicode.ToUpper(want))
 		for _, got := range [][2]string{
 			{plain.toUnicode(string(old[n])), string(want)}, {plain.toUnicode(string(0xf000 + old[n])), string(want)}, {capitals.toUnicode(string(old[n])), upper},
@@ -44,7 +44,7 @@ func TestLegacyEncodings(t *testing.T) {
 		t.Errorf("toUnicode() = %q", got)
 	}
 	for name, want := range map[string]string{".VnArialH": "Arial", "VNI-Helve-Condense": "Arial", ".VnTime": "Times New Roman", "Times New Roman": "", "Vnitour": ""} {
-		if f, old := lookupLegacyFont(name); old != (want != "") || old && f.replacement != want {
+		if f, old := lookupLegacyFont(name); old != (want != "") || old && f.replacementFont != want {
 			t.Errorf("%s: %+v", name, f)
 		}
 	}

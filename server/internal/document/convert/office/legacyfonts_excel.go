@@ -10,23 +10,23 @@ import (
 // cellFonts records the fonts of a workbook's texts. A cell refers to a format, and the format to a font. Shared
 // strings are stored apart from their cells (ECMA-376, Part 1, 18.8 and 18.4).
 type cellFonts struct {
-	fontByFormat  []string       // font by format index
-	sharedStrings map[int]string // font by shared string index
-	hasLegacy     bool           // some format uses a legacy font
+	fontByFormat       []string       // font by format index
+	fontBySharedString map[int]string // font by shared string index
+	hasLegacyFont      bool           // some format uses a legacy font
 }
 
 // scanCellFonts scans a workbook and records the fonts in use. It returns nil if no format has a legacy or missing
 // font.
 func (r *conversion) scanCellFonts() *cellFonts {
-	z, err := zip.OpenReader(r.file())
+	z, err := zip.OpenReader(r.currentFilePath())
 	if err != nil {
 		return nil
 	}
 	defer func() { _ = z.Close() }() // read-only
 	data, _ := readPart(&z.Reader, "xl/styles.xml")
-	c := &cellFonts{sharedStrings: map[int]string{}}
+	c := &cellFonts{fontBySharedString: map[int]string{}}
 	c.parseStyles(data)
-	if !c.hasLegacy && !slices.ContainsFunc(c.fontByFormat, r.converter.isFontMissing) {
+	if !c.hasLegacyFont && !slices.ContainsFunc(c.fontByFormat, r.converter.isFontMissing) {
 		return nil
 	}
 	for _, f := range z.File {
@@ -42,7 +42,7 @@ func (r *conversion) scanCellFonts() *cellFonts {
 		editor.walk(func(e xmlToken) {
 			switch {
 			case e.start != nil && e.start.Name.Local == "c":
-				font, shared = c.font(e), e.attr("t") == "s"
+				font, shared = c.fontOfCell(e), e.attr("t") == "s"
 			case e.start != nil:
 				inValue = e.start.Name.Local == "v" || e.start.Name.Local == "t"
 			case e.endTagName != "":
@@ -50,7 +50,7 @@ func (r *conversion) scanCellFonts() *cellFonts {
 			case inValue:
 				r.usedFonts[font] = true
 				if n, err := strconv.Atoi(string(e.text)); err == nil && shared {
-					c.sharedStrings[n] = font
+					c.fontBySharedString[n] = font
 				}
 			}
 		})
@@ -78,7 +78,7 @@ func (c *cellFonts) parseStyles(data []byte) {
 			if element == "fonts" && len(fonts) > 0 {
 				fonts[len(fonts)-1] = e.attr("val")
 				_, isLegacy := lookupLegacyFont(e.attr("val"))
-				c.hasLegacy = c.hasLegacy || isLegacy
+				c.hasLegacyFont = c.hasLegacyFont || isLegacy
 			}
 		case "xf":
 			if element == "cellXfs" {
@@ -93,7 +93,7 @@ func (c *cellFonts) parseStyles(data []byte) {
 	})
 }
 
-func (c *cellFonts) font(cellFont xmlToken) string {
+func (c *cellFonts) fontOfCell(cellFont xmlToken) string {
 	n, _ := strconv.Atoi(cellFont.attr("s")) // defaults to 0
 	if n < 0 || n >= len(c.fontByFormat) {
 		return ""
@@ -101,9 +101,9 @@ func (c *cellFonts) font(cellFont xmlToken) string {
 	return c.fontByFormat[n]
 }
 
-// wrapEditors adds legacy font conversion after the edits selected by before.
+// wrapEditors returns editors that first apply the edit from before and then convert text in legacy fonts to Unicode.
 func (c *cellFonts) wrapEditors(before func(string) func([]byte) []byte) func(string) func([]byte) []byte {
-	if c == nil || !c.hasLegacy {
+	if c == nil || !c.hasLegacyFont {
 		return before
 	}
 	return func(name string) func([]byte) []byte {
@@ -129,16 +129,16 @@ func (c *cellFonts) transcode(data []byte) []byte {
 			switch element {
 			case "si":
 				text++
-				cellFont, runFont = c.sharedStrings[text], ""
+				cellFont, runFont = c.fontBySharedString[text], ""
 			case "c":
-				cellFont, runFont = c.font(e), ""
+				cellFont, runFont = c.fontOfCell(e), ""
 				isFormulaString = e.attr("t") == "str"
 			case "r":
 				runFont = ""
 			case "rFont", "name":
 				runFont = e.attr("val")
 				if font, isLegacy := lookupLegacyFont(runFont); isLegacy {
-					editor.replace(e.from, e.to, "<"+editor.prefix(e)+element+` val="`+font.replacement+`"/>`)
+					editor.replace(e.from, e.to, "<"+editor.namespacePrefix(e)+element+` val="`+font.replacementFont+`"/>`)
 				}
 			}
 		case e.endTagName != "":

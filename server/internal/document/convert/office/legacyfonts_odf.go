@@ -9,13 +9,13 @@ import (
 // 20.277).
 type odfStyles struct {
 	familyByFontFace map[string]string // font family by font-face name
-	fonts            map[string]string // by "family/name" of a style, or by family for default styles
-	parents          map[string]string
+	fontByStyle      map[string]string // by "family/name" of a style, or by family for default styles
+	parentByStyle    map[string]string
 }
 
 // readODFStyles reads the styles from styles.xml and content.xml.
 func readODFStyles(file string) odfStyles {
-	f := odfStyles{familyByFontFace: map[string]string{}, fonts: map[string]string{}, parents: map[string]string{}}
+	f := odfStyles{familyByFontFace: map[string]string{}, fontByStyle: map[string]string{}, parentByStyle: map[string]string{}}
 	z, err := zip.OpenReader(file)
 	if err != nil {
 		return f
@@ -48,7 +48,7 @@ func (f odfStyles) read(data []byte) {
 		case "style":
 			style = e.attr("family") + "/" + e.attr("name")
 			if parent := e.attr("parent-style-name"); parent != "" {
-				f.parents[style] = e.attr("family") + "/" + parent
+				f.parentByStyle[style] = e.attr("family") + "/" + parent
 			}
 		case "text-properties":
 			font := unquoteFamily(e.attr("font-family"))
@@ -56,7 +56,7 @@ func (f odfStyles) read(data []byte) {
 				font = f.familyByFontFace[name]
 			}
 			if font != "" && style != "" && !inListStyle {
-				f.fonts[style] = font
+				f.fontByStyle[style] = font
 			}
 		}
 	})
@@ -69,10 +69,10 @@ func unquoteFamily(family string) string { return strings.Trim(family, `'" `) }
 func (f odfStyles) fontOfStyle(family, style string) string {
 	style = family + "/" + style
 	for range 20 { // guards against inheritance cycles
-		if font := f.fonts[style]; font != "" {
+		if font := f.fontByStyle[style]; font != "" {
 			return font
 		}
-		if style = f.parents[style]; style == "" {
+		if style = f.parentByStyle[style]; style == "" {
 			break
 		}
 	}
@@ -104,9 +104,9 @@ func (f odfStyles) fontOfElement(token xmlToken) string {
 // transcode converts legacy text and fonts in a part to Unicode and records the fonts in use.
 func (f odfStyles) transcode(data []byte, usedFonts map[string]bool) []byte {
 	editor := &xmlEditor{data: data}
-	defaultFont := f.fonts["paragraph"]
+	defaultFont := f.fontByStyle["paragraph"]
 	if defaultFont == "" {
-		defaultFont = f.fonts["graphic"]
+		defaultFont = f.fontByStyle["graphic"]
 	}
 	fontStack := []string{defaultFont}
 	inBody := false // text outside the body holds settings
@@ -122,7 +122,7 @@ func (f odfStyles) transcode(data []byte, usedFonts map[string]bool) []byte {
 			for _, a := range e.start.Attr {
 				if legacy, isLegacy := lookupLegacyFont(unquoteFamily(a.Value)); isLegacy && a.Name.Local == "font-family" {
 					before, family, _ := strings.Cut(string(data[e.from:e.to]), "font-family=") // keep the font-face name, which styles refer to
-					editor.replace(e.from, e.to, before+"font-family="+strings.Replace(family, unquoteFamily(a.Value), legacy.replacement, 1))
+					editor.replace(e.from, e.to, before+"font-family="+strings.Replace(family, unquoteFamily(a.Value), legacy.replacementFont, 1))
 				}
 			}
 		case e.endTagName != "":

@@ -131,7 +131,7 @@ func transcodeSlide(data []byte, t slideFonts, usedFonts map[string]bool) []byte
 					name = face
 				}
 				if isLegacy {
-					editor.replace(e.from, e.to, strings.Replace(string(data[e.from:e.to]), `"`+escapeXML(face)+`"`, `"`+font.replacement+`"`, 1))
+					editor.replace(e.from, e.to, strings.Replace(string(data[e.from:e.to]), `"`+escapeXML(face)+`"`, `"`+font.replacementFont+`"`, 1))
 				}
 			}
 		case e.endTagName != "":

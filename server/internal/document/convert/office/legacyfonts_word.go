@@ -8,9 +8,9 @@ import (
 
 // wordStyles holds the fonts that a Word document's styles give to text without its own font (ECMA-376, Part 1, 17.7).
 type wordStyles struct {
-	fonts            map[string]string // by style ID; "" is the document default
-	basedOn          map[string]string
-	defaultParagraph string // ID of the default paragraph style
+	fontByStyle           map[string]string // by style ID; "" is the document default
+	parentByStyle         map[string]string
+	defaultParagraphStyle string // ID of the default paragraph style
 }
 
 // fontOf returns the font of a style, following inheritance, or "".
@@ -19,10 +19,10 @@ func (s wordStyles) fontOf(style string) string {
 		if style == "" {
 			break
 		}
-		if font := s.fonts[style]; font != "" {
+		if font := s.fontByStyle[style]; font != "" {
 			return font
 		}
-		style = s.basedOn[style]
+		style = s.parentByStyle[style]
 	}
 	return ""
 }
@@ -41,7 +41,7 @@ func highANSIFont(token xmlToken) string {
 
 // readWordStyles reads the styles of a DOCX file.
 func readWordStyles(file string) wordStyles {
-	s := wordStyles{fonts: map[string]string{}, basedOn: map[string]string{}}
+	s := wordStyles{fontByStyle: map[string]string{}, parentByStyle: map[string]string{}}
 	z, err := zip.OpenReader(file)
 	if err != nil {
 		return s
@@ -58,21 +58,21 @@ func readWordStyles(file string) wordStyles {
 		case "style":
 			current = e.attr("styleId")
 			if value := e.attr("default"); e.attr("type") == "paragraph" && (value == "1" || value == "true") {
-				s.defaultParagraph = current
+				s.defaultParagraphStyle = current
 			}
 		case "basedOn":
-			s.basedOn[current] = e.attr("val")
+			s.parentByStyle[current] = e.attr("val")
 		case "rFonts":
-			if s.fonts[current] == "" {
-				s.fonts[current] = highANSIFont(e)
+			if s.fontByStyle[current] == "" {
+				s.fontByStyle[current] = highANSIFont(e)
 			}
 		}
 	})
 	return s
 }
 
-// textRun is the style context of the current paragraph and run.
-type textRun struct {
+// runStyleContext holds the styles and the font of the current paragraph and text run.
+type runStyleContext struct {
 	paragraph, style, font string
 	inRun                  bool
 }
@@ -80,16 +80,16 @@ type textRun struct {
 // wordTranscoder converts legacy text and fonts in a Word part to Unicode.
 type wordTranscoder struct {
 	xmlEditor
-	styles    wordStyles
-	usedFonts map[string]bool
-	runs      []textRun // a stack, because text boxes nest inside runs
-	inText    bool
+	styles        wordStyles
+	usedFonts     map[string]bool
+	runs          []runStyleContext // a stack, because text boxes nest inside runs
+	inTextElement bool
 }
 
 // transcodeWord returns an edit that converts legacy text in a Word part to Unicode and records the fonts in use.
 func transcodeWord(s wordStyles, usedFonts map[string]bool) func([]byte) []byte {
 	return func(data []byte) []byte {
-		t := &wordTranscoder{xmlEditor: xmlEditor{data: data}, styles: s, usedFonts: usedFonts, runs: []textRun{{}}}
+		t := &wordTranscoder{xmlEditor: xmlEditor{data: data}, styles: s, usedFonts: usedFonts, runs: []runStyleContext{{}}}
 		if !t.walk(t.visit) {
 			return data
 		}
@@ -107,8 +107,8 @@ func (t *wordTranscoder) visit(token xmlToken) {
 	case token.endTagName == "r":
 		current.inRun = false
 	case token.endTagName != "":
-		t.inText = false
-	case t.inText && len(token.text) > 0:
+		t.inTextElement = false
+	case t.inTextElement && len(token.text) > 0:
 		name := t.font(*current)
 		t.usedFonts[name] = true
 		if font, isLegacy := lookupLegacyFont(name); isLegacy {
@@ -117,10 +117,10 @@ func (t *wordTranscoder) visit(token xmlToken) {
 	}
 }
 
-func (t *wordTranscoder) onStart(token xmlToken, current *textRun) {
+func (t *wordTranscoder) onStart(token xmlToken, current *runStyleContext) {
 	switch token.start.Name.Local {
 	case "p":
-		t.runs = append(t.runs, textRun{paragraph: t.styles.defaultParagraph})
+		t.runs = append(t.runs, runStyleContext{paragraph: t.styles.defaultParagraphStyle})
 	case "pStyle":
 		current.paragraph = token.attr("val")
 	case "r":
@@ -133,16 +133,16 @@ func (t *wordTranscoder) onStart(token xmlToken, current *textRun) {
 		}
 		t.replaceLegacyFontNames(token)
 	case "t":
-		t.inText = true
+		t.inTextElement = true
 	case "softHyphen": // TCVN3 encodes ư as the soft hyphen
 		if font, isLegacy := lookupLegacyFont(t.font(*current)); isLegacy && font.toUnicode("\u00ad") != "\u00ad" {
-			t.replace(token.from, token.to, "<"+t.prefix(token)+"t>"+font.toUnicode("\u00ad")+"</"+t.prefix(token)+"t>")
+			t.replace(token.from, token.to, "<"+t.namespacePrefix(token)+"t>"+font.toUnicode("\u00ad")+"</"+t.namespacePrefix(token)+"t>")
 		}
 	}
 }
 
-func (t *wordTranscoder) font(r textRun) string {
-	for _, font := range []string{r.font, t.styles.fontOf(r.style), t.styles.fontOf(r.paragraph), t.styles.fonts[""]} {
+func (t *wordTranscoder) font(r runStyleContext) string {
+	for _, font := range []string{r.font, t.styles.fontOf(r.style), t.styles.fontOf(r.paragraph), t.styles.fontByStyle[""]} {
 		if font != "" {
 			return font
 		}
@@ -155,7 +155,7 @@ func (t *wordTranscoder) replaceLegacyFontNames(token xmlToken) {
 	tag := string(t.data[token.from:token.to])
 	for _, a := range token.start.Attr {
 		if font, isLegacy := lookupLegacyFont(a.Value); isLegacy {
-			tag = strings.ReplaceAll(tag, `"`+escapeXML(a.Value)+`"`, `"`+font.replacement+`"`)
+			tag = strings.ReplaceAll(tag, `"`+escapeXML(a.Value)+`"`, `"`+font.replacementFont+`"`)
 		}
 	}
 	if tag != string(t.data[token.from:token.to]) {

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// fonts returns the lower-case font families available to LibreOffice, or nil if unknown.
-func (c sandbox) fonts() map[string]bool {
+// listInstalledFonts returns the lower-case font families available to LibreOffice, or nil if unknown.
+func (c sandbox) listInstalledFonts() map[string]bool {
 	cmd := exec.Command("fc-list", ":", "family") //nolint:noctx // exits immediately
 	cmd.Env = c.environment(c.dir)
 	return listFontFamilies(cmd)
@@ -35,7 +35,7 @@ const maxMissingFonts = 10
 // and Arial.
 var substitutableFontPrefixes = []string{"symbol", "opensymbol", "starsymbol", "wingdings", "webdings", ".vntime", ".vnarial", "vni-times", "vni-helve"}
 
-// missingFonts returns the used fonts that were substituted, sorted.
+// missingFonts returns the sorted names of the fonts that the file uses and that LibreOffice had to replace.
 func (c *Converter) missingFonts(usedFonts map[string]bool) (out []string) {
 	for name := range usedFonts {
 		if c.isFontMissing(name) {

@@ -8,13 +8,13 @@ func editODF(f odfStyles, usedFonts map[string]bool) func(name string) func([]by
 		if name != "content.xml" && name != "styles.xml" {
 			return nil
 		}
-		return func(data []byte) []byte { return f.transcode(freezeODF(data), usedFonts) }
+		return func(data []byte) []byte { return f.transcode(freezeODFDatesAndChanges(data), usedFonts) }
 	}
 }
 
-// freezeODF fixes date and time fields (OpenDocument 1.3, part 3, 7.3.2 and 19.851) and accepts tracked changes by
-// removing the list that holds deleted text (5.5).
-func freezeODF(data []byte) []byte {
+// freezeODFDatesAndChanges makes date and time fields keep their stored values (OpenDocument 1.3, part 3, 7.3.2 and
+// 19.851). It also accepts tracked changes, by removing the list of deleted text (5.5).
+func freezeODFDatesAndChanges(data []byte) []byte {
 	editor := &xmlEditor{data: data}
 	changesStart := 0
 	ok := editor.walk(func(e xmlToken) {

@@ -68,12 +68,12 @@ func Open(dir string, photos ImageConverter, log *slog.Logger) (*Converter, erro
 	if err := writeProfile(filepath.Join(dir, "profile")); err != nil {
 		return nil, fmt.Errorf("prepare LibreOffice: %w", err)
 	}
-	c.installedFonts = c.sandbox.fonts()
+	c.installedFonts = c.sandbox.listInstalledFonts()
 	return c, nil
 }
 
-// removeAllWithRetry deletes dir. It retries because the LibreOffice of a server that was just killed may still be
-// writing.
+// removeAllWithRetry deletes dir. It retries because a LibreOffice process of the previous server run may still be
+// writing there.
 func removeAllWithRetry(dir string) (err error) {
 	for range 20 {
 		if err = os.RemoveAll(dir); err == nil {
@@ -93,13 +93,13 @@ func (c *Converter) Convert(ctx context.Context, file string, use func(pdf strin
 	switch {
 	case err != nil:
 		return err
-	case format == unknown:
+	case format == formatUnknown:
 		return document.Refuse(document.CodeNotPDF, "unknown format")
-	case format == encrypted:
+	case format == formatEncrypted:
 		return document.Refuse(document.CodeEncrypted, "an office file")
 	case format == heic && c.heicDecoderPath == "":
 		return document.Refuse(document.CodeHEIC, "heif-convert is not installed")
-	case format != photo && format != heic && c.libreOfficePath == "":
+	case format != formatPhoto && format != heic && c.libreOfficePath == "":
 		return document.Refuse(document.CodeNoOffice, "LibreOffice is not installed")
 	}
 	work, err := os.MkdirTemp(c.dir, "run-")
@@ -112,7 +112,7 @@ func (c *Converter) Convert(ctx context.Context, file string, use func(pdf strin
 			return err
 		}
 	}
-	if format == photo || format == heic {
+	if format == formatPhoto || format == heic {
 		output := filepath.Join(work, "photo.pdf")
 		if err := c.imageConverter.FromImage(ctx, file, output); err != nil {
 			return err
@@ -120,17 +120,17 @@ func (c *Converter) Convert(ctx context.Context, file string, use func(pdf strin
 		return use(output, nil)
 	}
 	r := conversion{usedFonts: map[string]bool{}, usesCurrentDate: true, converter: c, dir: work, format: format, savedAt: lastSaveTime(file, format)}
-	if err := r.copyIn(file); err != nil {
+	if err := r.copyInputFile(file); err != nil {
 		return err
 	}
 	if err := r.toPDF(ctx); err != nil {
 		return err
 	}
 	c.prewarmer.start() // warm up while this result is inspected
-	if err := makeDeterministic(r.file()); err != nil {
+	if err := makeDeterministic(r.currentFilePath()); err != nil {
 		return err
 	}
-	return use(r.file(), c.missingFonts(r.usedFonts))
+	return use(r.currentFilePath(), c.missingFonts(r.usedFonts))
 }
 
 // conversion is the state of one multi-step conversion. The current file is DIR/STEP/document.FORMAT.
@@ -145,7 +145,7 @@ type conversion struct {
 	usedFonts       map[string]bool // fonts known to be used by text
 }
 
-func (r *conversion) file() string { return r.pathFor(r.step, r.format) }
+func (r *conversion) currentFilePath() string { return r.pathFor(r.step, r.format) }
 
 func (r *conversion) pathFor(step int, format fileFormat) string {
 	return filepath.Join(r.dir, fmt.Sprintf("%d", step), "document."+string(format))
@@ -157,10 +157,10 @@ func (r *conversion) nextPath(format fileFormat) (string, error) {
 	return path, os.MkdirAll(filepath.Dir(path), 0o700)
 }
 
-func (r *conversion) advance(format fileFormat) { r.step, r.format = r.step+1, format }
+func (r *conversion) advanceStep(format fileFormat) { r.step, r.format = r.step+1, format }
 
-// copyIn copies the input file into the work directory.
-func (r *conversion) copyIn(file string) (err error) {
+// copyInputFile copies the input file into the work directory.
+func (r *conversion) copyInputFile(file string) (err error) {
 	path, err := r.nextPath(r.format)
 	if err != nil {
 		return err
@@ -175,12 +175,12 @@ func (r *conversion) copyIn(file string) (err error) {
 		return err
 	}
 	_, err = io.Copy(out, in)
-	r.advance(r.format)
+	r.advanceStep(r.format)
 	return errors.Join(err, out.Close())
 }
 
 // intermediateFormats maps formats that this package cannot edit to the format they are converted to first.
-var intermediateFormats = map[fileFormat]fileFormat{doc: docx, rtf: docx, xls: xlsx, ods: xlsx, ppt: pptx}
+var intermediateFormats = map[fileFormat]fileFormat{formatDOC: docx, rtf: docx, xls: xlsx, ods: xlsx, ppt: pptx}
 
 // exportFilters maps formats to LibreOffice export filter names.
 var exportFilters = map[fileFormat]string{docx: "MS Word 2007 XML", xlsx: "Calc MS Excel 2007 XML", pptx: "Impress MS PowerPoint 2007 XML"}
@@ -201,11 +201,11 @@ func (r *conversion) toPDF(ctx context.Context) error {
 // prepare validates the file and fixes content that LibreOffice would silently change.
 func (r *conversion) prepare() error {
 	if r.format == xlsx {
-		if err := validateWorkbook(r.file()); err != nil {
+		if err := validateWorkbook(r.currentFilePath()); err != nil {
 			return document.Refuse(document.CodeBroken, "%v", err)
 		}
 	}
-	if r.format == docx && hasUnsupportedAltChunk(r.file()) {
+	if r.format == docx && hasUnsupportedAltChunk(r.currentFilePath()) {
 		return document.Refuse(document.CodeBroken, "some of its text is a page of HTML")
 	}
 	edit := r.partEditors()
@@ -216,10 +216,10 @@ func (r *conversion) prepare() error {
 	if err != nil {
 		return err
 	}
-	if err := rewriteArchive(r.file(), path, r.withDateDetection(edit)); err != nil {
+	if err := rewriteArchive(r.currentFilePath(), path, r.withDateDetection(edit)); err != nil {
 		return document.Refuse(document.CodeBroken, "%v", err)
 	}
-	r.advance(r.format)
+	r.advanceStep(r.format)
 	return nil
 }
 
@@ -227,13 +227,13 @@ func (r *conversion) prepare() error {
 func (r *conversion) partEditors() func(part string) func([]byte) []byte {
 	switch r.format {
 	case docx:
-		return wordEditors(readWordStyles(r.file()), r.usedFonts)
+		return wordEditors(readWordStyles(r.currentFilePath()), r.usedFonts)
 	case xlsx:
 		return r.scanCellFonts().wrapEditors(editSheets(r.savedAt))
 	case pptx:
-		return editSlides(readSlideFonts(r.file()), r.usedFonts)
+		return editSlides(readSlideFonts(r.currentFilePath()), r.usedFonts)
 	case odt, odp:
-		return editODF(readODFStyles(r.file()), r.usedFonts)
+		return editODF(readODFStyles(r.currentFilePath()), r.usedFonts)
 	}
 	return nil
 }
@@ -245,7 +245,7 @@ func (r *conversion) convert(ctx context.Context, to fileFormat, filter string) 
 	if err != nil {
 		return err
 	}
-	args := []string{"--convert-to", filter, "--outdir", filepath.Dir(path), r.file()}
+	args := []string{"--convert-to", filter, "--outdir", filepath.Dir(path), r.currentFilePath()}
 	if r.format == html {
 		args = append([]string{"--infilter=HTML (StarWriter)"}, args...)
 	}
@@ -264,6 +264,6 @@ func (r *conversion) convert(ctx context.Context, to fileFormat, filter string) 
 		r.converter.log.Info("LibreOffice produced no output", "kind", r.format, "error", err, "output", output)
 		return document.Refuse(document.CodeBroken, "LibreOffice cannot read it")
 	}
-	r.advance(to)
+	r.advanceStep(to)
 	return nil
 }

@@ -76,23 +76,23 @@ func writeTempFile(t testing.TB, name string, data []byte) string {
 }
 
 const (
-	header   = `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>`
-	relation = `http://schemas.openxmlformats.org/officeDocument/2006/relationships`
-	core     = header + `<cp:coreProperties xmlns:cp="http://schemas.openxmlformats.org/package/2006/metadata/core-properties" xmlns:dcterms="http://purl.org/dc/terms/" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"><dcterms:modified xsi:type="dcterms:W3CDTF">2026-05-08T18:30:00Z</dcterms:modified></cp:coreProperties>`
-	coreType = `<Override PartName="/docProps/core.xml" ContentType="application/vnd.openxmlformats-package.core-properties+xml"/>`
-	coreRel  = `<Relationship Id="core" Type="http://schemas.openxmlformats.org/package/2006/relationships/metadata/core-properties" Target="docProps/core.xml"/>`
+	xmlHeader                  = `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>`
+	relationshipsNamespace     = `http://schemas.openxmlformats.org/officeDocument/2006/relationships`
+	corePropertiesXML          = xmlHeader + `<cp:coreProperties xmlns:cp="http://schemas.openxmlformats.org/package/2006/metadata/core-properties" xmlns:dcterms="http://purl.org/dc/terms/" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"><dcterms:modified xsi:type="dcterms:W3CDTF">2026-05-08T18:30:00Z</dcterms:modified></cp:coreProperties>`
+	corePropertiesContentType  = `<Override PartName="/docProps/core.xml" ContentType="application/vnd.openxmlformats-package.core-properties+xml"/>`
+	corePropertiesRelationship = `<Relationship Id="core" Type="http://schemas.openxmlformats.org/package/2006/relationships/metadata/core-properties" Target="docProps/core.xml"/>`
 )
 
-func rels(list ...string) string {
-	return header + `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">` + strings.Join(list, "") + `</Relationships>`
+func relationshipsXML(list ...string) string {
+	return xmlHeader + `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">` + strings.Join(list, "") + `</Relationships>`
 }
 
-func rel(id, relType, target string) string {
-	return `<Relationship Id="` + id + `" Type="` + relation + "/" + relType + `" Target="` + target + `"/>`
+func relationshipXML(id, relType, target string) string {
+	return `<Relationship Id="` + id + `" Type="` + relationshipsNamespace + "/" + relType + `" Target="` + target + `"/>`
 }
 
 func contentTypes(main, mainType string, more ...string) string {
-	return header + `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Default Extension="xml" ContentType="application/xml"/><Override PartName="/` +
+	return xmlHeader + `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/><Default Extension="xml" ContentType="application/xml"/><Override PartName="/` +
 		main + `" ContentType="application/vnd.openxmlformats-officedocument.` + mainType + `.main+xml"/>` + strings.Join(more, "") + `</Types>`
 }
 
@@ -100,19 +100,19 @@ func contentTypes(main, mainType string, more ...string) string {
 func writeDocx(t testing.TB, body string, links ...string) string {
 	t.Helper()
 	return writeArchive(t, "x.docx", map[string]string{
-		"[Content_Types].xml":          contentTypes("word/document.xml", "wordprocessingml.document", `<Override PartName="/word/settings.xml" ContentType="application/vnd.openxmlformats-officedocument.wordprocessingml.settings+xml"/>`, coreType),
-		"_rels/.rels":                  rels(rel("r1", "officeDocument", "word/document.xml"), coreRel),
-		"docProps/core.xml":            core,
-		"word/_rels/document.xml.rels": rels(append(links, rel("r1", "settings", "settings.xml"))...),
-		"word/settings.xml":            header + `<w:settings xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"/>`,
-		"word/document.xml": header + `<w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" xmlns:r="` + relation +
+		"[Content_Types].xml":          contentTypes("word/document.xml", "wordprocessingml.document", `<Override PartName="/word/settings.xml" ContentType="application/vnd.openxmlformats-officedocument.wordprocessingml.settings+xml"/>`, corePropertiesContentType),
+		"_rels/.rels":                  relationshipsXML(relationshipXML("r1", "officeDocument", "word/document.xml"), corePropertiesRelationship),
+		"docProps/core.xml":            corePropertiesXML,
+		"word/_rels/document.xml.rels": relationshipsXML(append(links, relationshipXML("r1", "settings", "settings.xml"))...),
+		"word/settings.xml":            xmlHeader + `<w:settings xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"/>`,
+		"word/document.xml": xmlHeader + `<w:document xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" xmlns:r="` + relationshipsNamespace +
 			`"><w:body>` + body + `</w:body></w:document>`,
 	})
 }
 
 func paragraph(runs string) string { return "<w:p>" + runs + "</w:p>" }
 
-func plainRun(text string) string {
+func plainTextRunXML(text string) string {
 	return `<w:r><w:rPr><w:rFonts w:ascii="Times New Roman" w:hAnsi="Times New Roman"/></w:rPr><w:t xml:space="preserve">` + text + `</w:t></w:r>`
 }
 
@@ -132,7 +132,7 @@ func TestVietnameseInCommonOfficeFonts(t *testing.T) {
 	c := newTestConverter(t)
 	var body string
 	for _, font := range []string{"Times New Roman", "Arial", "Calibri", "Cambria"} {
-		body += paragraph(strings.ReplaceAll(plainRun("Ủy ban nhân dân phường"), "Times New Roman", font))
+		body += paragraph(strings.ReplaceAll(plainTextRunXML("Ủy ban nhân dân phường"), "Times New Roman", font))
 	}
 	err := c.Convert(t.Context(), writeDocx(t, body), func(pdf string, _ []string) error {
 		out, err := exec.CommandContext(t.Context(), "pdffonts", pdf).Output()
@@ -150,7 +150,7 @@ func TestVietnameseInCommonOfficeFonts(t *testing.T) {
 
 func complexField(instruction, result string) string {
 	mark := func(format string) string { return `<w:r><w:fldChar w:fldCharType="` + format + `"/></w:r>` }
-	return mark("begin") + `<w:r><w:instrText xml:space="preserve"> ` + instruction + ` </w:instrText></w:r>` + mark("separate") + plainRun(result) + mark("end")
+	return mark("begin") + `<w:r><w:instrText xml:space="preserve"> ` + instruction + ` </w:instrText></w:r>` + mark("separate") + plainTextRunXML(result) + mark("end")
 }
 
 // convertToText converts a file and returns its text and page count.
@@ -184,17 +184,17 @@ func assertText(t testing.TB, text string, want []string, unwanted ...string) {
 	}
 }
 
-// An official document keeps its date, whenever it is uploaded.
+// A date field in an official document keeps its stored date, regardless of the day of the upload.
 func TestWordFieldsKeepStoredText(t *testing.T) {
 	c := newTestConverter(t)
 	text, _ := convertToText(t, c, writeDocx(t,
-		paragraph(plainRun("Hà Nội, ")+complexField(`DATE \@ "d/M/yyyy"`, "ngày 9 tháng 5 năm 2026"))+
-			paragraph(plainRun("Ký: ")+`<w:fldSimple w:instr=" TIME \@ &quot;HH:mm&quot; ">`+plainRun("07:45")+`</w:fldSimple>`)+
-			paragraph(plainRun("Tổng số trang: ")+complexField("NUMPAGES", "17"))+
-			paragraph(plainRun("Tệp: ")+complexField("FILENAME", "Tờ trình 12.docx"))+
-			paragraph(plainRun("In ngày ")+complexField(`PRINTDATE \@ "d/M/yyyy"`, "8/5/2026"))+
-			paragraph(plainRun("Trang ")+complexField("PAGE", "9"))+
-			paragraph(`<w:del w:id="1" w:author="A"><w:r><w:delText>đoạn đã xóa</w:delText></w:r></w:del><w:ins w:id="2" w:author="A">`+plainRun("đoạn mới thêm")+`</w:ins>`)))
+		paragraph(plainTextRunXML("Hà Nội, ")+complexField(`DATE \@ "d/M/yyyy"`, "ngày 9 tháng 5 năm 2026"))+
+			paragraph(plainTextRunXML("Ký: ")+`<w:fldSimple w:instr=" TIME \@ &quot;HH:mm&quot; ">`+plainTextRunXML("07:45")+`</w:fldSimple>`)+
+			paragraph(plainTextRunXML("Tổng số trang: ")+complexField("NUMPAGES", "17"))+
+			paragraph(plainTextRunXML("Tệp: ")+complexField("FILENAME", "Tờ trình 12.docx"))+
+			paragraph(plainTextRunXML("In ngày ")+complexField(`PRINTDATE \@ "d/M/yyyy"`, "8/5/2026"))+
+			paragraph(plainTextRunXML("Trang ")+complexField("PAGE", "9"))+
+			paragraph(`<w:del w:id="1" w:author="A"><w:r><w:delText>đoạn đã xóa</w:delText></w:r></w:del><w:ins w:id="2" w:author="A">`+plainTextRunXML("đoạn mới thêm")+`</w:ins>`)))
 	assertText(t, text, []string{"ngày 9 tháng 5 năm 2026", "07:45", "trang: 17", "Tờ trình 12.docx", "In ngày 8/5/2026", "Trang 1", "đoạn mới thêm"}, "đoạn đã xóa")
 }
 
@@ -205,13 +205,13 @@ func TestEmptyDateFieldShowsSaveDate(t *testing.T) {
 	assertText(t, text, []string{"09/05/2026"}) // 18:30 UTC is the next day in Vietnam
 }
 
-// Conversion is deterministic, so that a new upload repairs a damaged document.
+// The same input gives the same PDF, so a second upload can replace a damaged stored copy.
 func TestConversionIsDeterministic(t *testing.T) {
 	c := newTestConverter(t)
-	from := writeDocx(t, paragraph(plainRun("Tờ trình")))
+	from := writeDocx(t, paragraph(plainTextRunXML("Tờ trình")))
 	var outputs [2][]byte
 	for i := range outputs {
-		if i == 1 && len(c.sandbox.bwrap) > 0 { // also with a pre-warmed process
+		if i == 1 && len(c.sandbox.bwrapPrefix) > 0 { // also with a pre-warmed process
 			c.prewarmer.closed = false
 			t.Cleanup(c.Close)
 			c.prewarmer.start()
@@ -236,11 +236,11 @@ func TestLinkedResourcesAreNotLoaded(t *testing.T) {
 	var requests atomic.Int32
 	s := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { requests.Add(1) }))
 	t.Cleanup(s.Close)
-	link := `<Relationship Id="r9" Type="` + relation + `/image" Target="` + s.URL + `/x.png" TargetMode="External"/>`
+	link := `<Relationship Id="r9" Type="` + relationshipsNamespace + `/image" Target="` + s.URL + `/x.png" TargetMode="External"/>`
 	body := paragraph(`<w:r><w:pict><v:shape xmlns:v="urn:schemas-microsoft-com:vml" style="width:50pt;height:50pt"><v:imagedata r:link="r9"/></v:shape></w:pict></w:r>`) +
-		paragraph(plainRun("Nội dung"))
+		paragraph(plainTextRunXML("Nội dung"))
 	for _, bwrap := range availableSandboxes(c) { // also without a sandbox
-		c.sandbox.bwrap = bwrap
+		c.sandbox.bwrapPrefix = bwrap
 		text, _ := convertToText(t, c, writeDocx(t, body, link))
 		assertText(t, text, []string{"Nội dung"})
 	}
@@ -253,20 +253,20 @@ func TestLinkedResourcesAreNotLoaded(t *testing.T) {
 func writeXlsx(t testing.TB, rows string) string {
 	t.Helper()
 	sheet := func(rows string) string {
-		return header + `<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><cols><col min="2" max="2" width="12"/></cols><sheetData>` + rows +
+		return xmlHeader + `<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><cols><col min="2" max="2" width="12"/></cols><sheetData>` + rows +
 			`</sheetData><pageMargins left="0.7" right="0.7" top="0.75" bottom="0.75" header="0.3" footer="0.3"/><headerFooter><oddHeader>Ngày in &amp;D</oddHeader></headerFooter></worksheet>`
 	}
 	override := func(name, format string) string {
 		return `<Override PartName="/xl/` + name + `" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.` + format + `+xml"/>`
 	}
 	return writeArchive(t, "x.xlsx", map[string]string{
-		"[Content_Types].xml":        contentTypes("xl/workbook.xml", "spreadsheetml.sheet", override("worksheets/sheet1.xml", "worksheet"), override("worksheets/sheet2.xml", "worksheet"), override("styles.xml", "styles"), coreType),
-		"_rels/.rels":                rels(rel("r1", "officeDocument", "xl/workbook.xml"), coreRel),
-		"docProps/core.xml":          core,
-		"xl/_rels/workbook.xml.rels": rels(rel("r1", "worksheet", "worksheets/sheet1.xml"), rel("r2", "worksheet", "worksheets/sheet2.xml"), rel("r3", "styles", "styles.xml")),
-		"xl/workbook.xml": header + `<workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="` + relation +
+		"[Content_Types].xml":        contentTypes("xl/workbook.xml", "spreadsheetml.sheet", override("worksheets/sheet1.xml", "worksheet"), override("worksheets/sheet2.xml", "worksheet"), override("styles.xml", "styles"), corePropertiesContentType),
+		"_rels/.rels":                relationshipsXML(relationshipXML("r1", "officeDocument", "xl/workbook.xml"), corePropertiesRelationship),
+		"docProps/core.xml":          corePropertiesXML,
+		"xl/_rels/workbook.xml.rels": relationshipsXML(relationshipXML("r1", "worksheet", "worksheets/sheet1.xml"), relationshipXML("r2", "worksheet", "worksheets/sheet2.xml"), relationshipXML("r3", "styles", "styles.xml")),
+		"xl/workbook.xml": xmlHeader + `<workbook xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main" xmlns:r="` + relationshipsNamespace +
 			`"><sheets><sheet name="Dự toán" sheetId="1" r:id="r1"/><sheet name="Nháp" sheetId="2" state="hidden" r:id="r2"/></sheets></workbook>`,
-		"xl/styles.xml":            header + `<styleSheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><fonts count="1"><font/></fonts><fills count="1"><fill/></fills><borders count="1"><border/></borders><cellStyleXfs count="1"><xf/></cellStyleXfs><cellXfs count="3"><xf/><xf numFmtId="4" applyNumberFormat="1"/><xf numFmtId="14" applyNumberFormat="1"/></cellXfs></styleSheet>`,
+		"xl/styles.xml":            xmlHeader + `<styleSheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><fonts count="1"><font/></fonts><fills count="1"><fill/></fills><borders count="1"><border/></borders><cellStyleXfs count="1"><xf/></cellStyleXfs><cellXfs count="3"><xf/><xf numFmtId="4" applyNumberFormat="1"/><xf numFmtId="14" applyNumberFormat="1"/></cellXfs></styleSheet>`,
 		"xl/worksheets/sheet1.xml": sheet(rows),
 		"xl/worksheets/sheet2.xml": sheet(`<row r="1"><c r="A1" t="inlineStr"><is><t>số nháp</t></is></c></row>`),
 	})
@@ -319,7 +319,7 @@ func TestHTMLAndRTFNamedDoc(t *testing.T) {
 }
 
 func TestUnconvertibleFilesAreRefused(t *testing.T) {
-	ok := writeDocx(t, paragraph(plainRun("x")))
+	ok := writeDocx(t, paragraph(plainTextRunXML("x")))
 	data, err := os.ReadFile(ok) //nolint:gosec // test file
 	if err != nil {
 		t.Fatal(err)
@@ -330,7 +330,7 @@ func TestUnconvertibleFilesAreRefused(t *testing.T) {
 	if err := excelize.NewFile().SaveAs(secret, excelize.Options{Password: "1"}); err != nil {
 		t.Fatal(err)
 	}
-	page := writeDocx(t, paragraph(plainRun("x"))+`<w:altChunk r:id="r9"/>`, rel("r9", "aFChunk", "page.mht"))
+	page := writeDocx(t, paragraph(plainTextRunXML("x"))+`<w:altChunk r:id="r9"/>`, relationshipXML("r9", "aFChunk", "page.mht"))
 	c := newTestConverter(t)
 	for name, want := range map[string]struct {
 		file string
@@ -366,7 +366,7 @@ func expectNoPDF(t *testing.T) func(string, []string) error {
 func TestCancelLeavesNoProcess(t *testing.T) {
 	c := newTestConverter(t)
 	for _, bwrap := range availableSandboxes(c) {
-		c.sandbox.bwrap = bwrap
+		c.sandbox.bwrapPrefix = bwrap
 		find := func(pattern string) string {
 			out, _ := exec.CommandContext(t.Context(), "pgrep", "-f", pattern).Output() // fails if nothing matches
 			return string(out)
@@ -379,7 +379,7 @@ func TestCancelLeavesNoProcess(t *testing.T) {
 			}
 			cancel()
 		}()
-		err := c.Convert(ctx, writeDocx(t, strings.Repeat(paragraph(plainRun("Nội dung")), 2000)), expectNoPDF(t))
+		err := c.Convert(ctx, writeDocx(t, strings.Repeat(paragraph(plainTextRunXML("Nội dung")), 2000)), expectNoPDF(t))
 		cancel()
 		if !errors.Is(err, context.Canceled) {
 			t.Fatalf("want the process to be killed, got: %v", err)

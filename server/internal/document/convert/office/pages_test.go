@@ -25,8 +25,8 @@ type officeSample struct {
 	unwantedTexts []string
 }
 
-// convertBatch runs one step for many files in a single LibreOffice process, because startup dominates the time. All
-// other steps are the normal ones.
+// convertBatch runs one conversion step for many files in a single LibreOffice process, because starting LibreOffice
+// takes most of the time. The other steps run as in production.
 func convertBatch(t *testing.T, c *Converter, to fileFormat, filter string, runs []*conversion, at time.Time) {
 	t.Helper()
 	if len(runs) == 0 {
@@ -39,14 +39,14 @@ func convertBatch(t *testing.T, c *Converter, to fileFormat, filter string, runs
 	args := []string{"--convert-to", filter, "--outdir", filepath.Join(dir, "out")}
 	for n, r := range runs {
 		from := filepath.Join(dir, fmt.Sprintf("%02d.%s", n, r.format))
-		if err := os.Rename(r.file(), from); err != nil {
+		if err := os.Rename(r.currentFilePath(), from); err != nil {
 			t.Fatal(err)
 		}
 		args = append(args, from)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), runTimeout)
 	defer cancel()
-	cmd, err := c.sandbox.command(ctx, c.libreOfficePath, dir, c.sandbox.bwrap, at, args)
+	cmd, err := c.sandbox.buildLibreOfficeCommand(ctx, c.libreOfficePath, dir, c.sandbox.bwrapPrefix, at, args)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,12 +59,12 @@ func convertBatch(t *testing.T, c *Converter, to fileFormat, filter string, runs
 		if renameErr != nil {
 			t.Fatalf("%v, %v: %s", renameErr, err, output)
 		}
-		r.advance(to)
+		r.advanceStep(to)
 	}
 }
 
-// sampleSaveTime is the last save time of the samples, which date fields must show. The sources say 18:30 UTC;
-// LibreOffice writes it in its own zone.
+// sampleSaveTime is the last save time of the samples, which date fields must show. The sample files say 18:30 UTC, but
+// LibreOffice writes that time in its own time zone.
 var sampleSaveTime = time.Date(2026, 5, 8, 18, 30, 0, 0, vietnamZone)
 
 func TestFilesFromDifferentProducers(t *testing.T) {
@@ -78,11 +78,11 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 	saved := map[fileFormat][]*conversion{}
 	for n, s := range samples {
 		format, err := detectFormat(s.file)
-		if err != nil || format == unknown {
+		if err != nil || format == formatUnknown {
 			t.Fatalf("%s: %q, %v", s.name, format, err)
 		}
 		runs[n] = &conversion{converter: c, dir: filepath.Join(c.dir, fmt.Sprintf("run-%d", n)), format: format, usedFonts: map[string]bool{}}
-		if err := runs[n].copyIn(s.file); err != nil {
+		if err := runs[n].copyInputFile(s.file); err != nil {
 			t.Fatal(err)
 		}
 		if s.saveAs != "" {
@@ -92,14 +92,14 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 	for to, batch := range saved {
 		convertBatch(t, c, to, string(to), batch, sampleSaveTime)
 	}
-	checkPasswordDetection(t, runs[slices.IndexFunc(samples, func(s officeSample) bool { return s.saveAs == doc })].file())
+	checkPasswordDetection(t, runs[slices.IndexFunc(samples, func(s officeSample) bool { return s.saveAs == formatDOC })].currentFilePath())
 	old := map[fileFormat][]*conversion{}
 	for n, r := range runs {
-		if format, err := detectFormat(r.file()); err != nil || format != r.format {
+		if format, err := detectFormat(r.currentFilePath()); err != nil || format != r.format {
 			t.Errorf("%s: format = %q, error = %v", samples[n].name, format, err)
 		}
-		r.savedAt = lastSaveTime(r.file(), r.format)
-		if old := []fileFormat{doc, xls, ppt}; slices.Contains(old, r.format) && !r.savedAt.Equal(sampleSaveTime) {
+		r.savedAt = lastSaveTime(r.currentFilePath(), r.format)
+		if old := []fileFormat{formatDOC, xls, ppt}; slices.Contains(old, r.format) && !r.savedAt.Equal(sampleSaveTime) {
 			t.Errorf("%s was saved at %v", samples[n].name, r.savedAt)
 		}
 		if to, is := intermediateFormats[r.format]; is {
@@ -117,7 +117,7 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 	convertBatch(t, c, "pdf", "pdf", runs, time.Time{})
 	for n, s := range samples {
 		t.Run(s.name, func(t *testing.T) {
-			data, err := exec.CommandContext(t.Context(), "pdftotext", "-layout", runs[n].file(), "-").Output()
+			data, err := exec.CommandContext(t.Context(), "pdftotext", "-layout", runs[n].currentFilePath(), "-").Output()
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -145,7 +145,7 @@ func checkPasswordDetection(t *testing.T, from string) {
 		t.Fatal(at, err)
 	}
 	data[at+11] |= 1
-	if format, err := detectFormat(writeTempFile(t, "x.doc", data)); format != encrypted || err != nil {
+	if format, err := detectFormat(writeTempFile(t, "x.doc", data)); format != formatEncrypted || err != nil {
 		t.Errorf("a document with a password is %q: %v", format, err)
 	}
 }

@@ -18,8 +18,8 @@ import (
 
 // fakeImageConverter replaces the PDF worker pool.
 type fakeImageConverter struct {
-	files []string
-	last  []byte
+	files     []string
+	lastInput []byte
 }
 
 func (a *fakeImageConverter) FromImage(_ context.Context, file, out string) error {
@@ -28,7 +28,7 @@ func (a *fakeImageConverter) FromImage(_ context.Context, file, out string) erro
 	if err != nil {
 		return err
 	}
-	a.last = data
+	a.lastInput = data
 	return os.WriteFile(out, []byte("%PDF-"), 0o600)
 }
 
@@ -69,11 +69,11 @@ func TestHEICIsRotatedExactlyOnce(t *testing.T) {
 	c.libreOfficePath = "" // it needs no LibreOffice
 	from := writeTempFile(t, "IMG_0001.HEIC", portraitHEIC)
 	for _, bwrap := range availableSandboxes(c) {
-		c.sandbox.bwrap = bwrap
+		c.sandbox.bwrapPrefix = bwrap
 		if err := c.Convert(t.Context(), from, func(string, []string) error { return nil }); err != nil {
 			t.Fatal(err)
 		}
-		seen, err := jpeg.Decode(bytes.NewReader(a.last))
+		seen, err := jpeg.Decode(bytes.NewReader(a.lastInput))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -82,7 +82,7 @@ func TestHEICIsRotatedExactlyOnce(t *testing.T) {
 		if size := seen.Bounds().Size(); size.X != 300 || size.Y != 400 || green > 0x4000 || white < 0xc000 {
 			t.Errorf("%v, red on the right: %v, on the left: %v", size, green < 0x4000, white < 0x4000)
 		}
-		if bytes.Contains(a.last, []byte("Exif")) {
+		if bytes.Contains(a.lastInput, []byte("Exif")) {
 			t.Error("the page would be rotated twice")
 		}
 	}

@@ -24,21 +24,21 @@ type warmProcess struct {
 	exited    chan struct{}
 }
 
-// prewarmer keeps one LibreOffice process ready while files keep arriving, because startup takes most of the time for
-// a short document.
+// prewarmer keeps one idle LibreOffice process running while uploads continue. For a short document, starting
+// LibreOffice takes longer than converting.
 type prewarmer struct {
 	converter *Converter
 
-	mu      sync.Mutex
-	waiting *warmProcess
-	closed  bool
+	mu          sync.Mutex
+	idleProcess *warmProcess
+	closed      bool
 }
 
 // warmIdleTimeout is how long an unused process is kept. It uses 140 MB.
 const warmIdleTimeout = 5 * time.Minute
 
-// LibreOffice accepts command lines from later instances with the same profile through a socket in its /tmp (see its
-// desktop/source/app/officeipcthread.cxx).
+// A running LibreOffice listens on a socket in its /tmp. There it accepts the command lines of later instances that use
+// the same profile (see desktop/source/app/officeipcthread.cxx in LibreOffice).
 const (
 	socketPrefix      = "OSL_PIPE_"
 	ipcSendArguments  = "InternalIPC::SendArguments\x00"
@@ -52,7 +52,7 @@ const (
 func (s *prewarmer) start() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.closed || s.waiting != nil || len(s.converter.sandbox.bwrap) == 0 {
+	if s.closed || s.idleProcess != nil || len(s.converter.sandbox.bwrapPrefix) == 0 {
 		return
 	}
 	dir, err := os.MkdirTemp(s.converter.dir, "run-")
@@ -61,13 +61,13 @@ func (s *prewarmer) start() {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	w := &warmProcess{dir: dir, startedAt: time.Now(), idleTimer: time.AfterFunc(warmIdleTimeout, cancel), cancel: cancel, exited: make(chan struct{})}
-	bwrap, tmpDir := slices.Clone(s.converter.sandbox.bwrap), filepath.Join(dir, "tmp")
+	bwrap, tmpDir := slices.Clone(s.converter.sandbox.bwrapPrefix), filepath.Join(dir, "tmp")
 	at := slices.Index(bwrap, "--tmpfs") // replace the tmpfs with a directory that the server can see
 	bwrap = slices.Replace(bwrap, at, at+2, "--bind", tmpDir, "/tmp")
 	err = os.Mkdir(tmpDir, 0o700)
 	var cmd *exec.Cmd
 	if err == nil {
-		cmd, err = s.converter.sandbox.command(ctx, s.converter.libreOfficePath, dir, bwrap, time.Time{}, nil)
+		cmd, err = s.converter.sandbox.buildLibreOfficeCommand(ctx, s.converter.libreOfficePath, dir, bwrap, time.Time{}, nil)
 	}
 	if err == nil {
 		cmd.Stdout = io.Discard // uses a pipe, so Wait waits for all child processes, not only bubblewrap
@@ -78,31 +78,31 @@ func (s *prewarmer) start() {
 		_ = os.RemoveAll(dir) // the next startup removes leftovers
 		return
 	}
-	s.waiting = w
-	go s.reap(w, cmd)
+	s.idleProcess = w
+	go s.waitAndCleanUp(w, cmd)
 }
 
-// reap waits for the process to exit and cleans up after it.
-func (s *prewarmer) reap(w *warmProcess, cmd *exec.Cmd) {
+// waitAndCleanUp waits for the process to exit and cleans up after it.
+func (s *prewarmer) waitAndCleanUp(w *warmProcess, cmd *exec.Cmd) {
 	_ = cmd.Wait()          // the process is killed anyway
 	_ = os.RemoveAll(w.dir) // the next startup removes leftovers
 	s.mu.Lock()
-	if s.waiting == w {
-		s.waiting = nil
+	if s.idleProcess == w {
+		s.idleProcess = nil
 	}
 	s.mu.Unlock()
 	close(w.exited)
 }
 
-// take removes and returns the waiting process, or nil if none is ready.
-func (s *prewarmer) take() *warmProcess {
+// takeIdleProcess removes and returns the waiting process, or nil if none is ready.
+func (s *prewarmer) takeIdleProcess() *warmProcess {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	w := s.waiting
+	w := s.idleProcess
 	if w == nil || time.Since(w.startedAt) < minStartupTime || w.socketName() == "" || !w.idleTimer.Stop() {
 		return nil
 	}
-	s.waiting = nil
+	s.idleProcess = nil
 	return w
 }
 
@@ -181,7 +181,7 @@ func (w *warmProcess) kill() {
 func (c *Converter) Close() {
 	c.prewarmer.mu.Lock()
 	c.prewarmer.closed = true
-	w := c.prewarmer.waiting
+	w := c.prewarmer.idleProcess
 	c.prewarmer.mu.Unlock()
 	if w != nil {
 		w.kill()

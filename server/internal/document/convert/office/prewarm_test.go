@@ -15,8 +15,8 @@ import (
 	"phonghop/test/prereq"
 )
 
-// workbook returns a workbook written by a library, like the exports of other programs.
-func workbook(t *testing.T) string {
+// writeSampleWorkbook returns a workbook written by a library, like the exports of other programs.
+func writeSampleWorkbook(t *testing.T) string {
 	t.Helper()
 	f := excelize.NewFile()
 	for n := range 30 {
@@ -39,7 +39,7 @@ func workbook(t *testing.T) string {
 func (c *Converter) waitForWarmProcess(t testing.TB) {
 	t.Helper()
 	c.prewarmer.mu.Lock()
-	w := c.prewarmer.waiting
+	w := c.prewarmer.idleProcess
 	c.prewarmer.mu.Unlock()
 	for until := time.Now().Add(time.Minute); w != nil && time.Now().Before(until); time.Sleep(50 * time.Millisecond) {
 		if time.Since(w.startedAt) < minStartupTime || w.socketName() == "" {
@@ -56,22 +56,22 @@ func (c *Converter) waitForWarmProcess(t testing.TB) {
 // A pre-warmed process gives the same result. It is not used for a file that needs the save date.
 func TestWarmProcessConvertsNextFile(t *testing.T) {
 	c := newTestConverter(t)
-	if len(c.sandbox.bwrap) == 0 {
+	if len(c.sandbox.bwrapPrefix) == 0 {
 		prereq.Check(t, errors.New("bubblewrap cannot create a sandbox on this system"))
 	}
 	c.prewarmer.closed = false
 	t.Cleanup(c.Close)
 	c.prewarmer.start()
 	c.waitForWarmProcess(t)
-	first := c.prewarmer.waiting.dir
-	if text, _ := convertToText(t, c, writeDocx(t, paragraph(`<w:fldSimple w:instr=" DATE \@ &quot;dd/MM/yyyy&quot; "/>`))); c.sandbox.faketime != "" {
+	first := c.prewarmer.idleProcess.dir
+	if text, _ := convertToText(t, c, writeDocx(t, paragraph(`<w:fldSimple w:instr=" DATE \@ &quot;dd/MM/yyyy&quot; "/>`))); c.sandbox.faketimePath != "" {
 		assertText(t, text, []string{"09/05/2026"})
 	}
-	if c.prewarmer.waiting == nil || c.prewarmer.waiting.dir != first {
+	if c.prewarmer.idleProcess == nil || c.prewarmer.idleProcess.dir != first {
 		t.Error("a conversion with a date used the prewarmed process that has none")
 	}
 	c.libreOfficePath = "/nowhere" // no new process can start
-	text, _ := convertToText(t, c, writeDocx(t, paragraph(plainRun("Tờ trình"))))
+	text, _ := convertToText(t, c, writeDocx(t, paragraph(plainTextRunXML("Tờ trình"))))
 	assertText(t, text, []string{"Tờ trình"})
 	if _, err := os.Stat(first); !os.IsNotExist(err) {
 		t.Error("the process got no request or is still running")
@@ -86,7 +86,7 @@ func TestWarmProcessConvertsNextFile(t *testing.T) {
 // with (x-second) a pre-warmed process.
 func BenchmarkConvertWord(b *testing.B) {
 	c := newTestConverter(b)
-	page := strings.Repeat(paragraph(plainRun("Căn cứ Luật Tổ chức chính quyền địa phương, Ủy ban nhân dân trình Hội đồng nhân dân xem xét, quyết định.")), 18)
+	page := strings.Repeat(paragraph(plainTextRunXML("Căn cứ Luật Tổ chức chính quyền địa phương, Ủy ban nhân dân trình Hội đồng nhân dân xem xét, quyết định.")), 18)
 	from := writeDocx(b, page+strings.Repeat(paragraph(`<w:r><w:br w:type="page"/></w:r>`)+page, 9))
 	timed := func(f func() error) time.Duration {
 		begun := time.Now()
@@ -102,7 +102,7 @@ func BenchmarkConvertWord(b *testing.B) {
 			return exec.CommandContext(b.Context(), c.libreOfficePath, "-env:UserInstallation=file://"+b.TempDir(), "--headless", "--convert-to", "pdf", "--outdir", b.TempDir(), from).Run() //nolint:gosec // LibreOffice
 		})
 		first += timed(ours)
-		if len(c.sandbox.bwrap) > 0 {
+		if len(c.sandbox.bwrapPrefix) > 0 {
 			c.prewarmer.closed = false
 			c.prewarmer.start()
 			c.waitForWarmProcess(b)

@@ -7,13 +7,13 @@ import (
 	"syscall"
 )
 
-// watchdogScript runs a command next to a shell that kills the process group when the pipe from the server closes.
-// bubblewrap's --die-with-parent is not enough: it misses a server that dies first, and without a PID namespace it
-// kills only LibreOffice's launcher.
+// watchdogScript runs a command and a background shell. The shell kills the process group when the pipe from the server
+// closes. bubblewrap's --die-with-parent is not enough: it has no effect if the server dies before bubblewrap starts,
+// and without a PID namespace it kills only LibreOffice's launcher.
 const watchdogScript = `exec 3<&0; { read _ <&3; kill -9 0; } >/dev/null 2>&1 & exec "$@" </dev/null 3<&-`
 
-// useProcessGroup makes all processes of cmd exit together, and with the server. Killing only LibreOffice's launcher
-// would leave the main process running.
+// useProcessGroup makes all processes of cmd exit when cmd is killed or the server exits. Killing only LibreOffice's
+// launcher would leave the main process running.
 func useProcessGroup(cmd *exec.Cmd) error {
 	cmd.Path, cmd.Args = "/bin/sh", append([]string{"/bin/sh", "-c", watchdogScript, "sh"}, cmd.Args...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}

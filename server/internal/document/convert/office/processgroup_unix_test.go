@@ -16,7 +16,7 @@ import (
 // No child process outlives a killed server, whether the sandbox is fully running or only starting.
 func TestNothingOutlivesTheServer(t *testing.T) {
 	if command := os.Getenv("PHONGHOP_TEST_COMMAND"); command != "" { // child process acting as the server
-		cmd, err := sandbox{dir: t.TempDir()}.process(t.Context(), ".", strings.Split(command, "\n"))
+		cmd, err := sandbox{dir: t.TempDir()}.buildCommand(t.Context(), ".", strings.Split(command, "\n"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -50,8 +50,8 @@ func TestNothingOutlivesTheServer(t *testing.T) {
 	}
 }
 
-// killServer starts a server that runs command, kills the server at the first output and opens the gate. It reports
-// whether any process survived.
+// killServer starts a server that runs command. At the first output, it kills the server and then unblocks the command
+// through gate. It reports whether any process survived.
 func killServer(t *testing.T, command []string, gate *os.File) (survived bool) {
 	t.Helper()
 	output, stderr, err := os.Pipe()

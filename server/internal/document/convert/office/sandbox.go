@@ -35,27 +35,27 @@ func findLibreOffice() string {
 
 // sandbox holds the command prefixes that confine LibreOffice and libheif.
 type sandbox struct {
-	bwrap    []string // bubblewrap command prefix; nil if unavailable
-	prlimit  []string // resource limit command prefix; nil if unavailable
-	faketime string   // path; empty if not installed
-	dir      string
+	bwrapPrefix   []string // bubblewrap command prefix; nil if unavailable
+	prlimitPrefix []string // resource limit command prefix; nil if unavailable
+	faketimePath  string   // path; empty if not installed
+	dir           string
 }
 
-// addressSpaceLimit is in bytes. LibreOffice reserves about 2 GB for any file.
+// addressSpaceLimit is the virtual memory limit of LibreOffice, in bytes. LibreOffice reserves about 2 GB for any file.
 const addressSpaceLimit = "8589934592"
 
 // newSandbox detects the isolation that this system supports.
 func newSandbox(dir string, log *slog.Logger) sandbox {
 	c := sandbox{dir: dir}
 	if path, err := exec.LookPath("faketime"); err == nil {
-		c.faketime = path
+		c.faketimePath = path
 	}
 	if path, err := exec.LookPath("prlimit"); err == nil {
-		c.prlimit = []string{path, "--as=" + addressSpaceLimit, "--core=0", "--fsize=1073741824"}
+		c.prlimitPrefix = []string{path, "--as=" + addressSpaceLimit, "--core=0", "--fsize=1073741824"}
 	}
 	for _, isolation := range isolationLevels {
 		if bwrap := bwrapCommand(dir, isolation); canSandbox(bwrap) {
-			c.bwrap = bwrap
+			c.bwrapPrefix = bwrap
 			return c
 		}
 	}
@@ -98,13 +98,13 @@ func (c sandbox) run(ctx context.Context, r *conversion, args []string) (output 
 	ctx, cancel := context.WithTimeoutCause(ctx, runTimeout, errTimeout)
 	defer cancel()
 	if !r.usesCurrentDate {
-		if s := r.converter.prewarmer.take(); s != nil {
+		if s := r.converter.prewarmer.takeIdleProcess(); s != nil {
 			defer s.kill()
 			r.usedWarmProcess = true
 			return "", s.execute(ctx, args)
 		}
 	}
-	cmd, err := c.command(ctx, r.converter.libreOfficePath, r.dir, c.bwrap, r.savedAt, args)
+	cmd, err := c.buildLibreOfficeCommand(ctx, r.converter.libreOfficePath, r.dir, c.bwrapPrefix, r.savedAt, args)
 	if err != nil {
 		return "", err
 	}
@@ -117,9 +117,9 @@ func (c sandbox) run(ctx context.Context, r *conversion, args []string) (output 
 	return strings.TrimSpace(out.String()), err
 }
 
-// command builds a sandboxed LibreOffice command with a fresh profile in dir. If savedAt is not zero, LibreOffice sees
-// it as the current time.
-func (c sandbox) command(ctx context.Context, program, dir string, bwrap []string, savedAt time.Time, args []string) (*exec.Cmd, error) {
+// buildLibreOfficeCommand builds a sandboxed LibreOffice command with a fresh profile in dir. If savedAt is not zero,
+// LibreOffice sees it as the current time.
+func (c sandbox) buildLibreOfficeCommand(ctx context.Context, program, dir string, bwrap []string, savedAt time.Time, args []string) (*exec.Cmd, error) {
 	profile := filepath.Join(dir, "profile")
 	if err := os.RemoveAll(profile); err != nil {
 		return nil, err
@@ -127,17 +127,17 @@ func (c sandbox) command(ctx context.Context, program, dir string, bwrap []strin
 	if err := os.CopyFS(profile, os.DirFS(filepath.Join(c.dir, "profile"))); err != nil {
 		return nil, err
 	}
-	command := append(append([]string{}, bwrap...), c.prlimit...)
-	if c.faketime != "" && !savedAt.IsZero() {
-		command = append(command, c.faketime, "-f", savedAt.In(vietnamZone).Format("@2006-01-02 15:04:05"))
+	command := append(append([]string{}, bwrap...), c.prlimitPrefix...)
+	if c.faketimePath != "" && !savedAt.IsZero() {
+		command = append(command, c.faketimePath, "-f", savedAt.In(vietnamZone).Format("@2006-01-02 15:04:05"))
 	}
 	command = append(command, program, "-env:UserInstallation="+fileURL(profile), "--headless", "--norestore", "--nologo", "--nolockcheck")
 	command = append(command, args...)
-	return c.process(ctx, dir, command)
+	return c.buildCommand(ctx, dir, command)
 }
 
-// process builds a command that runs in dir and is killed when ctx is done or the server exits.
-func (c sandbox) process(ctx context.Context, dir string, command []string) (*exec.Cmd, error) {
+// buildCommand builds a command that runs in dir and is killed when ctx is done or the server exits.
+func (c sandbox) buildCommand(ctx context.Context, dir string, command []string) (*exec.Cmd, error) {
 	cmd := exec.CommandContext(ctx, command[0], command[1:]...) //nolint:gosec // system programs and file names chosen by this package
 	cmd.Dir, cmd.Env = dir, c.environment(dir)
 	cmd.WaitDelay = 5 * time.Second

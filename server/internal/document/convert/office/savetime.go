@@ -25,7 +25,7 @@ func lastSaveTime(file string, format fileFormat) time.Time {
 		}
 		data, _ := readPart(&z.Reader, name)
 		return saveTimeFromXML(data)
-	case doc, xls, ppt:
+	case formatDOC, xls, ppt:
 		return saveTimeFromSummary(file)
 	}
 	return time.Time{}

@@ -18,7 +18,7 @@ func editSheets(savedAt time.Time) func(name string) func([]byte) []byte {
 			return nil
 		}
 		return func(data []byte) []byte {
-			s := &sheetEditor{xmlEditor: xmlEditor{data: data}, saved: savedAt}
+			s := &sheetEditor{xmlEditor: xmlEditor{data: data}, savedAt: savedAt}
 			if !s.walk(s.visit) {
 				return data
 			}
@@ -30,7 +30,7 @@ func editSheets(savedAt time.Time) func(name string) func([]byte) []byte {
 
 // Width of an A4 page with Excel's default margins, and default column width, in characters.
 const (
-	pageWidth          = 90
+	pageWidthChars     = 90
 	defaultColumnWidth = 9.14
 )
 
@@ -43,33 +43,33 @@ var elementsAfterPageSetup = []string{
 // sheetEditor holds the state collected while editing one worksheet.
 type sheetEditor struct {
 	xmlEditor
-	saved time.Time
+	savedAt time.Time
 
 	root, props, fitProps, setup xmlToken // start tags; to is 0 if absent
-	setupOffset                  int      // where to insert a pageSetup element
-	hasSetupOffset               bool
-	path                         []string
+	pageSetupOffset              int      // where to insert a pageSetup element
+	hasPageSetupOffset           bool
+	elementPath                  []string
 	formula                      textEdit
 	hasValue                     bool
-	columns                      int
-	widths                       map[int]float64
+	columnCount                  int
+	widthByColumn                map[int]float64
 	hasColumnBreaks              bool // manual page breaks between columns
 }
 
 func (s *sheetEditor) visit(token xmlToken) {
 	switch {
 	case token.start != nil:
-		s.path = append(s.path, token.start.Name.Local)
+		s.elementPath = append(s.elementPath, token.start.Name.Local)
 		s.onStart(token)
 	case token.endTagName != "":
 		s.onEnd(token)
-		s.path = s.path[:max(0, len(s.path)-1)]
-	case len(s.path) > 1 && s.path[len(s.path)-2] == "headerFooter":
-		if day := s.saved.In(vietnamZone); !s.saved.IsZero() { // && is a literal ampersand
+		s.elementPath = s.elementPath[:max(0, len(s.elementPath)-1)]
+	case len(s.elementPath) > 1 && s.elementPath[len(s.elementPath)-2] == "headerFooter":
+		if day := s.savedAt.In(vietnamZone); !s.savedAt.IsZero() { // && is a literal ampersand
 			codes := strings.NewReplacer("&amp;&amp;", "&amp;&amp;", "&amp;D", day.Format("02/01/2006"), "&amp;T", day.Format("15:04"))
 			s.replace(token.from, token.to, codes.Replace(string(s.data[token.from:token.to])))
 		}
-	case len(s.path) > 1 && s.path[len(s.path)-1] == "v" && len(token.text) > 0:
+	case len(s.elementPath) > 1 && s.elementPath[len(s.elementPath)-1] == "v" && len(token.text) > 0:
 		s.hasValue = true
 	}
 }
@@ -90,15 +90,15 @@ func (s *sheetEditor) onStart(token xmlToken) {
 	case "c":
 		s.formula, s.hasValue = textEdit{}, false
 		if column, _, err := excelize.CellNameToCoordinates(token.attr("r")); err == nil {
-			s.columns = max(s.columns, column)
+			s.columnCount = max(s.columnCount, column)
 		}
 	case "f":
 		s.formula.from = token.from
 	case "col":
 		s.recordColumnWidth(token)
 	}
-	if len(s.path) == 2 && !s.hasSetupOffset && slices.Contains(elementsAfterPageSetup, name) {
-		s.setupOffset, s.hasSetupOffset = token.from, true
+	if len(s.elementPath) == 2 && !s.hasPageSetupOffset && slices.Contains(elementsAfterPageSetup, name) {
+		s.pageSetupOffset, s.hasPageSetupOffset = token.from, true
 	}
 }
 
@@ -111,8 +111,8 @@ func (s *sheetEditor) onEnd(token xmlToken) {
 			s.replace(s.formula.from, s.formula.to, "")
 		}
 	case "worksheet":
-		if !s.hasSetupOffset {
-			s.setupOffset, s.hasSetupOffset = token.from, true
+		if !s.hasPageSetupOffset {
+			s.pageSetupOffset, s.hasPageSetupOffset = token.from, true
 		}
 	}
 }
@@ -128,34 +128,34 @@ func (s *sheetEditor) recordColumnWidth(token xmlToken) {
 	if hidden := token.attr("hidden"); hidden == "1" || hidden == "true" {
 		width = 0
 	}
-	if s.widths == nil {
-		s.widths = map[int]float64{}
+	if s.widthByColumn == nil {
+		s.widthByColumn = map[int]float64{}
 	}
 	for c := first; c <= min(last, excelize.MaxColumns); c++ {
-		s.widths[c] = width
+		s.widthByColumn[c] = width
 	}
 }
 
 func (s *sheetEditor) isWiderThanPage() bool {
 	sum := 0.0
-	for c := 1; c <= s.columns; c++ {
-		if w, ok := s.widths[c]; ok {
+	for c := 1; c <= s.columnCount; c++ {
+		if w, ok := s.widthByColumn[c]; ok {
 			sum += w
 		} else {
 			sum += defaultColumnWidth
 		}
 	}
-	return sum > pageWidth
+	return sum > pageWidthChars
 }
 
-// fitToPageWidth scales the sheet to one page wide, in landscape if it is wide and has no orientation set. The
-// author's own fit or column breaks are kept.
+// fitToPageWidth scales the sheet to the width of one page. A wide sheet without an orientation becomes landscape. If
+// the author set a scaling or column breaks, they are kept.
 func (s *sheetEditor) fitToPageWidth() {
 	fitted := s.fitProps.to > 0 && (s.fitProps.attr("fitToPage") == "1" || s.fitProps.attr("fitToPage") == "true")
 	if s.root.to == 0 || s.hasColumnBreaks || fitted {
 		return
 	}
-	p := s.prefix(s.root)
+	p := s.namespacePrefix(s.root)
 	fit := "<" + p + `pageSetUpPr fitToPage="1"/>`
 	switch {
 	case s.fitProps.to > 0:
@@ -179,7 +179,7 @@ func (s *sheetEditor) fitToPageWidth() {
 			tag += " " + name + `="` + v + `"`
 		}
 	}
-	s.replace(s.setupOffset, s.setupOffset, tag+"/>")
+	s.replace(s.pageSetupOffset, s.pageSetupOffset, tag+"/>")
 }
 
 // setAttrs sets attributes on a start tag.
@@ -189,7 +189,7 @@ func (s *sheetEditor) setAttrs(token xmlToken, to map[string]string) {
 	if strings.HasSuffix(tag, "/>") {
 		end = "/>"
 	}
-	out := "<" + s.prefix(token) + token.start.Name.Local
+	out := "<" + s.namespacePrefix(token) + token.start.Name.Local
 	for _, a := range token.start.Attr {
 		if _, replaced := to[a.Name.Local]; !replaced {
 			name := a.Name.Local

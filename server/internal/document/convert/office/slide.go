@@ -27,7 +27,7 @@ func freezeDates(data []byte) []byte {
 		switch {
 		case e.start != nil && e.start.Name.Local == "fld" && strings.HasPrefix(e.attr("type"), "datetime") && data[e.to-2] != '/':
 			inDateField = true
-			editor.replace(e.from, e.to, "<"+editor.prefix(e)+"r>")
+			editor.replace(e.from, e.to, "<"+editor.namespacePrefix(e)+"r>")
 		case inDateField && e.start != nil && e.start.Name.Local == "pPr":
 			paragraph = e.from // allowed in a field but not in a run
 		case inDateField && e.endTagName == "pPr" && paragraph >= 0:

@@ -8,9 +8,9 @@ import (
 	"strings"
 )
 
-// frozenFields lists the Word fields that must keep their stored text. LibreOffice would replace it with the
+// fieldsWithFixedText lists the Word fields that must keep their stored text. LibreOffice would replace it with the
 // conversion date, its own page count, a temporary file name or nothing.
-var frozenFields = []string{
+var fieldsWithFixedText = []string{
 	"DATE", "TIME", "SAVEDATE", "CREATEDATE", "PRINTDATE", "EDITTIME", "NUMPAGES", "SECTIONPAGES", "NUMWORDS", "NUMCHARS", "FILENAME", "FILESIZE",
 	"TITLE", "SUBJECT", "KEYWORDS", "COMMENTS", "INFO", "DOCPROPERTY", "REVNUM", "TEMPLATE", "IF", "MERGEREC", "MERGESEQ", "REF",
 }
@@ -20,18 +20,18 @@ var frozenFields = []string{
 func editWord(name string) func([]byte) []byte {
 	switch {
 	case name == "word/settings.xml":
-		return hideDeleted
+		return hideTrackedDeletions
 	case path.Dir(name) == "word" && path.Ext(name) == ".xml":
 		return freezeFields
 	}
 	return nil
 }
 
-// wordField is a complex or simple Word field (ECMA-376, Part 1, 17.16). Freezing removes its markers and keeps its
-// result.
+// wordField is a complex or simple Word field (ECMA-376, Part 1, 17.16). To freeze a field means to remove its markers
+// and keep its displayed text.
 type wordField struct {
 	instruction   strings.Builder
-	marks         []textEdit
+	markerEdits   []textEdit
 	isSimpleField bool
 	inResult      bool
 	hasText       bool // the result is not empty
@@ -46,7 +46,7 @@ func (f *wordField) shouldFreeze(part []byte) bool {
 	}
 	name := strings.ToUpper(words[0])
 	bookmarkMissing := name == "PAGEREF" && len(words) > 1 && !bytes.Contains(part, []byte(`"`+words[1]+`"`))
-	return bookmarkMissing || slices.Contains(frozenFields, name)
+	return bookmarkMissing || slices.Contains(fieldsWithFixedText, name)
 }
 
 // fieldFreezer tracks the nested fields of a part.
@@ -83,7 +83,7 @@ func (f *fieldFreezer) visit(token xmlToken) {
 func (f *fieldFreezer) onStart(token xmlToken) {
 	switch name := token.start.Name.Local; name {
 	case "fldSimple":
-		s := &wordField{isSimpleField: true, inResult: true, marks: []textEdit{{from: token.from, to: token.to}}}
+		s := &wordField{isSimpleField: true, inResult: true, markerEdits: []textEdit{{from: token.from, to: token.to}}}
 		s.instruction.WriteString(token.attr("instr"))
 		f.openFields = append(f.openFields, s)
 	case "fldChar":
@@ -107,37 +107,38 @@ func (f *fieldFreezer) onEnd(token xmlToken) {
 	switch token.endTagName {
 	case "fldSimple":
 		if top.isSimpleField {
-			f.close(top, token.from, token.to)
+			f.closeField(top, token.from, token.to)
 		}
 	case "fldChar":
 		if f.markerKind == "end" {
-			f.close(top, f.markerOffset, token.to)
+			f.closeField(top, f.markerOffset, token.to)
 			break
 		}
 		top.inResult = f.markerKind == "separate"
-		top.marks = append(top.marks, textEdit{from: f.markerOffset, to: token.to})
+		top.markerEdits = append(top.markerEdits, textEdit{from: f.markerOffset, to: token.to})
 	case "instrText":
-		top.marks = append(top.marks, textEdit{from: f.markerOffset, to: token.to})
+		top.markerEdits = append(top.markerEdits, textEdit{from: f.markerOffset, to: token.to})
 	}
 	f.markerKind = ""
 }
 
-// close ends the innermost field, given the range of its last marker.
-func (f *fieldFreezer) close(top *wordField, from, to int) {
+// closeField ends the innermost open field. from and to are the byte range of the field's last marker.
+func (f *fieldFreezer) closeField(top *wordField, from, to int) {
 	f.openFields = f.openFields[:len(f.openFields)-1]
 	if top.shouldFreeze(f.data) {
-		f.edits = append(append(f.edits, top.marks...), textEdit{from: from, to: to})
+		f.edits = append(append(f.edits, top.markerEdits...), textEdit{from: from, to: to})
 	}
 }
 
-// hideDeleted edits the settings so that tracked insertions show as plain text and deletions are hidden (17.15.1.69).
-func hideDeleted(data []byte) []byte {
+// hideTrackedDeletions edits the settings so that tracked insertions show as plain text and deletions are hidden
+// (17.15.1.69).
+func hideTrackedDeletions(data []byte) []byte {
 	m := &xmlEditor{data: data}
 	from := -1
 	m.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil && e.start.Name.Local == "settings":
-			m.prependChild(e, "<"+m.prefix(e)+`revisionView `+m.prefix(e)+`insDel="0"/>`)
+			m.prependChild(e, "<"+m.namespacePrefix(e)+`revisionView `+m.namespacePrefix(e)+`insDel="0"/>`)
 		case e.start != nil && e.start.Name.Local == "revisionView":
 			from = e.from
 		case e.endTagName == "revisionView" && from >= 0:

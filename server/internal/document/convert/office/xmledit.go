@@ -45,7 +45,7 @@ func (editor *xmlEditor) bytes() []byte {
 // prependChild inserts text after a start tag, expanding a self-closing tag if needed.
 func (editor *xmlEditor) prependChild(token xmlToken, text string) {
 	if editor.data[token.to-2] == '/' {
-		editor.replace(token.to-2, token.to, ">"+text+"</"+editor.prefix(token)+token.start.Name.Local+">")
+		editor.replace(token.to-2, token.to, ">"+text+"</"+editor.namespacePrefix(token)+token.start.Name.Local+">")
 		return
 	}
 	editor.replace(token.to, token.to, text)
@@ -95,8 +95,8 @@ func (editor *xmlEditor) walk(visit func(xmlToken)) bool {
 	}
 }
 
-// prefix returns the namespace prefix of a tag, such as "w:".
-func (editor *xmlEditor) prefix(token xmlToken) string {
+// namespacePrefix returns the namespace prefix of a tag, such as "w:".
+func (editor *xmlEditor) namespacePrefix(token xmlToken) string {
 	tag, _, _ := strings.Cut(strings.TrimLeft(string(editor.data[token.from:token.to]), "<"), " ")
 	if space, _, ok := strings.Cut(tag, ":"); ok {
 		return space + ":"

@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	maxParts     = 20_000   // per archive
-	maxPartBytes = 64 << 20 // larger parts are not inspected
+	maxArchiveParts = 20_000   // per archive
+	maxPartBytes    = 64 << 20 // larger parts are not inspected
 )
 
 var errPartTooLarge = errors.New("archive part is too large to inspect")
@@ -50,7 +50,7 @@ func rewriteArchive(from, to string, editFor func(name string) func([]byte) []by
 		return err
 	}
 	defer func() { _ = z.Close() }() // read-only
-	if len(z.File) > maxParts {
+	if len(z.File) > maxArchiveParts {
 		return fmt.Errorf("%d parts", len(z.File))
 	}
 	out, err := os.OpenFile(to, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600) //nolint:gosec // private work directory

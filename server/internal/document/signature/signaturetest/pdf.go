@@ -13,17 +13,17 @@ import (
 
 // PDF is a one-page PDF file that changes by incremental updates.
 type PDF struct {
-	t          testing.TB
-	data       []byte
-	objects    map[int]string // current version of each object
-	xref       int            // offset of the last xref table
-	fields     []int
-	emptyField int // object number; 0 if none
+	t                  testing.TB
+	data               []byte
+	objects            map[int]string // current version of each object
+	xrefOffset         int            // offset of the last xref table
+	fieldObjectNumbers []int
+	emptyFieldNumber   int // object number; 0 if none
 }
 
 // Numbers of the objects that every file has.
 const (
-	catalog = iota + 1
+	catalogObjectNumber = iota + 1
 	pages
 	page
 	content
@@ -33,12 +33,12 @@ const (
 // New creates a PDF with one line of Latin text.
 func New(t testing.TB, text string) *PDF {
 	p := &PDF{t: t, data: []byte("%PDF-1.7\n%\xe2\xe3\xcf\xd3\n"), objects: map[int]string{}}
-	p.Save(map[int]string{
-		catalog: "<</Type/Catalog/Pages 2 0 R>>",
-		pages:   "<</Type/Pages/Kids[3 0 R]/Count 1>>",
-		page:    "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>>>",
-		content: stream(text),
-		font:    "<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>",
+	p.AppendUpdate(map[int]string{
+		catalogObjectNumber: "<</Type/Catalog/Pages 2 0 R>>",
+		pages:               "<</Type/Pages/Kids[3 0 R]/Count 1>>",
+		page:                "<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F 5 0 R>>>>>>",
+		content:             stream(text),
+		font:                "<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>",
 	})
 	return p
 }
@@ -51,8 +51,8 @@ func stream(text string) string {
 // Bytes returns a copy of the current file.
 func (p *PDF) Bytes() []byte { return bytes.Clone(p.data) }
 
-// Save appends an update that adds or replaces objects.
-func (p *PDF) Save(objects map[int]string) {
+// AppendUpdate appends an update that adds or replaces objects.
+func (p *PDF) AppendUpdate(objects map[int]string) {
 	var b bytes.Buffer
 	b.Write(p.data)
 	at := map[int]int{}
@@ -61,43 +61,43 @@ func (p *PDF) Save(objects map[int]string) {
 		fmt.Fprintf(&b, "%d 0 obj\n%s\nendobj\n", n, objects[n])
 	}
 	before := ""
-	if p.xref > 0 {
-		before = fmt.Sprintf("/Prev %d", p.xref)
+	if p.xrefOffset > 0 {
+		before = fmt.Sprintf("/Prev %d", p.xrefOffset)
 	}
-	p.xref = b.Len()
+	p.xrefOffset = b.Len()
 	b.WriteString("xref\n0 1\n0000000000 65535 f \n")
 	for _, n := range slices.Sorted(maps.Keys(at)) {
 		fmt.Fprintf(&b, "%d 1\n%010d 00000 n \n", n, at[n])
 	}
-	fmt.Fprintf(&b, "trailer\n<</Size %d/Root 1 0 R%s>>\nstartxref\n%d\n%%%%EOF\n", len(p.objects)+1, before, p.xref)
+	fmt.Fprintf(&b, "trailer\n<</Size %d/Root 1 0 R%s>>\nstartxref\n%d\n%%%%EOF\n", len(p.objects)+1, before, p.xrefOffset)
 	p.data = b.Bytes()
 }
 
 // SetText replaces the text of the page.
-func (p *PDF) SetText(text string) { p.Save(map[int]string{content: stream(text)}) }
+func (p *PDF) SetText(text string) { p.AppendUpdate(map[int]string{content: stream(text)}) }
 
 const maxSignatureBytes = 8 << 10
 
 // AddEmptyField adds an unsigned field, which the next Sign uses.
 func (p *PDF) AddEmptyField() {
-	p.emptyField = len(p.objects) + 1
-	p.fields = append(p.fields, p.emptyField)
+	p.emptyFieldNumber = len(p.objects) + 1
+	p.fieldObjectNumbers = append(p.fieldObjectNumbers, p.emptyFieldNumber)
 	catalogObject, pageObject := p.catalogAndPage()
-	p.Save(map[int]string{catalog: catalogObject, page: pageObject, p.emptyField: p.field(p.emptyField, "")})
+	p.AppendUpdate(map[int]string{catalogObjectNumber: catalogObject, page: pageObject, p.emptyFieldNumber: p.fieldObject(p.emptyFieldNumber, "")})
 }
 
 // catalogAndPage returns the catalog and page objects with the current fields.
 func (p *PDF) catalogAndPage() (catalogObject, pageObject string) {
 	var refs strings.Builder
-	for _, f := range p.fields {
+	for _, f := range p.fieldObjectNumbers {
 		fmt.Fprintf(&refs, " %d 0 R", f)
 	}
 	pageObject, _, _ = strings.Cut(strings.TrimSuffix(p.objects[page], ">>"), "/Annots")
 	return fmt.Sprintf("<</Type/Catalog/Pages 2 0 R/AcroForm<</SigFlags 3/Fields[%s]>>>>", refs.String()), fmt.Sprintf("%s/Annots[%s]>>", pageObject, refs.String())
 }
 
-func (p *PDF) field(number int, more string) string {
-	left := 40 + 200*slices.Index(p.fields, number)
+func (p *PDF) fieldObject(number int, more string) string {
+	left := 40 + 200*slices.Index(p.fieldObjectNumbers, number)
 	return fmt.Sprintf("<</Type/Annot/Subtype/Widget/FT/Sig/T(s%d)/F 132/Rect[%d 100 %d 150]/P 3 0 R%s>>", number, left, left+160, more)
 }
 
@@ -105,21 +105,21 @@ func (p *PDF) field(number int, more string) string {
 func (p *PDF) Sign(by *Signer, at time.Time) {
 	p.t.Helper()
 	next := len(p.objects) + 1
-	field := p.emptyField
-	if p.emptyField = 0; field == 0 {
+	field := p.emptyFieldNumber
+	if p.emptyFieldNumber = 0; field == 0 {
 		field = next
-		p.fields = append(p.fields, field)
+		p.fieldObjectNumbers = append(p.fieldObjectNumbers, field)
 		next++
 	}
 	catalogObject, pageObject := p.catalogAndPage()
-	seal := fmt.Sprintf("0.8 0 0 RG 2 w 1 1 158 48 re S 0.8 0 0 rg BT /F 12 Tf 10 20 Td (Seal %d) Tj ET", len(p.fields))
+	seal := fmt.Sprintf("0.8 0 0 RG 2 w 1 1 158 48 re S 0.8 0 0 rg BT /F 12 Tf 10 20 Td (Seal %d) Tj ET", len(p.fieldObjectNumbers))
 	const ranges = "/ByteRange[0 0000000000 0000000000 0000000000]"
-	p.Save(map[int]string{
-		catalog:  catalogObject,
-		page:     pageObject,
-		field:    p.field(field, fmt.Sprintf("/V %d 0 R/AP<</N %d 0 R>>", next, next+1)),
-		next:     "<</Type/Sig/Filter/Adobe.PPKLite/SubFilter/adbe.pkcs7.detached" + ranges + "/Contents<" + strings.Repeat("0", 2*maxSignatureBytes) + ">>>",
-		next + 1: fmt.Sprintf("<</Type/XObject/Subtype/Form/BBox[0 0 160 50]/Resources<</Font<</F 5 0 R>>>>/Length %d>>\nstream\n%s\nendstream", len(seal), seal),
+	p.AppendUpdate(map[int]string{
+		catalogObjectNumber: catalogObject,
+		page:                pageObject,
+		field:               p.fieldObject(field, fmt.Sprintf("/V %d 0 R/AP<</N %d 0 R>>", next, next+1)),
+		next:                "<</Type/Sig/Filter/Adobe.PPKLite/SubFilter/adbe.pkcs7.detached" + ranges + "/Contents<" + strings.Repeat("0", 2*maxSignatureBytes) + ">>>",
+		next + 1:            fmt.Sprintf("<</Type/XObject/Subtype/Form/BBox[0 0 160 50]/Resources<</Font<</F 5 0 R>>>>/Length %d>>\nstream\n%s\nendstream", len(seal), seal),
 	})
 	from := bytes.LastIndex(p.data, []byte("/Contents<0000")) + len("/Contents")
 	to := from + 2*maxSignatureBytes + 2

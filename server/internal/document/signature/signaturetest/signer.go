@@ -24,20 +24,20 @@ type Signer struct {
 // NewCA creates a self-signed CA, valid from 2020 to 2040.
 func NewCA(t testing.TB, name string) *Signer {
 	t.Helper()
-	return issue(t, nil, &x509.Certificate{Subject: pkix.Name{CommonName: name}, IsCA: true, BasicConstraintsValid: true,
-		KeyUsage: x509.KeyUsageCertSign, NotBefore: day(2020), NotAfter: day(2040)})
+	return issueCertificate(t, nil, &x509.Certificate{Subject: pkix.Name{CommonName: name}, IsCA: true, BasicConstraintsValid: true,
+		KeyUsage: x509.KeyUsageCertSign, NotBefore: startOfYear(2020), NotAfter: startOfYear(2040)})
 }
 
 // Issue issues a personal certificate, valid from the start of year from to the start of year to.
 func (s *Signer) Issue(t testing.TB, name, unit string, from, to int) *Signer {
 	t.Helper()
-	return issue(t, s, &x509.Certificate{Subject: pkix.Name{CommonName: name, Organization: []string{unit}},
-		KeyUsage: x509.KeyUsageDigitalSignature, NotBefore: day(from), NotAfter: day(to)})
+	return issueCertificate(t, s, &x509.Certificate{Subject: pkix.Name{CommonName: name, Organization: []string{unit}},
+		KeyUsage: x509.KeyUsageDigitalSignature, NotBefore: startOfYear(from), NotAfter: startOfYear(to)})
 }
 
-func day(year int) time.Time { return time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC) }
+func startOfYear(year int) time.Time { return time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC) }
 
-func issue(t testing.TB, by *Signer, c *x509.Certificate) *Signer {
+func issueCertificate(t testing.TB, by *Signer, c *x509.Certificate) *Signer {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

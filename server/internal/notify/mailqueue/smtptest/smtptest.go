@@ -20,21 +20,21 @@ import (
 type Server struct {
 	// RcptReplies maps an address to its RCPT reply, such as "550 5.1.1 unknown". Other addresses are accepted.
 	RcptReplies map[string]string
-	// Down refuses connections. Silent accepts them and never responds.
-	Down, Silent bool
+	// RefusesConnections refuses connections. Silent accepts them and never responds.
+	RefusesConnections, NeverResponds bool
 	// TLS enables STARTTLS, or TLS from the start if ImplicitTLS is set.
 	TLS         *tls.Config
 	ImplicitTLS bool
-	// Authentication is required if User is set. LoginOnly offers only AUTH LOGIN.
-	User, Password string
-	LoginOnly      bool
+	// Authentication is required if User is set. OffersOnlyAuthLogin offers only AUTH LOGIN.
+	User, Password      string
+	OffersOnlyAuthLogin bool
 	// OnMessage is called with the recipient after a message arrives, before the reply. If it returns false, the
 	// connection is closed instead.
 	OnMessage func(to string) bool
 
-	mu            sync.Mutex
-	messages      []Message
-	plaintextAuth bool
+	mu               sync.Mutex
+	messages         []Message
+	sawPlaintextAuth bool
 }
 
 // Message is a received e-mail.
@@ -63,18 +63,18 @@ func (s *Server) Messages() []Message {
 func (s *Server) SawPlaintextAuth() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.plaintextAuth
+	return s.sawPlaintextAuth
 }
 
 // Dial connects through an in-memory pipe.
 func (s *Server) Dial(context.Context, string, string) (net.Conn, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.Down {
+	if s.RefusesConnections {
 		return nil, &net.OpError{Op: "dial", Net: "tcp", Err: fmt.Errorf("connection refused")}
 	}
 	clientEnd, serverEnd := net.Pipe()
-	if s.Silent {
+	if s.NeverResponds {
 		return clientEnd, nil
 	}
 	go s.serve(serverEnd)
@@ -108,7 +108,7 @@ type session struct {
 	text          *textproto.Conn
 	encrypted     bool
 	authenticated bool
-	to            string
+	recipient     string
 }
 
 func (s *Server) serve(conn net.Conn) {
@@ -144,11 +144,11 @@ func (t *session) handleCommand(line string) bool {
 		switch {
 		case t.User != "" && !t.authenticated:
 			t.reply("530 5.7.0 Authentication required")
-		case t.to != "":
+		case t.recipient != "":
 			t.reply("503 5.5.1 nested MAIL command")
 		default:
 			t.reply("250 ok")
-			t.to = "?"
+			t.recipient = "?"
 		}
 	case "RCPT":
 		to := strings.Trim(strings.TrimPrefix(rest, "TO:"), "<>")
@@ -156,13 +156,13 @@ func (t *session) handleCommand(line string) bool {
 		reply := t.RcptReplies[to]
 		t.mu.Unlock()
 		if reply == "" {
-			t.to, reply = to, "250 ok"
+			t.recipient, reply = to, "250 ok"
 		}
 		t.reply(reply)
 	case "DATA":
 		return t.handleData()
 	case "RSET":
-		t.to = ""
+		t.recipient = ""
 		t.reply("250 ok")
 	case "QUIT":
 		t.reply("221 bye")
@@ -179,14 +179,14 @@ func (t *session) handleEHLO() {
 		t.reply("250-STARTTLS")
 	}
 	if t.User != "" {
-		t.reply(map[bool]string{true: "250-AUTH LOGIN", false: "250-AUTH LOGIN PLAIN"}[t.LoginOnly])
+		t.reply(map[bool]string{true: "250-AUTH LOGIN", false: "250-AUTH LOGIN PLAIN"}[t.OffersOnlyAuthLogin])
 	}
 	t.reply("250 8BITMIME")
 }
 
 func (t *session) handleAuth(rest string) {
 	t.mu.Lock()
-	t.plaintextAuth = t.plaintextAuth || !t.encrypted
+	t.sawPlaintextAuth = t.sawPlaintextAuth || !t.encrypted
 	t.mu.Unlock()
 	mechanism, initialResponse, _ := strings.Cut(rest, " ")
 	credentials := decodeBase64(initialResponse)
@@ -219,13 +219,13 @@ func (t *session) handleData() bool {
 	}
 	body, _ := io.ReadAll(m.Body)
 	t.mu.Lock()
-	t.messages = append(t.messages, Message{To: t.to, ID: m.Header.Get("Message-ID"), Header: m.Header, Body: body})
+	t.messages = append(t.messages, Message{To: t.recipient, ID: m.Header.Get("Message-ID"), Header: m.Header, Body: body})
 	onMessage := t.OnMessage
 	t.mu.Unlock()
-	if onMessage != nil && !onMessage(t.to) {
+	if onMessage != nil && !onMessage(t.recipient) {
 		return false
 	}
-	t.to = ""
+	t.recipient = ""
 	t.reply("250 2.0.0 taken")
 	return true
 }

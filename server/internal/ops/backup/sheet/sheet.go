@@ -12,12 +12,13 @@ import (
 	"phonghop/shared/discovery"
 )
 
-// CodeLength is how many characters from the end of the key confirm that it is stored.
-const CodeLength = 6
+// ConfirmationCodeLength is the number of characters, from the end of the key, that the administrator types to confirm
+// that the key is stored.
+const ConfirmationCodeLength = 6
 
 const keyPrefix = "AGE-SECRET-KEY-1"
 
-// Sheet holds a secret. It must never be logged.
+// Sheet is the printable page with the recovery key. It must never be logged.
 type Sheet struct {
 	Room  string // the room's name
 	Key   string // an age identity, AGE-SECRET-KEY-1…
@@ -32,7 +33,7 @@ var (
 		Vi: "Không có khóa này thì không ai mở được bản sao lưu. Ai có khóa và bản sao lưu thì đọc được mọi tài liệu. In hai bản, cất trong két, xa máy chủ.",
 		En: "Without this key nobody can open the backups. Anyone with the key and a backup can read every document. Print two copies and lock them away from the server.",
 	}
-	steps = []bilingualText{
+	recoverySteps = []bilingualText{
 		{Vi: "Cài phonghop-server, dừng dịch vụ, chuyển thư mục dữ liệu cũ đi nơi khác.", En: "Install phonghop-server, stop the service, and move the old data folder away."},
 		{
 			Vi: "Chạy lệnh sau (DATA: thư mục dữ liệu; BACKUPS: thư mục sao lưu), rồi nhập khóa:", En: "Run this (DATA: the data folder; BACKUPS: the backup folder), then type the key:",
@@ -47,7 +48,7 @@ var (
 func (s *Sheet) keyLines() []string {
 	rest := strings.TrimPrefix(s.Key, keyPrefix)
 	var groups []string
-	for len(rest) > CodeLength {
+	for len(rest) > ConfirmationCodeLength {
 		groups, rest = append(groups, rest[:4]), rest[4:]
 	}
 	groups = append(groups, rest)
@@ -63,7 +64,7 @@ func (s *Sheet) Text(style discovery.Style) (string, error) {
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n%s (%s): %s\nSố hiệu khóa (key ID): %s\n\n%s\n%s\n\n  %s\n\n%s\n", title.Vi, title.En, s.Room, s.KeyID, warning.Vi, warning.En, s.Key, code)
-	for i, step := range steps {
+	for i, step := range recoverySteps {
 		fmt.Fprintf(&b, "%d. %s\n   %s\n", i+1, step.Vi, step.En)
 		if step.Command != "" {
 			fmt.Fprintf(&b, "     %s\n", step.Command)
@@ -96,7 +97,7 @@ func (s *Sheet) HTML() (template.HTML, error) {
 		}
 	}
 	err = htmlTemplate.Execute(&out, map[string]any{
-		"Title": title, "Warning": warning, "Steps": steps, "Room": s.Room, "KeyID": s.KeyID, "Lines": s.keyLines(), "Side": side, "Path": path.String(),
+		"Title": title, "Warning": warning, "Steps": recoverySteps, "Room": s.Room, "KeyID": s.KeyID, "Lines": s.keyLines(), "Side": side, "Path": path.String(),
 	})
 	return template.HTML(out.String()), err //nolint:gosec // escaped by the template
 }

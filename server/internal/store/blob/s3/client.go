@@ -52,7 +52,7 @@ func newClient(address string, env func(string) string) (*client, error) {
 	}
 	creds := credentials.Value{AccessKeyID: env("AWS_ACCESS_KEY_ID"), SecretAccessKey: env("AWS_SECRET_ACCESS_KEY"), SessionToken: env("AWS_SESSION_TOKEN")}
 	if creds.AccessKeyID == "" || creds.SecretAccessKey == "" {
-		return nil, ErrNoKeys
+		return nil, ErrNoCredentials
 	}
 	secure := endpoint.Scheme == "https"
 	transport, err := minio.DefaultTransport(secure)
@@ -93,12 +93,12 @@ func (c *client) Delete(ctx context.Context, hash string) error {
 	return err
 }
 
-// ownerObject is the object that contains the ID of the owning room.
-const ownerObject = "room"
+// ownerObjectName is the object that contains the ID of the owning room.
+const ownerObjectName = "room"
 
-// claim checks that the bucket is accessible and belongs to this room, and marks it as such if it has no owner.
-func (c *client) claim(ctx context.Context, room string) error {
-	name := path.Join(c.prefix, ownerObject)
+// claimBucket checks that the bucket is accessible and belongs to this room, and marks it as such if it has no owner.
+func (c *client) claimBucket(ctx context.Context, room string) error {
+	name := path.Join(c.prefix, ownerObjectName)
 	body, _, _, err := c.GetObject(ctx, c.bucket, name, minio.GetObjectOptions{})
 	if err = mapError(err); errors.Is(err, fs.ErrNotExist) {
 		sum := sha256.Sum256([]byte(room))

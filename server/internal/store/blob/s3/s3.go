@@ -18,14 +18,14 @@ var (
 	ErrInvalidAddress = errors.New("the address of the documents' store is not s3://BUCKET?endpoint=https://HOST")
 	// ErrRefused means that the store rejected the credentials or does not have the bucket.
 	ErrRefused = errors.New("the document store rejected the request")
-	// ErrOtherRoom means that the location belongs to another room. Each room needs its own bucket or folder, because
-	// it would delete files that the other uses.
+	// ErrOtherRoom means that the bucket or folder belongs to another room. Rooms cannot share one, because one room
+	// could delete files that the other uses.
 	ErrOtherRoom = errors.New("the bucket holds the documents of another room")
-	// ErrNoKeys means that the environment has no credentials.
-	ErrNoKeys = errors.New("AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY are not set")
+	// ErrNoCredentials means that the environment has no credentials.
+	ErrNoCredentials = errors.New("AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY are not set")
 )
 
-const claimTimeout = 10 * time.Second
+const bucketClaimTimeout = 10 * time.Second
 
 // Open opens the bucket at address, s3://BUCKET/FOLDER?endpoint=https://HOST, with a cache in folder. The credentials
 // are AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN. room is the ID of the room that owns the
@@ -37,9 +37,9 @@ func Open(ctx context.Context, address, folder, room string, onUnreachable func(
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, claimTimeout)
+	ctx, cancel := context.WithTimeout(ctx, bucketClaimTimeout)
 	defer cancel()
-	err = remote.claim(ctx, room)
+	err = remote.claimBucket(ctx, room)
 	if err != nil && !errors.Is(err, ErrRefused) && !errors.Is(err, ErrOtherRoom) {
 		err = onUnreachable(err)
 	}

@@ -53,14 +53,14 @@ func TestStore(t *testing.T) {
 	})
 }
 
-// storeEnv names the variable with the address (http://HOST) of a real S3 store. The credentials in the environment
-// must allow creating buckets.
-const storeEnv = "PHONGHOP_TEST_S3"
+// s3AddressEnvVar names the variable with the address (http://HOST) of a real S3 store. The credentials in the
+// environment must allow creating buckets.
+const s3AddressEnvVar = "PHONGHOP_TEST_S3"
 
 func TestRealStore(t *testing.T) {
-	endpoint := os.Getenv(storeEnv)
+	endpoint := os.Getenv(s3AddressEnvVar)
 	if endpoint == "" {
-		t.Skipf("set %s=http://HOST, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY to test a real store", storeEnv)
+		t.Skipf("set %s=http://HOST, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY to test a real store", s3AddressEnvVar)
 	}
 	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.Blobs {
 		address := fmt.Sprintf("s3://phonghop-%s/of/ours?endpoint=%s", strings.ToLower(rand.Text()), endpoint)
@@ -155,7 +155,7 @@ func TestOpenErrors(t *testing.T) {
 	}{
 		{"", "key", "ours", ErrInvalidAddress}, {"http://room", "key", "ours", ErrInvalidAddress}, {"s3://", "key", "ours", ErrInvalidAddress},
 		{"s3://room?endpoint=ftp://x", "key", "ours", ErrInvalidAddress}, {"s3://room?endpoint=http://x/path", "key", "ours", ErrInvalidAddress},
-		{address, "", "ours", ErrNoKeys}, {address, "other", "ours", ErrRefused}, {strings.Replace(address, "room", "hall", 1), "key", "ours", ErrRefused},
+		{address, "", "ours", ErrNoCredentials}, {address, "other", "ours", ErrRefused}, {strings.Replace(address, "room", "hall", 1), "key", "ours", ErrRefused},
 		{address, "key", "theirs", ErrOtherRoom},
 	} {
 		t.Setenv("AWS_ACCESS_KEY_ID", c.key)

@@ -29,17 +29,17 @@ import (
 	"phonghop/test/prereq"
 )
 
-// role is the unprivileged database user for tests.
-const role = "phonghop"
+// testUser is the unprivileged database user for tests.
+const testUser = "phonghop"
 
 // Server is a PostgreSQL server started for a test.
 type Server struct {
-	binDir, dir string
-	settings    []string
-	runAs       *syscall.Credential
-	pgid        int
-	exited      chan struct{} // closed when the server has exited
-	databases   atomic.Int32
+	binDir, dir   string
+	settings      []string
+	runAs         *syscall.Credential
+	pgid          int
+	exited        chan struct{} // closed when the server has exited
+	databaseCount atomic.Int32
 }
 
 // findBinDir returns the directory of the PostgreSQL binaries, or "".
@@ -106,7 +106,7 @@ func Database(t testing.TB) string {
 	return s.Database(t)
 }
 
-// noFsync is safe because tests kill only processes, not the OS.
+// noFsync disables fsync in PostgreSQL. That is safe because tests kill only processes, not the OS.
 const noFsync = "fsync=off"
 
 func start(settings ...string) (*Server, error) {
@@ -116,7 +116,7 @@ func start(settings ...string) (*Server, error) {
 		err = s.Run()
 	}
 	if err == nil {
-		err = s.exec("postgres", `CREATE ROLE `+role+` LOGIN`)
+		err = s.exec("postgres", `CREATE ROLE `+testUser+` LOGIN`)
 	}
 	if err != nil {
 		s.cleanup()
@@ -284,9 +284,9 @@ func (s *Server) WalkDataFiles(t testing.TB, visit func(name string, content []b
 // Database creates an empty database and returns its URL.
 func (s *Server) Database(t testing.TB) string {
 	t.Helper()
-	name := fmt.Sprintf("room%d", s.databases.Add(1))
-	s.Exec(t, "postgres", `CREATE DATABASE `+name+` OWNER `+role)
-	return s.url(role, name)
+	name := fmt.Sprintf("room%d", s.databaseCount.Add(1))
+	s.Exec(t, "postgres", `CREATE DATABASE `+name+` OWNER `+testUser)
+	return s.url(testUser, name)
 }
 
 // DumpAndRestore copies a database with pg_dump and pg_restore, and returns the URL of the copy.

@@ -29,7 +29,7 @@ func AcquireRoom(t testing.TB, url, name string) *cluster.Room {
 	}
 	r, rooms := find()
 	if r.Name == "" {
-		if err := registry.Prepare(t.Context(), cluster.Room{Name: name, Port: rooms + 1}); err != nil {
+		if err := registry.PrepareRoom(t.Context(), cluster.Room{Name: name, Port: rooms + 1}); err != nil {
 			t.Fatal(err)
 		}
 		if err := registry.AddRoom(t.Context(), cluster.Room{Name: name, Port: rooms + 1}); err != nil {

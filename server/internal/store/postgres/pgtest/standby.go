@@ -12,9 +12,9 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// Standby starts a streaming standby of s and makes replication synchronous: from
-// then on, a commit on s waits until the standby has it.
-func (s *Server) Standby(t testing.TB) *Server {
+// StartStandby starts a streaming standby of s and makes replication synchronous: from then on, a commit on s waits
+// until the standby has it.
+func (s *Server) StartStandby(t testing.TB) *Server {
 	t.Helper()
 	standby := &Server{binDir: s.binDir, settings: s.settings}
 	if err := standby.createDir(); err != nil {
@@ -29,30 +29,30 @@ func (s *Server) Standby(t testing.TB) *Server {
 	if err := standby.Run(); err != nil {
 		t.Fatal(err)
 	}
-	s.Set(t, "synchronous_standby_names", "*")
-	s.Await(t, `EXISTS (SELECT FROM pg_stat_replication WHERE sync_state = 'sync')`)
+	s.SetConfig(t, "synchronous_standby_names", "*")
+	s.WaitUntilTrue(t, `EXISTS (SELECT FROM pg_stat_replication WHERE sync_state = 'sync')`)
 	return standby
 }
 
-// Set changes a setting of the running server, as ALTER SYSTEM and a reload do.
-func (s *Server) Set(t testing.TB, name, value string) {
+// SetConfig changes a setting of the running server, as ALTER SYSTEM and a reload do.
+func (s *Server) SetConfig(t testing.TB, name, value string) {
 	t.Helper()
 	s.Exec(t, "postgres", `ALTER SYSTEM SET `+name+` = '`+value+`'`)
 	s.Exec(t, "postgres", `SELECT pg_reload_conf()`)
-	s.Await(t, `current_setting('`+name+`') = '`+value+`'`)
+	s.WaitUntilTrue(t, `current_setting('`+name+`') = '`+value+`'`)
 }
 
-// Disconnect stops the standby s from receiving WAL. Commits on its primary hang.
-func (s *Server) Disconnect(t testing.TB) {
+// StopReplication stops the standby s from receiving WAL. Commits on its primary hang.
+func (s *Server) StopReplication(t testing.TB) {
 	t.Helper()
-	s.Set(t, "primary_conninfo", "")
-	s.Await(t, `NOT EXISTS (SELECT FROM pg_stat_wal_receiver)`)
+	s.SetConfig(t, "primary_conninfo", "")
+	s.WaitUntilTrue(t, `NOT EXISTS (SELECT FROM pg_stat_wal_receiver)`)
 }
 
-// Follow makes the standby s receive WAL from primary again.
-func (s *Server) Follow(t testing.TB, primary *Server) {
+// ReplicateFrom makes the standby s receive WAL from primary again.
+func (s *Server) ReplicateFrom(t testing.TB, primary *Server) {
 	t.Helper()
-	s.Set(t, "primary_conninfo", "user=postgres host="+primary.dir)
+	s.SetConfig(t, "primary_conninfo", "user=postgres host="+primary.dir)
 }
 
 // Promote turns the standby s into a primary that has no standby of its own.
@@ -77,8 +77,8 @@ func (s *Server) IsTrue(t testing.TB, condition string) (isTrue bool) {
 	return isTrue
 }
 
-// Await waits up to a minute until a boolean SQL expression is true.
-func (s *Server) Await(t testing.TB, condition string) {
+// WaitUntilTrue waits up to a minute until a boolean SQL expression is true.
+func (s *Server) WaitUntilTrue(t testing.TB, condition string) {
 	t.Helper()
 	for began := time.Now(); !s.IsTrue(t, condition); time.Sleep(50 * time.Millisecond) {
 		if time.Since(began) > time.Minute {
@@ -87,8 +87,8 @@ func (s *Server) Await(t testing.TB, condition string) {
 	}
 }
 
-// Hosts returns the database URL address with its hosts replaced by servers, in order.
-func Hosts(t testing.TB, address string, servers ...*Server) string {
+// MultiHostURL returns the database URL address with its hosts replaced by servers, in order.
+func MultiHostURL(t testing.TB, address string, servers ...*Server) string {
 	t.Helper()
 	u, err := url.Parse(address)
 	if err != nil {

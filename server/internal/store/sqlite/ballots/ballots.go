@@ -33,8 +33,8 @@ const applicationID = 0x50686742
 
 const schemaVersion = 1
 
-// schema is schema version 1. The tables have no row IDs. Column size is the bytes per ballot, room the initial
-// ballots per slot, and slots the number of slots.
+// schema is the SQL for schema version 1. The tables have no row IDs. The column "size" is the number of bytes per
+// ballot, "room" is the initial number of ballots per slot, and "slots" is the number of slots.
 const schema = `
 CREATE TABLE box (
     vote    TEXT PRIMARY KEY,
@@ -193,7 +193,7 @@ func (s *Store) Create(ctx context.Context, b ballotbox.Box) (out ballotbox.Box,
 		if c.err != nil {
 			return c.err
 		}
-		var stored box
+		var stored ballotBox
 		stored, err = findBox(c.ctx, c.tx, b.Vote)
 		out = stored.Box
 		return err
@@ -207,17 +207,17 @@ func (s *Store) Find(ctx context.Context, vote string) (ballotbox.Box, error) {
 	return b.Box, err
 }
 
-// box is a ballot box with its slot layout.
-type box struct {
+// ballotBox is a ballot box with its slot layout.
+type ballotBox struct {
 	ballotbox.Box
-	layout
+	slotLayout
 }
 
 type querier interface {
 	QueryRowContext(ctx context.Context, query string, args ...any) *sql.Row
 }
 
-func findBox(ctx context.Context, q querier, vote string) (b box, err error) {
+func findBox(ctx context.Context, q querier, vote string) (b ballotBox, err error) {
 	b.Vote = vote
 	err = q.QueryRowContext(ctx, `SELECT private, public, poll, size, room, slots, sealed FROM box WHERE vote = ?`, vote).
 		Scan(&b.PrivateKey, &b.PublicKey, &b.PollJSON, &b.BallotBlock, &b.ballotsPerSlot, &b.slotCount, &b.Sealed)
@@ -234,7 +234,7 @@ func (s *Store) Allocate(ctx context.Context, vote string, poll []byte, marks, v
 		if err != nil || len(b.PollJSON) > 0 || b.Sealed {
 			return err
 		}
-		l := layoutFor(marks, voters)
+		l := newSlotLayout(marks, voters)
 		c.exec(`UPDATE box SET poll = ?, size = ?, room = ?, slots = ? WHERE vote = ?`, poll, int(l.BallotBlock), l.ballotsPerSlot, l.slotCount, vote)
 		empty := make([]byte, int(l.BallotBlock)*l.ballotsPerSlot)
 		for n := range l.slotCount {
@@ -271,7 +271,7 @@ func (s *Store) Claim(ctx context.Context, vote, person string, blinded []byte) 
 func (s *Store) Add(ctx context.Context, ballots []ballotbox.Ballot) ([]error, error) {
 	results := make([]error, len(ballots))
 	err := s.update(ctx, func(c *txn) error {
-		w := batchWriter{txn: c, boxes: map[string]*box{}, slots: map[slotKey]*slot{}}
+		w := batchWriter{txn: c, boxByVote: map[string]*ballotBox{}, slots: map[slotKey]*ballotSlot{}}
 		for i, b := range ballots {
 			var err error
 			if results[i], err = w.add(b); err != nil {
@@ -353,28 +353,28 @@ func (s *Store) Discard(ctx context.Context, vote string) error {
 	})
 }
 
-// slotKey identifies a slot.
+// slotKey identifies one block of ballots within a vote.
 type slotKey struct {
 	vote   string
 	number int
 }
 
-// slot is a loaded and possibly modified slot.
-type slot struct {
+// ballotSlot is a fixed-size block of ballots that was loaded and possibly modified.
+type ballotSlot struct {
 	data    []byte
 	changed bool
 }
 
 // batchWriter adds one batch of ballots within a transaction.
 type batchWriter struct {
-	txn   *txn
-	boxes map[string]*box
-	slots map[slotKey]*slot
-	order []slotKey
+	txn       *txn
+	boxByVote map[string]*ballotBox
+	slots     map[slotKey]*ballotSlot
+	slotOrder []slotKey
 }
 
-func (w *batchWriter) box(vote string) (*box, error) {
-	b, ok := w.boxes[vote]
+func (w *batchWriter) loadBallotBox(vote string) (*ballotBox, error) {
+	b, ok := w.boxByVote[vote]
 	if !ok {
 		found, err := findBox(w.txn.ctx, w.txn.tx, vote)
 		if err != nil && !errors.Is(err, ballotbox.ErrNoVote) {
@@ -383,13 +383,13 @@ func (w *batchWriter) box(vote string) (*box, error) {
 		if err == nil && found.slotCount > 0 {
 			b = &found
 		}
-		w.boxes[vote] = b
+		w.boxByVote[vote] = b
 	}
 	return b, nil
 }
 
 func (w *batchWriter) add(ballot ballotbox.Ballot) (rejection, err error) {
-	b, err := w.box(ballot.Vote)
+	b, err := w.loadBallotBox(ballot.Vote)
 	if err != nil {
 		return nil, err
 	}
@@ -403,13 +403,13 @@ func (w *batchWriter) add(ballot ballotbox.Ballot) (rejection, err error) {
 	key := slotKey{ballot.Vote, b.slotOf(ballot.Token)}
 	s, ok := w.slots[key]
 	if !ok {
-		s = &slot{}
+		s = &ballotSlot{}
 		err := w.txn.tx.QueryRowContext(w.txn.ctx, `SELECT ballots FROM slot WHERE vote = ? AND number = ?`, key.vote, key.number).Scan(&s.data)
 		if err != nil {
 			return nil, fmt.Errorf("slot %d of %s: %w", key.number, key.vote, err)
 		}
 		w.slots[key] = s
-		w.order = append(w.order, key)
+		w.slotOrder = append(w.slotOrder, key)
 	}
 	if rejection, err := b.CheckDuplicate(s.data, ballot); rejection != nil || err != nil {
 		return rejection, err
@@ -422,7 +422,7 @@ func (w *batchWriter) add(ballot ballotbox.Ballot) (rejection, err error) {
 }
 
 func (w *batchWriter) flush() error {
-	for _, key := range w.order {
+	for _, key := range w.slotOrder {
 		if s := w.slots[key]; s.changed {
 			w.txn.exec(`UPDATE slot SET ballots = ? WHERE vote = ? AND number = ?`, s.data, key.vote, key.number)
 		}

@@ -15,7 +15,7 @@ import (
 	"phonghop/server/internal/vote/ballotbox"
 )
 
-const vote = "m/i/v"
+const testVoteID = "m/i/v"
 
 func openAt(t testing.TB, dir string) *ballots.Store {
 	t.Helper()
@@ -52,12 +52,12 @@ func TestCopyLeavesOutOpenVotes(t *testing.T) {
 	if _, err := s.Seal(t.Context(), closed); err != nil {
 		t.Fatal(err)
 	}
-	storetest.CreateBox(t, s, vote, 1, 20)
+	storetest.CreateBox(t, s, testVoteID, 1, 20)
 	if open, err := ballots.Copy(t.Context(), dir, to); err != nil || !open {
 		t.Fatalf("Copy = %t, %v", open, err)
 	}
 	copied, err := os.ReadFile(filepath.Join(to, ballots.FileName))
-	if err != nil || bytes.Contains(copied, []byte(vote)) {
+	if err != nil || bytes.Contains(copied, []byte(testVoteID)) {
 		t.Errorf("the copy mentions the open vote (%v)", err)
 	}
 	if votes, err := openAt(t, to).ClosedVotes(t.Context()); err != nil || len(votes) != 1 || votes[0] != closed {
@@ -70,9 +70,9 @@ func TestFileHidesCastingOrder(t *testing.T) {
 	fileFor := func(order []int) []byte {
 		dir := t.TempDir()
 		s := openAt(t, dir)
-		storetest.CreateBox(t, s, vote, 1, len(order))
+		storetest.CreateBox(t, s, testVoteID, 1, len(order))
 		for _, n := range order {
-			storetest.AddBallots(t, s, storetest.NewBallot(vote, n, n%3))
+			storetest.AddBallots(t, s, storetest.NewBallot(testVoteID, n, n%3))
 		}
 		if err := s.Close(); err != nil {
 			t.Fatal(err)
@@ -114,21 +114,21 @@ func TestDeletedDataIsErased(t *testing.T) {
 		}
 		return data
 	}
-	storetest.CreateBox(t, s, vote, 1, 20)
+	storetest.CreateBox(t, s, testVoteID, 1, 20)
 	blinded := bytes.Repeat([]byte("blinded-"), 32)
 	for i := range 30 {
-		if _, err := s.Claim(ctx, vote, fmt.Sprint("person-", i), blinded); err != nil {
+		if _, err := s.Claim(ctx, testVoteID, fmt.Sprint("person-", i), blinded); err != nil {
 			t.Fatal(err)
 		}
 	}
-	ballot := storetest.NewBallot(vote, 7, 1)
+	ballot := storetest.NewBallot(testVoteID, 7, 1)
 	storetest.AddBallots(t, s, ballot)
 	for _, secret := range []string{"private-key-", "blinded-", "person-3"} {
 		if !bytes.Contains(read(), []byte(secret)) {
 			t.Fatalf("%s is not in the file before sealing", secret)
 		}
 	}
-	if _, err := s.Seal(ctx, vote); err != nil {
+	if _, err := s.Seal(ctx, testVoteID); err != nil {
 		t.Fatal(err)
 	}
 	for _, secret := range []string{"private-key-", "blinded-", "person-3"} {
@@ -136,10 +136,10 @@ func TestDeletedDataIsErased(t *testing.T) {
 			t.Errorf("%s is still in the file", secret)
 		}
 	}
-	if err := s.Discard(ctx, vote); err != nil {
+	if err := s.Discard(ctx, testVoteID); err != nil {
 		t.Fatal(err)
 	}
-	if bytes.Contains(read(), ballot.Token[:]) || bytes.Contains(read(), []byte(vote)) {
+	if bytes.Contains(read(), ballot.Token[:]) || bytes.Contains(read(), []byte(testVoteID)) {
 		t.Error("a discarded vote is still in the file")
 	}
 }

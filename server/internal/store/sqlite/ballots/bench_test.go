@@ -12,9 +12,9 @@ import (
 	"phonghop/server/internal/vote/ballotbox"
 )
 
-// rawInsert returns a function that inserts n ballot-sized rows into an unindexed table in one transaction, as a
-// baseline.
-func rawInsert(b *testing.B, n int, settings string) func() {
+// newBaselineInserter returns a function that inserts n ballot-sized rows into an unindexed table in one transaction,
+// as a baseline.
+func newBaselineInserter(b *testing.B, n int, settings string) func() {
 	db, err := sql.Open("sqlite", filepath.Join(b.TempDir(), "raw.db")+"?_txlock=immediate&"+settings)
 	if err != nil {
 		b.Fatal(err)
@@ -51,23 +51,23 @@ func BenchmarkAdd(b *testing.B) {
 	for _, n := range []int{1, 64, 512} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
 			s := openAt(b, b.TempDir())
-			journal := rawInsert(b, n, "_pragma=page_size(16384)&_pragma=journal_mode(DELETE)&_pragma=synchronous(EXTRA)&_pragma=secure_delete(ON)")
-			wal := rawInsert(b, n, "_journal_mode=WAL&_synchronous=FULL")
+			journal := newBaselineInserter(b, n, "_pragma=page_size(16384)&_pragma=journal_mode(DELETE)&_pragma=synchronous(EXTRA)&_pragma=secure_delete(ON)")
+			wal := newBaselineInserter(b, n, "_journal_mode=WAL&_synchronous=FULL")
 			var storeTime, journalTime, walTime time.Duration
 			total, next, round := 0, 0, 0
-			storetest.CreateBox(b, s, vote, 1, 1000)
+			storetest.CreateBox(b, s, testVoteID, 1, 1000)
 			for b.Loop() {
 				if next+n > 1000 { // a full box: the next vote
 					round++
-					if err := s.Discard(b.Context(), vote); err != nil {
+					if err := s.Discard(b.Context(), testVoteID); err != nil {
 						b.Fatal(err)
 					}
-					storetest.CreateBox(b, s, vote, 1, 1000)
+					storetest.CreateBox(b, s, testVoteID, 1, 1000)
 					next = 0
 				}
 				group := make([]ballotbox.Ballot, n)
 				for i := range group {
-					group[i] = storetest.NewBallot(vote, round*1000+next+i, i%3)
+					group[i] = storetest.NewBallot(testVoteID, round*1000+next+i, i%3)
 				}
 				next, total = next+n, total+n
 				start := time.Now()

@@ -16,15 +16,17 @@ const (
 	maxSlots  = 4096
 )
 
-// layout describes the slots of a box: their number and their capacity in ballots.
-type layout struct {
+// slotLayout describes how a ballot box is divided into slots (blocks of ballots): the number of slots, and the number
+// of ballots that fit in each.
+type slotLayout struct {
 	codec.BallotBlock
 	ballotsPerSlot, slotCount int
 }
 
-// layoutFor sizes the slots so that they are a quarter full on average when everyone votes, which makes overflow rare.
-func layoutFor(marks, voters int) layout {
-	l := layout{BallotBlock: codec.BallotBlockFor(marks), slotCount: 1}
+// newSlotLayout sizes the slots so that they are a quarter full on average when everyone votes, which makes overflow
+// rare.
+func newSlotLayout(marks, voters int) slotLayout {
+	l := slotLayout{BallotBlock: codec.BallotBlockFor(marks), slotCount: 1}
 	l.ballotsPerSlot = max(4, slotBytes/int(l.BallotBlock))
 	for l.slotCount*l.ballotsPerSlot < 4*voters && l.slotCount < maxSlots {
 		l.slotCount *= 2
@@ -34,7 +36,7 @@ func layoutFor(marks, voters int) layout {
 
 // slotOf returns the slot number for a token. Devices generate the tokens, so they are hashed in case they are not
 // uniformly random.
-func (l layout) slotOf(token [poll.TokenSize]byte) int {
+func (l slotLayout) slotOf(token [poll.TokenSize]byte) int {
 	h := sha256.Sum256(token[:])
 	return int(binary.BigEndian.Uint32(h[:4])) % l.slotCount
 }

@@ -20,23 +20,23 @@ import (
 
 // Log implements engine.Log in memory. It is safe for concurrent use. Create one with New.
 type Log struct {
-	mu                sync.Mutex
-	epoch             string
-	previousEpoch     string
-	previousEpochSeqs map[string]uint64 // stream positions at the end of previousEpoch
-	owners            map[string]*owner
-	summaries         map[string]engine.Summary
-	tasks             map[string]engine.TaskRow
-	failures          []error
-	appendCount       int
+	mu                             sync.Mutex
+	epoch                          string
+	previousEpoch                  string
+	lastSeqByStreamInPreviousEpoch map[string]uint64 // stream positions at the end of previousEpoch
+	logByOwner                     map[string]*ownerLog
+	summaries                      map[string]engine.Summary
+	tasks                          map[string]engine.TaskRow
+	injectedErrors                 []error
+	appendCount                    int
 }
 
-type owner struct {
-	streams   []string // in creation order
-	heads     map[string]uint64
-	entries   []engine.Entry
-	receipts  map[engine.CommandKey]engine.Receipt
-	snapshots map[string]snapshot
+type ownerLog struct {
+	streams         []string // in creation order
+	lastSeqByStream map[string]uint64
+	entries         []engine.Entry
+	receipts        map[engine.CommandKey]engine.Receipt
+	snapshots       map[string]snapshot
 }
 
 type snapshot struct {
@@ -44,20 +44,20 @@ type snapshot struct {
 	reducerVersion int
 }
 
-// New returns an empty log with an epoch.
+// New returns an empty log with the given epoch (history ID).
 func New(epoch string) *Log {
-	return &Log{epoch: epoch, owners: map[string]*owner{}, summaries: map[string]engine.Summary{}, tasks: map[string]engine.TaskRow{}}
+	return &Log{epoch: epoch, logByOwner: map[string]*ownerLog{}, summaries: map[string]engine.Summary{}, tasks: map[string]engine.TaskRow{}}
 }
 
 // FailNext makes the next Append fail with err, wrapped, and write nothing. Repeated calls queue further failures.
 func (l *Log) FailNext(err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.failures = append(l.failures, err)
+	l.injectedErrors = append(l.injectedErrors, err)
 }
 
-// Appends returns how many batches were written.
-func (l *Log) Appends() int {
+// AppendCount returns how many batches were written.
+func (l *Log) AppendCount() int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.appendCount
@@ -70,14 +70,14 @@ func (l *Log) Append(ctx context.Context, b engine.Batch) error {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if len(l.failures) > 0 {
-		err := l.failures[0]
-		l.failures = l.failures[1:]
+	if len(l.injectedErrors) > 0 {
+		err := l.injectedErrors[0]
+		l.injectedErrors = l.injectedErrors[1:]
 		return fmt.Errorf("append to %s: %w", b.Owner, err)
 	}
 	all := append([]engine.Batch{b}, b.OtherOwners...)
 	for _, b := range all {
-		if err := l.owners[b.Owner].check(b); err != nil {
+		if err := l.logByOwner[b.Owner].checkConflicts(b); err != nil {
 			return fmt.Errorf("append to %s: %w", b.Owner, err)
 		}
 	}
@@ -90,15 +90,15 @@ func (l *Log) Append(ctx context.Context, b engine.Batch) error {
 
 // write stores a validated batch.
 func (l *Log) write(b engine.Batch) {
-	o := l.owners[b.Owner]
+	o := l.logByOwner[b.Owner]
 	if o == nil {
 		o = newOwner()
-		l.owners[b.Owner] = o
+		l.logByOwner[b.Owner] = o
 	}
 	for _, e := range b.Entries {
 		o.addStream(e.Stream)
-		o.heads[e.Stream] = e.Seq
-		e.At = storedTime(e.At)
+		o.lastSeqByStream[e.Stream] = e.Seq
+		e.At = truncateToMillis(e.At)
 		e.Body = bytes.Clone(e.Body)
 		o.entries = append(o.entries, e)
 	}
@@ -107,10 +107,10 @@ func (l *Log) write(b engine.Batch) {
 		o.receipts[r.CommandKey] = r
 	}
 	if s := b.Summary; s != nil {
-		l.summaries[s.MeetingID] = engine.Summary{MeetingID: s.MeetingID, ChangedAt: storedTime(s.ChangedAt), Body: bytes.Clone(s.Body)}
+		l.summaries[s.MeetingID] = engine.Summary{MeetingID: s.MeetingID, ChangedAt: truncateToMillis(s.ChangedAt), Body: bytes.Clone(s.Body)}
 	}
 	for _, t := range b.Tasks {
-		t.ChangedAt, t.Body, t.People = storedTime(t.ChangedAt), bytes.Clone(t.Body), slices.Clone(t.People)
+		t.ChangedAt, t.Body, t.People = truncateToMillis(t.ChangedAt), bytes.Clone(t.Body), slices.Clone(t.People)
 		l.tasks[t.TaskID] = t
 	}
 }
@@ -135,17 +135,17 @@ func (l *Log) Tasks(ctx context.Context, filter engine.TaskFilter) ([]engine.Tas
 	return out, nil
 }
 
-func newOwner() *owner {
-	return &owner{heads: map[string]uint64{}, receipts: map[engine.CommandKey]engine.Receipt{}, snapshots: map[string]snapshot{}}
+func newOwner() *ownerLog {
+	return &ownerLog{lastSeqByStream: map[string]uint64{}, receipts: map[engine.CommandKey]engine.Receipt{}, snapshots: map[string]snapshot{}}
 }
 
-// check returns ErrConflict if b conflicts with stored data. o may be nil.
-func (o *owner) check(b engine.Batch) error {
+// checkConflicts returns ErrConflict if b conflicts with stored data. o may be nil.
+func (o *ownerLog) checkConflicts(b engine.Batch) error {
 	heads := map[string]uint64{}
 	for _, e := range b.Entries {
 		last, ok := heads[e.Stream]
 		if !ok && o != nil {
-			last = o.heads[e.Stream]
+			last = o.lastSeqByStream[e.Stream]
 		}
 		if e.Seq != last+1 {
 			return fmt.Errorf("%w: %s is at %d, got %d", engine.ErrConflict, e.Stream, last, e.Seq)
@@ -166,7 +166,7 @@ func (o *owner) check(b engine.Batch) error {
 	return nil
 }
 
-func (o *owner) addStream(stream string) {
+func (o *ownerLog) addStream(stream string) {
 	if !slices.Contains(o.streams, stream) {
 		o.streams = append(o.streams, stream)
 	}
@@ -180,7 +180,7 @@ func (l *Log) Load(ctx context.Context, name string, reducerVersion int) (engine
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	var out engine.LoadResult
-	o := l.owners[name]
+	o := l.logByOwner[name]
 	if o == nil {
 		return out, nil
 	}
@@ -211,7 +211,7 @@ func (l *Log) Receipt(ctx context.Context, name string, k engine.CommandKey) (en
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	o := l.owners[name]
+	o := l.logByOwner[name]
 	if o == nil {
 		return engine.Receipt{}, false, nil
 	}
@@ -225,7 +225,7 @@ func (l *Log) StreamsWithFile(ctx context.Context, hash string) ([]string, error
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	var out []string
-	for _, o := range l.owners {
+	for _, o := range l.logByOwner {
 		for _, e := range slices.Backward(o.entries) {
 			if attachesFile(e.Body, hash) && !slices.Contains(out, e.Stream) {
 				out = append(out, e.Stream)
@@ -256,13 +256,13 @@ func (l *Log) SaveSnapshots(ctx context.Context, ownerID string, reducerVersion 
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	o := l.owners[ownerID]
+	o := l.logByOwner[ownerID]
 	if o == nil {
 		o = newOwner()
 	}
 	for _, s := range snapshots {
-		if s.Seq > o.heads[s.Stream] {
-			return fmt.Errorf("save snapshots of %s: stream %s is at seq %d, but the snapshot is at %d", ownerID, s.Stream, o.heads[s.Stream], s.Seq)
+		if s.Seq > o.lastSeqByStream[s.Stream] {
+			return fmt.Errorf("save snapshots of %s: stream %s is at seq %d, but the snapshot is at %d", ownerID, s.Stream, o.lastSeqByStream[s.Stream], s.Seq)
 		}
 	}
 	for _, s := range snapshots {
@@ -270,7 +270,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, ownerID string, reducerVersion 
 		o.addStream(s.Stream)
 		o.snapshots[s.Stream] = snapshot{s, reducerVersion}
 	}
-	l.owners[ownerID] = o
+	l.logByOwner[ownerID] = o
 	return nil
 }
 
@@ -304,9 +304,9 @@ func (l *Log) RenewEpoch(ctx context.Context) (string, error) {
 	if err := ctx.Err(); err != nil {
 		return "", err
 	}
-	l.previousEpoch, l.previousEpochSeqs = l.epoch, map[string]uint64{}
-	for _, o := range l.owners {
-		maps.Copy(l.previousEpochSeqs, o.heads)
+	l.previousEpoch, l.lastSeqByStreamInPreviousEpoch = l.epoch, map[string]uint64{}
+	for _, o := range l.logByOwner {
+		maps.Copy(l.lastSeqByStreamInPreviousEpoch, o.lastSeqByStream)
 	}
 	l.epoch = rand.Text()
 	return l.epoch, nil
@@ -316,8 +316,8 @@ func (l *Log) RenewEpoch(ctx context.Context) (string, error) {
 func (l *Log) PreviousEpoch(ctx context.Context, _, stream string) (protocol.Position, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return protocol.Position{Stream: stream, Epoch: l.previousEpoch, Seq: l.previousEpochSeqs[stream]}, ctx.Err()
+	return protocol.Position{Stream: stream, Epoch: l.previousEpoch, Seq: l.lastSeqByStreamInPreviousEpoch[stream]}, ctx.Err()
 }
 
-// storedTime truncates t to the precision of a real log.
-func storedTime(t time.Time) time.Time { return time.UnixMilli(t.UnixMilli()).UTC() }
+// truncateToMillis truncates t to the precision of a real log.
+func truncateToMillis(t time.Time) time.Time { return time.UnixMilli(t.UnixMilli()).UTC() }

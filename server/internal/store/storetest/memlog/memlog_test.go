@@ -30,7 +30,7 @@ func TestFailNext(t *testing.T) {
 	if err := l.Append(context.Background(), b); err != nil {
 		t.Fatalf("the second append: %v", err)
 	}
-	if n := l.Appends(); n != 1 {
+	if n := l.AppendCount(); n != 1 {
 		t.Fatalf("%d batches written, want 1", n)
 	}
 }

@@ -17,11 +17,11 @@ var errDuplicateToken = errors.New("a session with this token already exists")
 
 // Accounts is an in-memory account.Store.
 type Accounts struct {
-	mu       sync.Mutex
-	secrets  map[roster.PersonID]string
-	accounts map[roster.PersonID]account.Account
-	sessions []account.StoredSession // the oldest first
-	nextErr  error                   // returned by the next RemoveSecret
+	mu          sync.Mutex
+	secrets     map[roster.PersonID]string
+	accounts    map[roster.PersonID]account.Account
+	sessions    []account.StoredSession // the oldest first
+	injectedErr error                   // returned by the next RemoveSecret
 }
 
 // NewAccounts returns an empty store.
@@ -34,7 +34,7 @@ func NewAccounts() *Accounts {
 func (m *Accounts) FailNext(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.nextErr = err
+	m.injectedErr = err
 }
 
 // Secret implements account.Store.
@@ -52,11 +52,11 @@ func (m *Accounts) Secret(_ context.Context, person roster.PersonID) (string, er
 func (m *Accounts) SetSecret(_ context.Context, person roster.PersonID, secret string) ([]account.StoredSession, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.replace(person, secret)
+	m.replaceSecret(person, secret)
 	return m.revokeSessions(person, account.TokenHash{}), nil
 }
 
-func (m *Accounts) replace(person roster.PersonID, secret string) {
+func (m *Accounts) replaceSecret(person roster.PersonID, secret string) {
 	a, exists := m.accounts[person]
 	if exists {
 		a.SecretGeneration++
@@ -94,7 +94,7 @@ func (m *Accounts) ChangeSecret(_ context.Context, person roster.PersonID, old, 
 	if !m.secretEquals(person, old) {
 		return nil, account.ErrConflict
 	}
-	m.replace(person, secret)
+	m.replaceSecret(person, secret)
 	return m.revokeSessions(person, keepToken), nil
 }
 
@@ -113,8 +113,8 @@ func (m *Accounts) RehashSecret(_ context.Context, person roster.PersonID, old, 
 func (m *Accounts) RemoveSecret(_ context.Context, person roster.PersonID) ([]account.StoredSession, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if err := m.nextErr; err != nil {
-		m.nextErr = nil
+	if err := m.injectedErr; err != nil {
+		m.injectedErr = nil
 		return nil, fmt.Errorf("remove: %w", err)
 	}
 	delete(m.secrets, person)

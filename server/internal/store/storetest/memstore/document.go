@@ -13,18 +13,18 @@ import (
 
 // Documents is an in-memory document.Store.
 type Documents struct {
-	mu        sync.Mutex
-	records   map[string]document.Record
-	texts     map[string]map[int]document.Text
-	uploaders map[string]map[string]bool   // by document hash
-	originals map[string]document.Original // by document hash
-	order     map[string]int               // insertion order, from 1
-	lastSeq   int
+	mu                   sync.Mutex
+	records              map[string]document.Record
+	pageTextsByHash      map[string]map[int]document.Text
+	uploadersByHash      map[string]map[string]bool   // by document hash
+	originals            map[string]document.Original // by document hash
+	insertionOrderByHash map[string]int               // insertion order, from 1
+	lastSeq              int
 }
 
 // NewDocuments returns an empty store.
 func NewDocuments() *Documents {
-	return &Documents{records: map[string]document.Record{}, texts: map[string]map[int]document.Text{}, uploaders: map[string]map[string]bool{}, originals: map[string]document.Original{}, order: map[string]int{}}
+	return &Documents{records: map[string]document.Record{}, pageTextsByHash: map[string]map[int]document.Text{}, uploadersByHash: map[string]map[string]bool{}, originals: map[string]document.Original{}, insertionOrderByHash: map[string]int{}}
 }
 
 // PutDocument implements document.Store.
@@ -32,10 +32,10 @@ func (m *Documents) PutDocument(_ context.Context, r document.Record) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.records[r.Hash] = r
-	if m.texts[r.Hash] == nil {
-		m.texts[r.Hash] = map[int]document.Text{}
+	if m.pageTextsByHash[r.Hash] == nil {
+		m.pageTextsByHash[r.Hash] = map[int]document.Text{}
 		m.lastSeq++
-		m.order[r.Hash] = m.lastSeq
+		m.insertionOrderByHash[r.Hash] = m.lastSeq
 	}
 	return nil
 }
@@ -58,10 +58,10 @@ func (m *Documents) PutUploader(_ context.Context, hash, person string) error {
 	if _, ok := m.records[hash]; !ok {
 		return document.ErrNotFound
 	}
-	if m.uploaders[hash] == nil {
-		m.uploaders[hash] = map[string]bool{}
+	if m.uploadersByHash[hash] == nil {
+		m.uploadersByHash[hash] = map[string]bool{}
 	}
-	m.uploaders[hash][person] = true
+	m.uploadersByHash[hash][person] = true
 	return nil
 }
 
@@ -69,7 +69,7 @@ func (m *Documents) PutUploader(_ context.Context, hash, person string) error {
 func (m *Documents) UploadedBy(_ context.Context, hash, person string) (bool, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return m.uploaders[hash][person], nil
+	return m.uploadersByHash[hash][person], nil
 }
 
 // DeleteDocument implements document.Store.
@@ -77,8 +77,8 @@ func (m *Documents) DeleteDocument(_ context.Context, hash string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	delete(m.records, hash)
-	delete(m.texts, hash)
-	delete(m.uploaders, hash)
+	delete(m.pageTextsByHash, hash)
+	delete(m.uploadersByHash, hash)
 	delete(m.originals, hash)
 	return nil
 }
@@ -110,7 +110,7 @@ func (m *Documents) ConvertedFrom(_ context.Context, original string) (hash stri
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for converted, o := range m.originals {
-		if o.Hash == original && m.order[converted] > m.order[hash] {
+		if o.Hash == original && m.insertionOrderByHash[converted] > m.insertionOrderByHash[hash] {
 			hash = converted
 		}
 	}
@@ -127,7 +127,7 @@ func (m *Documents) PutText(_ context.Context, hash string, page int, text docum
 	if _, ok := m.records[hash]; !ok {
 		return document.ErrNotFound
 	}
-	m.texts[hash][page] = text
+	m.pageTextsByHash[hash][page] = text
 	return nil
 }
 
@@ -135,7 +135,7 @@ func (m *Documents) PutText(_ context.Context, hash string, page int, text docum
 func (m *Documents) Text(_ context.Context, hash string, page int) (document.Text, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	text, ok := m.texts[hash][page]
+	text, ok := m.pageTextsByHash[hash][page]
 	if !ok {
 		return document.Text{}, document.ErrNotFound
 	}
@@ -148,8 +148,8 @@ func (m *Documents) ListPendingText(context.Context) ([]document.PendingText, er
 	defer m.mu.Unlock()
 	var out []document.PendingText
 	for hash, r := range m.records {
-		for page := 1; page <= r.Info.Pages(); page++ {
-			if _, ok := m.texts[hash][page]; !ok {
+		for page := 1; page <= r.Info.PageCount(); page++ {
+			if _, ok := m.pageTextsByHash[hash][page]; !ok {
 				out = append(out, document.PendingText{Hash: hash, NextPage: page})
 				break
 			}
@@ -164,7 +164,7 @@ func (m *Documents) ListOutdatedText(_ context.Context, rendererVersion int) ([]
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	var out []document.PendingText
-	for hash, pages := range m.texts {
+	for hash, pages := range m.pageTextsByHash {
 		for _, page := range slices.Sorted(maps.Keys(pages)) {
 			if pages[page].RendererVersion < rendererVersion {
 				out = append(out, document.PendingText{Hash: hash, NextPage: page})
@@ -172,7 +172,9 @@ func (m *Documents) ListOutdatedText(_ context.Context, rendererVersion int) ([]
 			}
 		}
 	}
-	slices.SortFunc(out, func(a, b document.PendingText) int { return cmp.Compare(m.order[b.Hash], m.order[a.Hash]) })
+	slices.SortFunc(out, func(a, b document.PendingText) int {
+		return cmp.Compare(m.insertionOrderByHash[b.Hash], m.insertionOrderByHash[a.Hash])
+	})
 	return out, nil
 }
 
@@ -180,10 +182,10 @@ func (m *Documents) ListOutdatedText(_ context.Context, rendererVersion int) ([]
 func (m *Documents) Search(_ context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text document.Text) bool) error {
 	for _, hash := range hashes {
 		m.mu.Lock()
-		pages := maps.Clone(m.texts[hash])
+		pages := maps.Clone(m.pageTextsByHash[hash])
 		m.mu.Unlock()
 		for _, page := range slices.Sorted(maps.Keys(pages)) {
-			if len(q.Find(pages[page].Strings(), 1)) == 0 {
+			if len(q.Find(pages[page].WordTexts(), 1)) == 0 {
 				continue
 			}
 			if skip--; skip < 0 && !found(hash, page, pages[page]) {
@@ -199,9 +201,9 @@ func (m *Documents) SearchAll(_ context.Context, q text.Query) (map[string]int, 
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	out := map[string]int{}
-	for hash, pages := range m.texts {
+	for hash, pages := range m.pageTextsByHash {
 		for _, page := range pages {
-			if len(q.Find(page.Strings(), 1)) > 0 {
+			if len(q.Find(page.WordTexts(), 1)) > 0 {
 				out[hash]++
 			}
 		}
@@ -219,8 +221,8 @@ func (m *Documents) Coverage(_ context.Context, hashes []string) (map[string]doc
 		if !ok {
 			continue
 		}
-		c := document.TextCoverage{TotalPages: r.Info.Pages(), ExtractedPages: len(m.texts[hash])}
-		for _, t := range m.texts[hash] {
+		c := document.TextCoverage{TotalPages: r.Info.PageCount(), ExtractedPages: len(m.pageTextsByHash[hash])}
+		for _, t := range m.pageTextsByHash[hash] {
 			if len(t.Lines) == 0 {
 				c.BlankPages++
 			}

@@ -11,9 +11,9 @@ import (
 
 // Notes is an in-memory privatenotes.Store.
 type Notes struct {
-	mu        sync.Mutex
-	notebooks map[privatenotes.NotebookID]*notebook
-	nextErrs  []error
+	mu             sync.Mutex
+	notebooks      map[privatenotes.NotebookID]*notebook
+	injectedErrors []error
 }
 
 type notebook struct {
@@ -30,7 +30,7 @@ func NewNotes() *Notes { return &Notes{notebooks: map[privatenotes.NotebookID]*n
 func (m *Notes) FailNext(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.nextErrs = append(m.nextErrs, err)
+	m.injectedErrors = append(m.injectedErrors, err)
 }
 
 // Load implements privatenotes.Store.
@@ -62,9 +62,9 @@ func (m *Notes) Append(ctx context.Context, id privatenotes.NotebookID, e privat
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if len(m.nextErrs) > 0 {
-		err := m.nextErrs[0]
-		m.nextErrs = m.nextErrs[1:]
+	if len(m.injectedErrors) > 0 {
+		err := m.injectedErrors[0]
+		m.injectedErrors = m.injectedErrors[1:]
 		return fmt.Errorf("append: %w", err)
 	}
 	book := m.notebooks[id]
