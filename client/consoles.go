@@ -24,13 +24,13 @@ import (
 
 // newConsoles returns the factories for the chair's and secretary's screens.
 func newConsoles(ctrl *controller.Controller) shell.Consoles {
-	newVotePanel := func(id string, on fyne.Window) *votescreen.Chair {
-		return votescreen.NewChair(ctrl.Votes, ctrl.Annotations, id, votescreen.NewSaver(on))
+	newVotePanel := func(id string, on fyne.Window) *votescreen.ChairPanel {
+		return votescreen.NewChairPanel(ctrl.Votes, ctrl.Annotations, id, votescreen.NewSaver(on))
 	}
 	return shell.Consoles{
 		Ballot: func(on fyne.Window, onViewDocument func(votes.BallotView)) shell.BallotOverlay {
 			b := votescreen.NewBallot(ctrl.Votes, ctrl.Annotations)
-			b.OnViewDocument, b.Save = onViewDocument, votescreen.NewSaver(on)
+			b.OnViewDocument, b.SaveFile = onViewDocument, votescreen.NewSaver(on)
 			return b
 		},
 		Chair: func(id string, on fyne.Window, nav shell.Navigation) shell.Console {
@@ -39,11 +39,11 @@ func newConsoles(ctrl *controller.Controller) shell.Consoles {
 			return chairscreen.New(services, id, chairscreen.Options{OnLeave: nav.Leave, OnOpenDocuments: func(item meeting.ItemID) { nav.OpenDocument(id, item, "") },
 				OnOpenAttendance: func() { nav.OpenAttendance(id) },
 				OnOpenConclusion: func(item meeting.ItemID) { nav.OpenConclusion(id, item) },
-				Votes:            newVotePanel(id, on), Floor: floorscreen.NewSection(ctrl.Speakers, id)})
+				Votes:            newVotePanel(id, on), SpeakerQueue: floorscreen.NewSection(ctrl.Speakers, id)})
 		},
 		Secretary: func(id string, on fyne.Window, nav shell.Navigation) shell.Console {
-			desk := deskscreen.New(deskServices(ctrl), id, filepicker.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnRead: nav.OpenDocument,
-				Votes: votescreen.NewDesk(ctrl.Votes, newVotePanel("", on), ctrl.RoomAdmin.Rules), Save: votescreen.NewPrintSaver(on)})
+			desk := deskscreen.New(deskServices(ctrl), id, filepicker.Dialogs{Window: on}, deskscreen.Callbacks{OnLeave: nav.Leave, OnOpenDocument: nav.OpenDocument,
+				Votes: votescreen.NewSecretaryPanel(ctrl.Votes, newVotePanel("", on), ctrl.RoomAdmin.Rules), SaveFile: votescreen.NewPrintSaver(on)})
 			target := &dropTarget{Screen: desk}
 			on.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { target.drop(files) })
 			return target

@@ -70,7 +70,7 @@ func run(settings settings) {
 	fyneapp.SetMetadata(fyne.AppMetadata{ID: appID, Name: "phonghop", Version: "0.1.0", Migrations: map[string]bool{"fyneDo": true}})
 	a := fyneapp.NewWithID(appID)
 	if !inBrowser && !fyne.CurrentDevice().IsMobile() { // browsers and mobile apps end with their process
-		mainthread.Claim() // never released, so that late callbacks do not run after shutdown
+		mainthread.ClaimCurrentGoroutine() // never released, so that late callbacks do not run after shutdown
 	}
 	widget.ListenToBrowserPointers()
 	ctrl := controller.New(device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), Resumed: isResumed(), SharedDevice: settings.sharedDevice,
@@ -81,7 +81,7 @@ func run(settings settings) {
 	window := a.NewWindow("phonghop")
 	window.Resize(settings.windowSize)
 	window.SetMaster()
-	ui := app.New(app.ServicesOf(ctrl), window, shell.Options{
+	ui := app.New(app.ServicesFromController(ctrl), window, shell.Options{
 		Preferences:      settings.preferences(a.Preferences()),
 		SavePreferences:  func(p shell.Preferences) { settings.savePreferences(a.Preferences(), p) },
 		Projector:        settings.Projector,
@@ -139,7 +139,7 @@ func subscribeShell(ctrl *controller.Controller, ui *shell.Shell, settings setti
 		auto.step(ctrl.Device)
 		ui.ScheduleUpdate()
 	})
-	noticed := ctrl.Device.OnNotice(func(n device.Notice) { ui.Notify(device.NewError(n.ErrorCode)) })
+	noticed := ctrl.Device.OnNotice(func(n device.Notice) { ui.ShowErrorToast(device.NewError(n.ErrorCode)) })
 	auto.step(ctrl.Device)
 	return func() {
 		changed()

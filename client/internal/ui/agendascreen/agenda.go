@@ -28,21 +28,21 @@ type Page struct {
 	view          agenda.MeetingView
 	scroll        *widget.Scroll
 	sidebarScroll *widget.Scroll
-	// editingAnswer is true while the user is changing their reply to the invitation.
-	editingAnswer bool
-	floorControls display.FloorControls
-	// cards caches the last card drawn for each item, so that only changed items are rebuilt. An agenda may have 200
-	// items.
-	cards map[meeting.ItemID]agendaCard
+	// isEditingInvitationReply is true while the user is changing their reply to the invitation.
+	isEditingInvitationReply bool
+	floorControls            display.FloorControls
+	// cachedCardsByItem caches the last card drawn for each item, so that only changed items are rebuilt. An agenda
+	// may have 200 items.
+	cachedCardsByItem map[meeting.ItemID]cachedItemCard
 }
 
-// agendaCard is a cached item card and the data it was built from.
-type agendaCard struct {
+// cachedItemCard is a cached item card and the data it was built from.
+type cachedItemCard struct {
 	row  agenda.ItemRow
 	card fyne.CanvasObject
 }
 
-func newPage(a *Area, meetingID string) *Page {
+func newAgendaPage(a *Area, meetingID string) *Page {
 	a.Device.OpenMeeting(meetingID)
 	return &Page{Area: a, MeetingID: meetingID, scroll: pane.NewScroll(), sidebarScroll: pane.NewScroll(), floorControls: a.NewFloorControls(meetingID)}
 }
@@ -53,35 +53,36 @@ func (v *Page) Close() {
 	v.Device.LeaveMeeting(v.MeetingID)
 }
 
-// Model omits data that is invisible or changes too often: the seconds of the clock and per-page download progress.
+// Model returns the data that the page displays. It omits values that change too often: the seconds of the clock and
+// the download progress of single pages.
 func (v *Page) Model() any {
 	if v.Shell.IsFullRedraw() {
-		v.cards = nil // the language, scale or theme may have changed
+		v.cachedCardsByItem = nil // the language, scale or theme may have changed
 	}
 	v.view = v.Agenda.Meeting(v.MeetingID)
 	m := v.view
 	m.Now = m.Now.Truncate(time.Minute)
 	m.Items = make([]agenda.ItemRow, len(v.view.Items))
 	for i, row := range v.view.Items {
-		m.Items[i] = quantizeItem(row)
+		m.Items[i] = roundItemTimeAndProgress(row)
 	}
-	return agendaModel{m, v.editingAnswer, v.floorControls.Model(), v.Speakers.Questions(v.MeetingID).CanAsk, v.Requests.AssistanceRequests(v.MeetingID), v.Requests.Announcements(v.MeetingID)}
+	return agendaModel{m, v.isEditingInvitationReply, v.floorControls.Model(), v.Speakers.Questions(v.MeetingID).CanAsk, v.Requests.AssistanceRequests(v.MeetingID), v.Requests.Announcements(v.MeetingID)}
 }
 
-// quantizeItem rounds the used time and download progress of an item to the precision shown on screen.
-func quantizeItem(i agenda.ItemRow) agenda.ItemRow {
+// roundItemTimeAndProgress rounds the used time and download progress of an item to the precision shown on screen.
+func roundItemTimeAndProgress(i agenda.ItemRow) agenda.ItemRow {
 	i.UsedTime = i.UsedTime.Truncate(time.Minute)
-	i.Documents = display.QuantizeProgress(i.Documents)
+	i.Documents = display.RoundDownloadProgress(i.Documents)
 	return i
 }
 
 type agendaModel struct {
-	Meeting         agenda.MeetingView
-	EditingAnswer   bool
-	FloorState      any
-	CanAskQuestion  bool
-	ServiceRequests requests.View
-	Announcements   []requests.Announcement
+	Meeting                  agenda.MeetingView
+	IsEditingInvitationReply bool
+	FloorState               any
+	CanAskQuestion           bool
+	ServiceRequests          requests.View
+	Announcements            []requests.Announcement
 }
 
 // Title implements shell.View.
@@ -110,14 +111,14 @@ func (v *Page) roleLabel() string {
 func (v *Page) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, "", v.topBarButtons()...)
 	if !v.view.Exists {
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, v.placeholder()...), nil)
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, v.buildLoadingPlaceholder()...), nil)
 	}
 	return widget.Frame(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		if wide {
-			return pane.WithSidebar(widget.WithNotices(pane.ScrollBody(v.scroll, 1200, v.buildList(24)...), pane.BannerStack(v.banners())), v.sidebar(), pane.SidebarWidth)
+			return pane.WithSidebar(widget.WithNotices(pane.ScrollBody(v.scroll, 1200, v.buildAgendaList(24)...), pane.BannerStack(v.buildBanners())), v.buildSidebar(), pane.SidebarWidth)
 		}
-		list, foot := slices.Concat(v.buildList(0), v.presenterPanels(), v.serviceCards()), v.participationButtons()
-		for _, b := range v.consoleButtons() {
+		list, foot := slices.Concat(v.buildAgendaList(0), v.buildPresenterPanels(), v.buildServiceCallAndMinutesCards()), v.buildFollowAndSpeakButtons()
+		for _, b := range v.buildConsoleButtons() {
 			if b.Kind() == widget.Filled {
 				foot = append(foot, b)
 			} else {
@@ -126,9 +127,9 @@ func (v *Page) Draw() fyne.CanvasObject {
 		}
 		if v.Shell.IsTinyWidth() {
 			// Scroll the buttons with the list, because a fixed footer would leave no space for the list.
-			return pane.ScrollBody(v.scroll, 1200, append(append(foot, v.banners()...), list...)...)
+			return pane.ScrollBody(v.scroll, 1200, append(append(foot, v.buildBanners()...), list...)...)
 		}
-		return widget.Frame(nil, widget.WithNotices(pane.ScrollBody(v.scroll, 1200, list...), pane.BannerStack(v.banners())), pane.ButtonFooter(foot))
+		return widget.Frame(nil, widget.WithNotices(pane.ScrollBody(v.scroll, 1200, list...), pane.BannerStack(v.buildBanners())), pane.ButtonFooter(foot))
 	}), nil)
 }
 
@@ -150,8 +151,8 @@ func (v *Page) StartSearch() {
 	v.OpenSearch(v.MeetingID)
 }
 
-// statusChips returns chips for the meeting phase, download progress and connection state.
-func (v *Page) statusChips() []fyne.CanvasObject {
+// buildStatusChips returns chips for the meeting phase, download progress and connection state.
+func (v *Page) buildStatusChips() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	st := v.view.Status
 	if v.view.Exists {
@@ -164,7 +165,7 @@ func (v *Page) statusChips() []fyne.CanvasObject {
 		}
 		word := i18n.T(v.view.PhaseKey)
 		if !v.view.ResumesAt.IsZero() {
-			word = i18n.T("meetings.paused_until", i18n.Clock(v.view.ResumesAt.Local()))
+			word = i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(v.view.ResumesAt.Local()))
 		}
 		out = append(out, widget.NewChip(word, kind))
 	}
@@ -180,8 +181,8 @@ func (v *Page) statusChips() []fyne.CanvasObject {
 	return out
 }
 
-// placeholder returns the content shown while the meeting is loading or unavailable.
-func (v *Page) placeholder() []fyne.CanvasObject {
+// buildLoadingPlaceholder returns the content shown while the meeting is loading or unavailable.
+func (v *Page) buildLoadingPlaceholder() []fyne.CanvasObject {
 	out := v.Shell.StatusBanners(v.view.Status)
 	switch {
 	case v.view.UnavailableCode != "":
@@ -193,8 +194,9 @@ func (v *Page) placeholder() []fyne.CanvasObject {
 	return append(out, widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil))
 }
 
-// buildList returns the meeting header and the item cards. The documents of the current item are indented below it.
-func (v *Page) buildList(indent float32) []fyne.CanvasObject {
+// buildAgendaList returns the meeting header and the item cards. The documents of the current item are indented below
+// it.
+func (v *Page) buildAgendaList(indent float32) []fyne.CanvasObject {
 	m := v.view
 	chairText := ""
 	if m.PresidingName != "" {
@@ -204,8 +206,8 @@ func (v *Page) buildList(indent float32) []fyne.CanvasObject {
 	if sub := display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place, chairText); sub != "" {
 		out = append(out, widget.NewText(sub, widget.StyleSecondary.Colored(theme.Secondary)))
 	}
-	out = append(out, widget.Inset(0, 4, widget.Flow(8, v.statusChips()...)))
-	for _, p := range []fyne.CanvasObject{v.checkInPanel(), v.answerPanel(), v.attendanceCard(), v.reportsCard()} {
+	out = append(out, widget.Inset(0, 4, widget.Flow(8, v.buildStatusChips()...)))
+	for _, p := range []fyne.CanvasObject{v.checkInPanel(), v.buildInvitationReplyPanel(), v.attendanceCard(), v.reportsCard()} {
 		if p != nil {
 			out = append(out, p)
 		}
@@ -213,11 +215,11 @@ func (v *Page) buildList(indent float32) []fyne.CanvasObject {
 	if len(m.Items) == 0 {
 		out = append(out, widget.EmptyState(icons.List, i18n.T("agenda.empty"), "", nil))
 	}
-	cards := make(map[meeting.ItemID]agendaCard, len(m.Items))
+	cards := make(map[meeting.ItemID]cachedItemCard, len(m.Items))
 	for _, i := range m.Items {
-		c := v.cards[i.ID]
-		if row := quantizeItem(i); c.card == nil || !reflect.DeepEqual(c.row, row) {
-			c = agendaCard{row, v.itemCard(i)}
+		c := v.cachedCardsByItem[i.ID]
+		if row := roundItemTimeAndProgress(i); c.card == nil || !reflect.DeepEqual(c.row, row) {
+			c = cachedItemCard{row, v.itemCard(i)}
 		}
 		cards[i.ID] = c
 		if i.Parent == "" {
@@ -237,13 +239,13 @@ func (v *Page) buildList(indent float32) []fyne.CanvasObject {
 			}
 		}
 	}
-	v.cards = cards
+	v.cachedCardsByItem = cards
 	return out
 }
 
-// banners returns the banners for the connection, the user's speaking turn, announcements, and a running item that the
-// user may not see.
-func (v *Page) banners() []fyne.CanvasObject {
+// buildBanners returns the banners for the connection, the user's speaking turn, announcements, and a running item
+// that the user may not see.
+func (v *Page) buildBanners() []fyne.CanvasObject {
 	out := v.Shell.StatusBanners(v.view.Status)
 	if mine := v.floorControls.Banner(); mine != nil {
 		out = append(out, mine)
@@ -271,8 +273,8 @@ func (v *Page) openItem(i agenda.ItemRow) {
 
 func (v *Page) openDocument(d agenda.DocumentRow) { v.OpenDocument(v.MeetingID, d) }
 
-// presenterPanels returns the panel that shows who is presenting what, if any.
-func (v *Page) presenterPanels() []fyne.CanvasObject {
+// buildPresenterPanels returns the panel that shows who is presenting what, if any.
+func (v *Page) buildPresenterPanels() []fyne.CanvasObject {
 	p := v.view.Presenting
 	var objects []fyne.CanvasObject
 	switch {
@@ -309,8 +311,8 @@ func (v *Page) presentedPageButton() []fyne.CanvasObject {
 	return []fyne.CanvasObject{b}
 }
 
-// participationButtons returns the buttons to follow the presenter, request the floor and ask a question.
-func (v *Page) participationButtons() []fyne.CanvasObject {
+// buildFollowAndSpeakButtons returns the buttons to follow the presenter, request the floor and ask a question.
+func (v *Page) buildFollowAndSpeakButtons() []fyne.CanvasObject {
 	out := v.presentedPageButton()
 	if speak := v.floorControls.Button(); speak != nil {
 		out = append(out, speak)
@@ -321,9 +323,9 @@ func (v *Page) participationButtons() []fyne.CanvasObject {
 	return out
 }
 
-// primaryConsole returns the role whose console is the user's next step, or "" if there is none. Before a sitting
-// opens there is no presented page: the secretary prepares the sitting and the chair opens it.
-func (v *Page) primaryConsole() meeting.Role {
+// roleOfPrimaryConsole returns the role (chair or secretary) whose control screen the user should open next, or "".
+// Before the meeting opens, the secretary prepares it and the chair opens it.
+func (v *Page) roleOfPrimaryConsole() meeting.Role {
 	switch {
 	case v.view.Phase != meeting.Draft && v.view.Phase != meeting.Published && v.view.Phase != meeting.Adjourned:
 		return ""
@@ -337,10 +339,10 @@ func (v *Page) primaryConsole() meeting.Role {
 	return ""
 }
 
-// consoleButtons returns the buttons that open the chair's and the secretary's consoles.
-func (v *Page) consoleButtons() []*widget.Button {
+// buildConsoleButtons returns the buttons that open the chair's and the secretary's consoles.
+func (v *Page) buildConsoleButtons() []*widget.Button {
 	var out []*widget.Button
-	main := v.primaryConsole()
+	main := v.roleOfPrimaryConsole()
 	kind := func(of meeting.Role) widget.ButtonKind {
 		if of == main {
 			return widget.Filled
@@ -356,11 +358,11 @@ func (v *Page) consoleButtons() []*widget.Button {
 	return out
 }
 
-func (v *Page) sidebar() fyne.CanvasObject {
-	buttons := v.participationButtons()
-	for _, b := range v.consoleButtons() {
+func (v *Page) buildSidebar() fyne.CanvasObject {
+	buttons := v.buildFollowAndSpeakButtons()
+	for _, b := range v.buildConsoleButtons() {
 		buttons = append(buttons, b)
 	}
-	pane.SetScrollContent(v.sidebarScroll, widget.Inset(16, 20, widget.Column(theme.Gap, append(v.presenterPanels(), v.serviceCards()...)...)))
+	pane.SetScrollContent(v.sidebarScroll, widget.Inset(16, 20, widget.Column(theme.Gap, append(v.buildPresenterPanels(), v.buildServiceCallAndMinutesCards()...)...)))
 	return widget.Frame(nil, v.sidebarScroll, pane.ButtonFooter(buttons))
 }

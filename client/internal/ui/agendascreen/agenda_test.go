@@ -16,15 +16,15 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Only the changed item is rebuilt, but a language change rebuilds all.
+// A change to one agenda item rebuilds only that item's card. A language change rebuilds all cards.
 func TestAgendaRebuildsOnlyChangedItem(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	v := newPage(areaOf(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	v := newAgendaPage(areaUnderTest(s), "m")
 	s.Push(v)
 	cards := func() (out []*widget.Card) {
 		for _, i := range f.MeetingView.Items {
-			card, ok := v.cards[i.ID].card.(*widget.Card)
+			card, ok := v.cachedCardsByItem[i.ID].card.(*widget.Card)
 			if !ok || !slices.Contains(screentest.FindAll[*widget.Card](s), card) {
 				t.Fatalf("the card of %s is not in the window", i.ID)
 			}
@@ -55,22 +55,22 @@ func TestAgendaRebuildsOnlyChangedItem(t *testing.T) {
 
 func TestCheckInWithOneTap(t *testing.T) {
 	f := screentest.FakeWithAttendance(false)
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
-	f.Commands = nil
+	f.RecordedCommands = nil
 	s.Tap(i18n.T("attendance.i_am_here"))
 	s.ExpectCommands("here m")
-	if s.Shows(i18n.T("attendance.title")) {
+	if s.ShowsText(i18n.T("attendance.title")) {
 		t.Error("a delegate is offered the attendance list")
 	}
 	f.MeetingView.CheckIn = agenda.CheckIn{CanCheckIn: true, Presence: attendance.Present, Since: time.Date(2026, 11, 23, 7, 52, 0, 0, time.Local)}
 	s.Update()
-	if s.Shows(i18n.T("attendance.i_am_here")) || !s.Shows(i18n.T("attendance.noted", "07:52")) {
+	if s.ShowsText(i18n.T("attendance.i_am_here")) || !s.ShowsText(i18n.T("attendance.noted", "07:52")) {
 		t.Error("the check-in is not confirmed")
 	}
 }
 
-func TestConsoleIsPrimaryButtonBeforeSitting(t *testing.T) {
+func TestConsoleButtonIsPrimaryBeforeMeetingOpens(t *testing.T) {
 	kind := func(s *screentest.Harness, label string) (widget.ButtonKind, bool) {
 		for _, b := range screentest.FindAll[*widget.Button](s) {
 			if b.Label() == label {
@@ -79,7 +79,7 @@ func TestConsoleIsPrimaryButtonBeforeSitting(t *testing.T) {
 		}
 		return 0, false
 	}
-	for _, size := range []fyne.Size{screentest.Tablet, screentest.Phone} {
+	for _, size := range []fyne.Size{screentest.TabletSize, screentest.PhoneSize} {
 		f := screentest.SignedInFake()
 		f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
@@ -98,21 +98,21 @@ func TestConsoleIsPrimaryButtonBeforeSitting(t *testing.T) {
 func TestAgendaShowsBreakEndTime(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingView.Phase, f.MeetingView.PhaseKey = meeting.Paused, "meetings.paused"
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
-	if !s.Shows(i18n.T("meetings.paused")) {
+	if !s.ShowsText(i18n.T("meetings.paused")) {
 		t.Error("a break without an end time is not shown")
 	}
 	f.MeetingView.ResumesAt = screentest.SampleMeetingTime.Add(15 * time.Minute)
 	s.Update()
-	if want := i18n.T("meetings.paused_until", i18n.Clock(f.MeetingView.ResumesAt.Local())); !s.Shows(want) {
+	if want := i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(f.MeetingView.ResumesAt.Local())); !s.ShowsText(want) {
 		t.Errorf("the screen does not show %s", want)
 	}
 }
 
-func TestUnchangedModelsDrawNothing(t *testing.T) {
+func TestNoRedrawWhenModelIsUnchanged(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	before := s.DrawnObject()
 	f.MeetingView.Now = f.MeetingView.Now.Add(time.Second)
@@ -130,8 +130,8 @@ func TestUnchangedModelsDrawNothing(t *testing.T) {
 
 func TestRedrawKeepsScrollOffset(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.VietnameseOptions(2), screentest.Tablet)
-	a := newPage(areaOf(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(2), screentest.TabletSize)
+	a := newAgendaPage(areaUnderTest(s), "m")
 	s.Push(a)
 	a.scroll.Offset = fyne.NewPos(0, 200)
 	a.scroll.Refresh()
@@ -142,9 +142,9 @@ func TestRedrawKeepsScrollOffset(t *testing.T) {
 	}
 }
 
-func TestPerPageProgressDoesNotRedraw(t *testing.T) {
+func TestPageDownloadProgressDoesNotRedraw(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	drawn := 0
 	before := s.DrawnObject()

@@ -39,7 +39,7 @@ type Area struct {
 }
 
 // Open shows the agenda of a meeting.
-func (a *Area) Open(meetingID string) { a.Shell.Push(newPage(a, meetingID)) }
+func (a *Area) Open(meetingID string) { a.Shell.Push(newAgendaPage(a, meetingID)) }
 
 // OpenItem shows one agenda item with its documents.
 func (a *Area) OpenItem(meetingID string, item meeting.ItemID) {

@@ -29,9 +29,9 @@ func fakeWithLongAgenda() *screentest.Fake {
 func BenchmarkAgenda(b *testing.B) {
 	app := test.NewApp()
 	b.Cleanup(app.Quit)
-	b.Cleanup(mainthread.Replace(func(f func()) { f() }))
+	b.Cleanup(mainthread.ReplaceRunner(func(f func()) { f() }))
 	w := test.NewWindow(nil)
-	w.Resize(screentest.Tablet)
+	w.Resize(screentest.TabletSize)
 	f := fakeWithLongAgenda()
 	s := screentest.Attach(f, w, screentest.VietnameseOptions(1))
 	b.Cleanup(s.Close)
@@ -50,8 +50,8 @@ func BenchmarkAgenda(b *testing.B) {
 }
 
 func TestLongAgendaScrolls(t *testing.T) {
-	s := screentest.New(t, fakeWithLongAgenda(), screentest.VietnameseOptions(1), screentest.Tablet)
-	a := newPage(areaOf(s), "m")
+	s := screentest.New(t, fakeWithLongAgenda(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	a := newAgendaPage(areaUnderTest(s), "m")
 	s.Push(a)
 	if h := a.scroll.Content.MinSize().Height; h < 40*72 {
 		t.Errorf("40 items are only %.0f high, so some are clipped", h)

@@ -24,7 +24,7 @@ func (v *Page) itemCard(i agenda.ItemRow) fyne.CanvasObject {
 	}
 	return widget.NewCard(widget.CardData{
 		Badge: widget.Badge{Text: i.Number, Done: i.State == meeting.Done, Current: i.IsCurrent}, Title: display.ItemTitle(i), Subtitle: itemSubtitle(i),
-		Chips: itemChips(i), Selected: i.IsCurrent, ShowChevron: tap != nil}, tap)
+		Chips: buildItemStatusChips(i), Selected: i.IsCurrent, ShowChevron: tap != nil}, tap)
 }
 
 // itemSubtitle returns the unit, reporter, duration and document count of an item on one line.
@@ -43,7 +43,7 @@ func itemSubtitle(i agenda.ItemRow) string {
 	return display.JoinWithDots(i.Unit, i.Reporter, timeText, docs, i.Reason)
 }
 
-func itemChips(i agenda.ItemRow) []*widget.Chip {
+func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
 	var out []*widget.Chip
 	if i.Restricted && i.Title != "" {
 		out = append(out, widget.NewChip(i18n.T("state.restricted"), widget.ChipNotice).WithIcon(icons.Lock))
@@ -56,7 +56,7 @@ func itemChips(i agenda.ItemRow) []*widget.Chip {
 	}
 	renewed := slices.IndexFunc(i.Documents, agenda.DocumentRow.HasUnreadVersion)
 	if renewed >= 0 && !(i.IsCurrent && len(i.Documents) > 1) {
-		out = append(out, display.ProgressChips(i.Documents[renewed], false)...)
+		out = append(out, display.ReadingStatusChips(i.Documents[renewed], false)...)
 	}
 	switch i.State {
 	case meeting.Running:
@@ -81,8 +81,8 @@ func itemChips(i agenda.ItemRow) []*widget.Chip {
 
 // documentCard builds the card of a document, including its download progress.
 func documentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: display.JoinWithDots(d.Kind, i18n.N("agenda.pages", d.Pages), progressText(d)), ShowChevron: true}
-	data.Chips = display.ProgressChips(d, false)
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: display.JoinWithDots(d.Kind, i18n.N("agenda.pages", d.Pages), readingProgressText(d)), ShowChevron: true}
+	data.Chips = display.ReadingStatusChips(d, false)
 	if d.PresentedPage > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
 		data.Selected = true
@@ -104,22 +104,22 @@ func (v *Page) checkInPanel() fyne.CanvasObject {
 	in := v.view.CheckIn
 	if in.IsPending() {
 		kind := widget.Filled
-		if len(v.presentedPageButton()) > 0 || v.primaryConsole() != "" {
+		if len(v.presentedPageButton()) > 0 || v.roleOfPrimaryConsole() != "" {
 			kind = widget.Outlined // only one button per screen is filled
 		}
 		here := widget.NewButton(i18n.T("attendance.i_am_here"), kind, func() {
 			if err := v.RollCall.CheckIn(v.MeetingID); err != nil {
-				v.Shell.ShowResult(err)
+				v.Shell.ShowCommandResult(err)
 			}
 			v.Shell.Update()
 		}).WithIcon(icons.UserCheck).WithHeight(widget.HeightLarge)
-		return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("attendance.ask"), widget.StyleHeading), widget.Flow(theme.Gap, here))).Colored(theme.Surface, theme.Accent)
+		return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("attendance.ask"), widget.StyleHeading), widget.Flow(theme.Gap, here))).WithColors(theme.Surface, theme.Accent)
 	}
 	if in.Presence != attendance.Present || !in.CanCheckIn || in.Since.IsZero() {
 		return nil
 	}
 	return widget.Row(10, 1, widget.NewIcon(icons.UserCheck, theme.Accent, 24),
-		widget.NewText(i18n.T("attendance.noted", i18n.Clock(in.Since.Local())), widget.StyleBody))
+		widget.NewText(i18n.T("attendance.noted", i18n.FormatTimeOfDay(in.Since.Local())), widget.StyleBody))
 }
 
 // attendanceCard returns the card that opens the attendance list, or nil unless the user is the chair or a secretary.
@@ -128,12 +128,13 @@ func (v *Page) attendanceCard() fyne.CanvasObject {
 		return nil
 	}
 	a := v.RollCall.Attendance(v.MeetingID)
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("attendance.title"), Subtitle: i18n.Quorum(a.Quorum.Present, a.Quorum.Members, a.Quorum.Needed), ShowChevron: true},
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("attendance.title"), Subtitle: i18n.FormatQuorum(a.Quorum.Present, a.Quorum.Members, a.Quorum.Needed), ShowChevron: true},
 		func() { v.OpenAttendance(v.MeetingID) })
 }
 
-// serviceCards returns the cards beside the agenda for service calls and, for a secretary, the minutes.
-func (v *Page) serviceCards() []fyne.CanvasObject {
+// buildServiceCallAndMinutesCards returns the cards beside the agenda for service calls and, for a secretary, the
+// minutes.
+func (v *Page) buildServiceCallAndMinutesCards() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	if card := v.ServiceCallCard(v.MeetingID); card != nil {
 		out = append(out, card)
@@ -145,8 +146,8 @@ func (v *Page) serviceCards() []fyne.CanvasObject {
 		func() { v.OpenMinutes(v.MeetingID) }))
 }
 
-// progressText describes how far a document was read, or returns "" if it is unread.
-func progressText(d agenda.DocumentRow) string {
+// readingProgressText describes how much of a document the user has read. It returns "" for an unread document.
+func readingProgressText(d agenda.DocumentRow) string {
 	switch {
 	case d.HasUnreadVersion():
 		return i18n.T("toread.read_old", d.LastReadPage)

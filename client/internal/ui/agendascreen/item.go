@@ -41,7 +41,7 @@ func (v *itemPage) Model() any {
 		}
 	}
 	row := v.row
-	row.UsedTime, row.Documents = 0, display.QuantizeProgress(row.Documents)
+	row.UsedTime, row.Documents = 0, display.RoundDownloadProgress(row.Documents)
 	return itemModel{v.view.Status, row, v.itemExists}
 }
 
@@ -78,9 +78,9 @@ func (v *itemPage) Draw() fyne.CanvasObject {
 	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot), nil)
 }
 
-// voteCard builds the card for a vote below its item. It shows the result, or that an opinion is requested.
+// voteCard builds the card of a vote. The card shows the result, or says that the user is asked for a written opinion.
 func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: v.Announced && !v.Verdict.NotAdopted() || v.Answered}, Title: display.PreviewText(v.Question), Compact: true, ShowChevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: v.Announced && !v.Verdict.NotAdopted() || v.Answered}, Title: display.TruncateForPreview(v.Question), Compact: true, ShowChevron: true}
 	switch {
 	case v.Announced:
 		data.Subtitle = v.ResultText.Render(i18n.T)
@@ -91,7 +91,7 @@ func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
 	}
 	if !v.Announced && !v.Deadline.IsZero() {
 		end := v.Deadline.Local()
-		data.Subtitle = i18n.T("vote.ahead.until", i18n.Clock(end)+", "+i18n.Date(end))
+		data.Subtitle = i18n.T("vote.ahead.until", i18n.FormatTimeOfDay(end)+", "+i18n.FormatDate(end))
 	}
 	return widget.NewCard(data, onTap)
 }

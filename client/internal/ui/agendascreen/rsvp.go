@@ -14,71 +14,71 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// answerPanel asks whether the user will attend, or shows the reply already given. It returns nil before the
-// invitation is sent and once the sitting has started.
-func (v *Page) answerPanel() fyne.CanvasObject {
+// buildInvitationReplyPanel asks whether the user will attend, or shows the reply already given. It returns nil before
+// the invitation is sent and once the sitting has started.
+func (v *Page) buildInvitationReplyPanel() fyne.CanvasObject {
 	i := v.view.Invitation
 	if v.view.Phase != meeting.Published && v.view.Phase != meeting.Adjourned || !i.CanAnswer || v.view.CheckIn.Presence != "" {
 		return nil
 	}
-	if i.NeedsAnswer() || v.editingAnswer {
+	if i.NeedsAnswer() || v.isEditingInvitationReply {
 		kind := widget.Outlined
-		if v.primaryConsole() == "" && !v.view.CheckIn.IsPending() { // check-in has priority for a user who is in the room
+		if v.roleOfPrimaryConsole() == "" && !v.view.CheckIn.IsPending() { // check-in has priority for a user who is in the room
 			kind = widget.Filled
 		}
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("answer.title"), widget.StyleHeading)}
 		if i.Reminded {
 			objects = append(objects, widget.NewText(i18n.T("answer.reminded"), widget.StyleBody))
 		}
-		objects = append(objects, v.AnswerButtons(v.MeetingID, kind, func() { v.editingAnswer = false }))
-		return widget.NewPanel(widget.Column(theme.Gap, objects...)).Colored(theme.Surface, theme.Accent)
+		objects = append(objects, v.BuildInvitationReplyButtons(v.MeetingID, kind, func() { v.isEditingInvitationReply = false }))
+		return widget.NewPanel(widget.Column(theme.Gap, objects...)).WithColors(theme.Surface, theme.Accent)
 	}
-	word, icon := display.ReplyLabel(i.Answer.Reply)
+	word, icon := display.InvitationReplyLabel(i.Answer.Reply)
 	caption := i18n.T("answer.said", word)
 	if i.Answer.Reply == meeting.StandsIn {
 		caption = i18n.T("answer.said_stand_in", display.JoinWithDots(i.Answer.Name, i.Answer.Position))
 	}
 	change := widget.NewButton(i18n.T("answer.change"), widget.Outlined, func() {
-		v.editingAnswer = true
+		v.isEditingInvitationReply = true
 		v.Shell.Update()
 	})
 	return widget.NewPanel(widget.Column(8, widget.Row(10, 1, widget.NewIcon(icon, theme.Accent, 24), widget.NewText(display.JoinWithDots(caption, i.Answer.Reason), widget.StyleStrong)),
 		widget.Flow(theme.Gap, change)))
 }
 
-// AnswerButtons returns the three reply buttons: attend, decline and send a stand-in. onAnswered, if not nil, runs
-// after a reply is accepted.
-func (a *Area) AnswerButtons(meetingID string, attendKind widget.ButtonKind, onAnswered func()) fyne.CanvasObject {
+// BuildInvitationReplyButtons returns the three reply buttons: attend, decline and send a stand-in. onAnswered, if not
+// nil, runs after a reply is accepted.
+func (a *Area) BuildInvitationReplyButtons(meetingID string, attendKind widget.ButtonKind, onAnswered func()) fyne.CanvasObject {
 	button := func(r meeting.RSVPReply, kind widget.ButtonKind, do func()) fyne.CanvasObject {
-		word, icon := display.ReplyLabel(r)
+		word, icon := display.InvitationReplyLabel(r)
 		return widget.NewButton(word, kind, do).WithIcon(icon).WithHeight(widget.HeightLarge)
 	}
 	form := func(r meeting.RSVPReply) func() {
-		return func() { a.Shell.Push(newAnswerForm(a, meetingID, r, onAnswered)) }
+		return func() { a.Shell.Push(newInvitationReplyForm(a, meetingID, r, onAnswered)) }
 	}
 	return widget.Flow(theme.Gap,
-		button(meeting.Coming, attendKind, func() { a.submitAnswer(meetingID, meeting.GiveRSVP{Reply: meeting.Coming}, onAnswered) }),
+		button(meeting.Coming, attendKind, func() { a.submitInvitationReply(meetingID, meeting.GiveRSVP{Reply: meeting.Coming}, onAnswered) }),
 		button(meeting.Absent, widget.Outlined, form(meeting.Absent)),
 		button(meeting.StandsIn, widget.Outlined, form(meeting.StandsIn)))
 }
 
-// submitAnswer sends a reply to an invitation, shows the outcome, and reports whether it was accepted.
-func (a *Area) submitAnswer(meetingID string, reply meeting.GiveRSVP, onAnswered func()) bool {
+// submitInvitationReply sends a reply to an invitation, shows the outcome, and reports whether it was accepted.
+func (a *Area) submitInvitationReply(meetingID string, reply meeting.GiveRSVP, onAnswered func()) bool {
 	err := a.Agenda.AnswerInvitation(meetingID, reply)
 	if err != nil {
-		a.Shell.ShowResult(err)
+		a.Shell.ShowCommandResult(err)
 		return false
 	}
 	if onAnswered != nil {
 		onAnswered()
 	}
-	a.Shell.Toast(i18n.T(a.Agenda.Meetings().Status.ConfirmationKey("answer.thanks")))
+	a.Shell.ShowToast(i18n.T(a.Agenda.Meetings().Status.ConfirmationKey("answer.thanks")))
 	a.Shell.Update()
 	return true
 }
 
-// answerForm is the screen for entering a reason for absence or the name of a stand-in.
-type answerForm struct {
+// invitationReplyForm is the screen for entering a reason for absence or the name of a stand-in.
+type invitationReplyForm struct {
 	shell.BaseView
 	*Area
 	meetingID                             string
@@ -90,38 +90,41 @@ type answerForm struct {
 	draft                                 *pane.Draft
 }
 
-func newAnswerForm(a *Area, meetingID string, reply meeting.RSVPReply, onAnswered func()) *answerForm {
-	return &answerForm{Area: a, meetingID: meetingID, reply: reply, onAnswered: onAnswered, scroll: pane.NewScroll()}
+func newInvitationReplyForm(a *Area, meetingID string, reply meeting.RSVPReply, onAnswered func()) *invitationReplyForm {
+	return &invitationReplyForm{Area: a, meetingID: meetingID, reply: reply, onAnswered: onAnswered, scroll: pane.NewScroll()}
 }
 
-type answerFormModel struct {
+type invitationReplyFormModel struct {
 	Title    string
 	Language i18n.Language
 }
 
-func (v *answerForm) Model() any { return answerFormModel{v.meetingTitle(), i18n.Current()} }
+func (v *invitationReplyForm) Model() any {
+	return invitationReplyFormModel{v.meetingTitle(), i18n.CurrentLanguage()}
+}
 
-func (v *answerForm) meetingTitle() string {
+func (v *invitationReplyForm) meetingTitle() string {
 	if m := v.Agenda.Meeting(v.meetingID); m.Exists {
 		return m.Title
 	}
 	return ""
 }
 
-func (v *answerForm) Title() string {
-	word, _ := display.ReplyLabel(v.reply)
+func (v *invitationReplyForm) Title() string {
+	word, _ := display.InvitationReplyLabel(v.reply)
 	return word
 }
 
-// ensureFields builds the fields once per language. Typed text is saved as a draft and restored into the new fields.
-func (v *answerForm) ensureFields() {
-	if v.reasonField != nil && v.language == i18n.Current() {
+// buildFieldsIfNeeded builds the fields once per language. Typed text is saved as a draft and restored into the new
+// fields.
+func (v *invitationReplyForm) buildFieldsIfNeeded() {
+	if v.reasonField != nil && v.language == i18n.CurrentLanguage() {
 		return
 	}
-	v.language = i18n.Current()
+	v.language = i18n.CurrentLanguage()
 	field := func(label string) *input.TextField {
 		f := input.NewTextField(label, "")
-		f.OnSubmitted = func(string) { v.send() }
+		f.OnSubmitted = func(string) { v.sendReply() }
 		f.OnCancelled = v.Shell.Pop
 		return f
 	}
@@ -135,8 +138,8 @@ func (v *answerForm) ensureFields() {
 	v.draft = pane.NewDraft(v.Shell.Drafts, "answer/"+v.meetingID+"/"+string(v.reply), v.nameField, v.positionField, v.reasonField)
 }
 
-func (v *answerForm) Draw() fyne.CanvasObject {
-	v.ensureFields()
+func (v *invitationReplyForm) Draw() fyne.CanvasObject {
+	v.buildFieldsIfNeeded()
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
 	objects := []fyne.CanvasObject{widget.NewText(v.meetingTitle(), widget.StyleHeading)}
 	if v.reply == meeting.StandsIn {
@@ -144,12 +147,12 @@ func (v *answerForm) Draw() fyne.CanvasObject {
 	}
 	objects = append(objects, v.reasonField, v.reasonButtons(),
 		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, v.Shell.Pop).WithHeight(widget.HeightLarge),
-			widget.NewButton(i18n.T("common.send"), widget.Filled, v.send).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
+			widget.NewButton(i18n.T("common.send"), widget.Filled, v.sendReply).WithHeight(widget.HeightLarge).WithIcon(icons.Send)))
 	return widget.Frame(top, pane.ScrollBody(v.scroll, 640, objects...), nil)
 }
 
 // reasonButtons returns buttons that fill in the common reasons.
-func (v *answerForm) reasonButtons() fyne.CanvasObject {
+func (v *invitationReplyForm) reasonButtons() fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, key := range []string{"answer.away", "answer.other_meeting", "answer.ill", "answer.private"} {
 		out = append(out, widget.NewButton(i18n.T(key), widget.Outlined, func() { v.reasonField.SetText(i18n.T(key)) }))
@@ -157,7 +160,7 @@ func (v *answerForm) reasonButtons() fyne.CanvasObject {
 	return widget.Flow(8, out...)
 }
 
-func (v *answerForm) send() {
+func (v *invitationReplyForm) sendReply() {
 	v.nameField.SetError("")
 	v.reasonField.SetError("")
 	switch {
@@ -167,7 +170,7 @@ func (v *answerForm) send() {
 		v.reasonField.SetError(i18n.Refusal(string(meeting.NeedsReason)))
 	default:
 		a := meeting.GiveRSVP{Reply: v.reply, Reason: v.reasonField.Text(), Name: v.nameField.Text(), Position: v.positionField.Text()}
-		if v.submitAnswer(v.meetingID, a, v.onAnswered) {
+		if v.submitInvitationReply(v.meetingID, a, v.onAnswered) {
 			v.draft.Discard()
 			v.Shell.Pop()
 		}

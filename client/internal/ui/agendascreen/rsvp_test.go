@@ -21,18 +21,18 @@ func fakeWithInvitation(i agenda.Invitation) *screentest.Fake {
 }
 
 func TestAcceptInvitationFromListAndAgenda(t *testing.T) {
-	s := screentest.New(t, fakeWithInvitation(agenda.Invitation{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, fakeWithInvitation(agenda.Invitation{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap(i18n.T("answer.coming"))
 	s.ExpectCommands("answer n coming|||")
 	s.OpenAgenda("m")
-	s.Fake.Commands = nil
+	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("answer.coming"))
 	s.ExpectCommands("answer m coming|||")
 }
 
-// Nothing is sent without the required field, and a refusal keeps the typed text.
+// The form sends nothing while the required field is empty. If the reply is refused, the form keeps the typed text.
 func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
-	s := screentest.New(t, fakeWithInvitation(agenda.Invitation{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.Phone)
+	s := screentest.New(t, fakeWithInvitation(agenda.Invitation{CanAnswer: true}), screentest.VietnameseOptions(1), screentest.PhoneSize)
 	s.Tap(i18n.T("answer.absent"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands()
@@ -40,7 +40,7 @@ func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
 	s.Fake.Err = device.NewError("unavailable")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("answer n absent|Đi công tác||")
-	v, exists := s.Top().(*answerForm)
+	v, exists := s.Top().(*invitationReplyForm)
 	if !exists || v.reasonField.Text() != "Đi công tác" {
 		t.Fatalf("the typed text is lost after a refusal")
 	}
@@ -53,7 +53,7 @@ func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
 	s.Tap(i18n.T("answer.stand_in"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands()
-	v = s.Top().(*answerForm)
+	v = s.Top().(*invitationReplyForm)
 	v.nameField.SetText("Nguyễn Thị Ưỡn")
 	v.positionField.SetText("Phó Chánh Văn phòng")
 	i18n.SetLanguage(i18n.English) // a language change keeps the typed text
@@ -65,45 +65,45 @@ func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
 // The agenda shows the reply and lets the user change it, unless no reply is requested or the sitting has started.
 func TestAgendaShowsInvitationReply(t *testing.T) {
 	f := fakeWithInvitation(agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	if s.Shows(i18n.T("answer.coming")) {
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	if s.ShowsText(i18n.T("answer.coming")) {
 		t.Error("the list asks again after a reply")
 	}
 	s.OpenAgenda("m")
-	if !s.Shows(i18n.T("answer.said", i18n.T("answer.absent"))) {
+	if !s.ShowsText(i18n.T("answer.said", i18n.T("answer.absent"))) {
 		t.Error("the reply is not shown")
 	}
 	s.Tap(i18n.T("answer.change"))
-	s.Fake.Commands = nil
+	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("answer.coming"))
 	s.ExpectCommands("answer m coming|||")
 	f.MeetingView.Phase = meeting.Open
 	s.Update()
-	if s.Shows(i18n.T("answer.change")) || s.Shows(i18n.T("answer.title")) {
+	if s.ShowsText(i18n.T("answer.change")) || s.ShowsText(i18n.T("answer.title")) {
 		t.Error("a reply is requested during the sitting")
 	}
 	f.MeetingView.Phase, f.MeetingView.Invitation = meeting.Published, agenda.Invitation{}
 	s.Update()
-	if s.Shows(i18n.T("answer.title")) {
+	if s.ShowsText(i18n.T("answer.title")) {
 		t.Error("a user who is not invited is asked to reply")
 	}
 }
 
 func TestAnswerDraftSurvivesRestart(t *testing.T) {
 	f := fakeWithInvitation(agenda.Invitation{CanAnswer: true})
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap(i18n.T("answer.stand_in"))
-	s.Top().(*answerForm).nameField.SetText("Nguyễn Thị Ưỡn")
-	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s.Top().(*invitationReplyForm).nameField.SetText("Nguyễn Thị Ưỡn")
+	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap(i18n.T("answer.absent"))
-	if got := s.Top().(*answerForm).reasonField.Text(); got != "" {
+	if got := s.Top().(*invitationReplyForm).reasonField.Text(); got != "" {
 		t.Errorf("the form of another reply contains %q", got)
 	}
 	s.Pop()
 	s.Tap(i18n.T("answer.stand_in"))
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("answer n " + string(meeting.StandsIn) + "||Nguyễn Thị Ưỡn|")
-	if len(f.Texts) != 0 {
-		t.Errorf("drafts remain after sending: %v", f.Texts)
+	if len(f.TextsByName) != 0 {
+		t.Errorf("drafts remain after sending: %v", f.TextsByName)
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// areaOf returns the Area that the harness runs.
-func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaUnderTest returns the Area that the harness runs.
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
 
@@ -23,30 +23,34 @@ func screenCases() []screentest.Case {
 	toMeeting := func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }
 	unsaid, gone := agenda.Invitation{CanAnswer: true, Reminded: true}, agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác"}}
 	return []screentest.Case{
-		{"agenda-news-vi", screentest.FakeWithNews, screentest.VietnameseOptions(1), screentest.Tablet, toMeeting},
-		{"agenda-invited-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.Tablet, toMeeting},
-		{"agenda-invited-vi-phone", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.Phone, toMeeting},
-		{"agenda-answered-en", screentest.FakeBeforeMeeting(gone), screentest.EnglishOptions(theme.Light), screentest.Tablet, toMeeting},
-		{"answer-absent-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Push(newAnswerForm(areaOf(s), "m", meeting.Absent, nil)) }},
-		{"answer-stand-in-vi-phone", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.Phone, func(s *screentest.Harness) { s.Push(newAnswerForm(areaOf(s), "m", meeting.StandsIn, nil)) }},
-		{"agenda-here-vi-phone", func() *screentest.Fake { return screentest.FakeWithAttendance(false) }, screentest.VietnameseOptions(1), screentest.Phone, toMeeting},
-		{"agenda-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.Tablet, toMeeting},
-		{"agenda-en-dark", screentest.SignedInFake, screentest.EnglishOptions(theme.Dark), screentest.Tablet, toMeeting},
-		{"agenda-vi-200", screentest.SignedInFake, screentest.VietnameseOptions(2), screentest.Tablet, toMeeting},
+		{"agenda-news-vi", screentest.FakeWithNewDocuments, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
+		{"agenda-invited-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
+		{"agenda-invited-vi-phone", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.PhoneSize, toMeeting},
+		{"agenda-answered-en", screentest.FakeBeforeMeeting(gone), screentest.EnglishOptions(theme.Light), screentest.TabletSize, toMeeting},
+		{"answer-absent-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
+			s.Push(newInvitationReplyForm(areaUnderTest(s), "m", meeting.Absent, nil))
+		}},
+		{"answer-stand-in-vi-phone", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) {
+			s.Push(newInvitationReplyForm(areaUnderTest(s), "m", meeting.StandsIn, nil))
+		}},
+		{"agenda-here-vi-phone", func() *screentest.Fake { return screentest.FakeWithAttendance(false) }, screentest.VietnameseOptions(1), screentest.PhoneSize, toMeeting},
+		{"agenda-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
+		{"agenda-en-dark", screentest.SignedInFake, screentest.EnglishOptions(theme.Dark), screentest.TabletSize, toMeeting},
+		{"agenda-vi-200", screentest.SignedInFake, screentest.VietnameseOptions(2), screentest.TabletSize, toMeeting},
 		{"agenda-offline-vi-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.MeetingView.Status = agenda.Status{ConnState: session.Offline, PendingCommands: 2, TotalDocuments: 5, CachedDocuments: 5}
 			f.MeetingView.CurrentItemHidden = true
 			return f
-		}, screentest.VietnameseOptions(1), screentest.Phone, toMeeting},
-		{"item-en", screentest.SignedInFake, screentest.EnglishOptions(theme.Light), screentest.Tablet, func(s *screentest.Harness) { areaOf(s).OpenItem("m", "i2") }},
-		{"agenda-left-hand-vi", screentest.SignedInFake, screentest.LeftHandOptions(), screentest.Tablet, toMeeting},
-		{"agenda-phone-vi-200", screentest.SignedInFake, screentest.VietnameseOptions(2), screentest.Phone, toMeeting},
+		}, screentest.VietnameseOptions(1), screentest.PhoneSize, toMeeting},
+		{"item-en", screentest.SignedInFake, screentest.EnglishOptions(theme.Light), screentest.TabletSize, func(s *screentest.Harness) { areaUnderTest(s).OpenItem("m", "i2") }},
+		{"agenda-left-hand-vi", screentest.SignedInFake, screentest.LeftHandOptions(), screentest.TabletSize, toMeeting},
+		{"agenda-phone-vi-200", screentest.SignedInFake, screentest.VietnameseOptions(2), screentest.PhoneSize, toMeeting},
 		{"agenda-before-vi", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
 			return f
-		}, screentest.VietnameseOptions(1), screentest.Tablet, toMeeting},
-		{"agenda-contrast-vi-dark", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Mode: theme.Dark, Scale: 1, Contrast: true}}, screentest.Tablet, toMeeting},
+		}, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
+		{"agenda-contrast-vi-dark", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Mode: theme.Dark, Scale: 1, Contrast: true}}, screentest.TabletSize, toMeeting},
 	}
 }

@@ -10,30 +10,30 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
-// AddUnattendedPrompt makes the shell prompt the user to run a meeting that is unattended because the device of the
-// person running it is offline.
-func (a *Area) AddUnattendedPrompt() {
-	shell.AddPrompt(a.Shell, a.Chair.ChairAbsence, a.unattendedPanel)
+// AddUnattendedMeetingPrompt registers a prompt that asks the user to take over a meeting. It appears when the device
+// of the person who runs the meeting is offline.
+func (a *Area) AddUnattendedMeetingPrompt() {
+	shell.AddPrompt(a.Shell, a.Chair.ChairAbsence, a.buildUnattendedMeetingPanel)
 }
 
-func (a *Area) unattendedPanel(absence chair.Absence, postpone func()) fyne.CanvasObject {
+func (a *Area) buildUnattendedMeetingPanel(absence chair.Absence, postpone func()) fyne.CanvasObject {
 	help, yes := "alone.secretary_help", "alone.cover"
 	if absence.CanPreside {
 		help, yes = "alone.chair_help", "alone.preside"
 	}
 	return widget.NewPanel(widget.Column(10,
-		widget.NewText(i18n.T("alone.title", absence.ChairName, i18n.Clock(absence.Since.Local())), widget.StyleStrong),
+		widget.NewText(i18n.T("alone.title", absence.ChairName, i18n.FormatTimeOfDay(absence.Since.Local())), widget.StyleStrong),
 		widget.NewText(i18n.T(help), widget.StyleSecondary),
 		widget.Flow(theme.Gap,
 			widget.NewButton(i18n.T(yes), widget.Filled, func() { a.continueMeeting(absence) }),
 			widget.NewButton(i18n.T("alone.later"), widget.Outlined, postpone),
-		))).Colored(theme.Surface, theme.Notice)
+		))).WithColors(theme.Surface, theme.NoticeColor)
 }
 
 // continueMeeting lets the user run the unattended meeting and opens the chair's console.
 func (a *Area) continueMeeting(absence chair.Absence) {
 	if err := a.Chair.ContinueWithoutChair(absence); err != nil {
-		a.Shell.ShowResult(err)
+		a.Shell.ShowCommandResult(err)
 		return
 	}
 	if a.OpenChairConsole != nil {

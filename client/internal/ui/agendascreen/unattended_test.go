@@ -17,24 +17,24 @@ func TestUnattendedMeetingPrompt(t *testing.T) {
 	f.ChairAbsenceResult = a
 	o := screentest.VietnameseOptions(1)
 	o.Consoles, o.PickFiles = shell.Consoles{}, nil
-	s := screentest.New(t, f, o, screentest.Tablet)
+	s := screentest.New(t, f, o, screentest.TabletSize)
 	s.AssertScreenshot("alone-tablet")
 	s.OpenSettings()
 	s.Tap("Để sau")
-	if s.Shows("mất kết nối từ") {
+	if s.ShowsText("mất kết nối từ") {
 		t.Error("the prompt remains after being postponed")
 	}
 	a.Since = a.Since.Add(time.Hour)
 	f.ChairAbsenceResult = a
 	s.Update()
 	s.Tap("Điều hành thay")
-	if !slices.Contains(f.Commands, "go on m") || s.Shows("mất kết nối từ") {
-		t.Errorf("commands after the tap: %q", f.Commands)
+	if !slices.Contains(f.RecordedCommands, "go on m") || s.ShowsText("mất kết nối từ") {
+		t.Errorf("commands after the tap: %q", f.RecordedCommands)
 	}
 	a.CanPreside = true
 	f.ChairAbsenceResult = a
 	s.Update()
-	if !s.Shows("Nhận điều hành") {
+	if !s.ShowsText("Nhận điều hành") {
 		t.Error("a deputy is not offered the chair")
 	}
 }

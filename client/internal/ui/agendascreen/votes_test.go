@@ -51,7 +51,7 @@ func tapCards(s *screentest.Harness, title string) (n int) {
 
 func TestTapOnVoteCardOpensVote(t *testing.T) {
 	over := &screentest.FakeBallotOverlay{}
-	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}, Consoles: shell.Consoles{Ballot: over.Factory}}, screentest.Tablet)
+	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}, Consoles: shell.Consoles{Ballot: over.Factory}}, screentest.TabletSize)
 	s.OpenAgenda("m")
 	for _, title := range []string{"Thông qua báo cáo", "Cho ý kiến dự thảo Nghị quyết", "Cho ý kiến dự thảo Quyết định"} {
 		if n := tapCards(s, title); n != 1 {
@@ -64,7 +64,7 @@ func TestTapOnVoteCardOpensVote(t *testing.T) {
 }
 
 func TestVoteCardsWorkWithoutBallotOverlay(t *testing.T) {
-	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, screentest.Tablet)
+	s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, screentest.TabletSize)
 	s.OpenAgenda("m")
 	tapCards(s, "Thông qua báo cáo") // must not panic without a ballot overlay
 }
@@ -77,8 +77,8 @@ func TestVoteScreenshots(t *testing.T) {
 		mode     theme.Mode
 		size     fyne.Size
 	}{
-		{"agenda-votes-vi", i18n.Vietnamese, theme.Light, screentest.Tablet},
-		{"agenda-votes-phone-en", i18n.English, theme.Dark, screentest.Phone},
+		{"agenda-votes-vi", i18n.Vietnamese, theme.Light, screentest.TabletSize},
+		{"agenda-votes-phone-en", i18n.English, theme.Dark, screentest.PhoneSize},
 	} {
 		t.Run(p.name, func(t *testing.T) {
 			s := screentest.New(t, fakeWithVotes(), shell.Options{Preferences: shell.Preferences{Language: p.language, Mode: p.mode, Scale: 1}}, p.size)
@@ -90,7 +90,7 @@ func TestVoteScreenshots(t *testing.T) {
 		f := screentest.SignedInFake()
 		f.MeetingsView = screentest.SampleMeetings()
 		f.MeetingsView.Running[0].PendingOpinions, f.MeetingsView.Upcoming[0].PendingOpinions = 1, 2
-		s := screentest.New(t, f, shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, screentest.Tablet)
+		s := screentest.New(t, f, shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 1}}, screentest.TabletSize)
 		s.AssertScreenshot("meetings-asked-vi")
 	})
 }

@@ -45,37 +45,37 @@ type App struct {
 	agenda AgendaService
 	reader ReaderService
 
-	autoOpenedMeetingID string        // ID of the meeting that was opened automatically
-	pendingTarget       *searchTarget // search hit waiting for its data, or nil
-	pendingRoute        *shell.Route  // route saved by the previous run, until it has been restored
+	autoOpenedMeetingID string             // ID of the meeting that was opened automatically
+	pendingSearchHit    *selectedSearchHit // search hit waiting for its data, or nil
+	routeToRestore      *shell.Route       // route saved by the previous run, until it has been restored
 	routeLoaded         bool
-	restoredAgenda      bool // restoreRoute has already opened the agenda
+	isAgendaRestored    bool // restoreRoute has already opened the agenda
 	savedRoute          shell.Route
 }
 
 // New builds the user interface in a window and shows the first screen. Call Shell.Close to release it.
 func New(services Services, window fyne.Window, options shell.Options) *App {
 	a := &App{Shell: shell.New(services.Shell, window, options), device: services.Device, agenda: services.Meetings, reader: services.Documents}
-	a.connectAreas(services)
+	a.connectScreenCallbacks(services)
 	a.connectConsoles()
-	a.Agenda.AddUnattendedPrompt()
+	a.Agenda.AddUnattendedMeetingPrompt()
 	a.Attendance.AddGuestCallPrompt()
 	var ballot shell.BallotOverlay
 	if !options.Projector && options.Consoles.Ballot != nil {
-		ballot = options.Consoles.Ballot(window, a.openVotePage)
+		ballot = options.Consoles.Ballot(window, a.openDocumentPageOfVote)
 	}
 	a.Shell.Start(a, ballot)
 	return a
 }
 
-// connectAreas sets every link from one area to another.
-func (a *App) connectAreas(services Services) {
+// connectScreenCallbacks sets the callbacks with which one screen package opens the screens of another.
+func (a *App) connectScreenCallbacks(services Services) {
 	s := a.Shell
 	a.SignIn = signinscreen.Area{Shell: s, Services: services.SignIn, SettingsButton: a.Settings.SettingsButton}
 	a.Settings = settingsscreen.Area{Shell: s, Services: services.Settings}
 	a.Home = homescreen.Area{Shell: s, Services: services.Home,
-		OpenAgenda: a.Agenda.Open, OpenSearchHit: a.openSearchHit, OpenAllHits: a.openAllHits, OpenToReadEntry: a.openToReadEntry,
-		UserButton: a.Settings.UserButton, AnswerButtons: a.Agenda.AnswerButtons, TaskSection: a.Tasks.HomeSection}
+		OpenAgenda: a.Agenda.Open, OpenSearchHit: a.openSearchHit, OpenAllSearchHits: a.openAllSearchHits, OpenReadingListEntry: a.openReadingListEntry,
+		UserButton: a.Settings.UserButton, BuildInvitationReplyButtons: a.Agenda.BuildInvitationReplyButtons, TaskSection: a.Tasks.HomeSection}
 	a.Agenda = agendascreen.Area{Shell: s, Services: services.Agenda,
 		OpenDocument: a.Reader.OpenDocument, OpenPresentedPage: a.Reader.OpenPresentedPage, OpenSearch: a.Reader.OpenSearch,
 		OpenAttendance: a.Attendance.Open, OpenQuestions: a.Speak.OpenQuestions, OpenMinutes: a.Minutes.OpenMinutes, OpenReports: a.Reports.Open,
@@ -87,11 +87,11 @@ func (a *App) connectAreas(services Services) {
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, ServiceCallCard: a.Requests.ServiceCallCard, TaskSection: a.Tasks.ConclusionSection}
 	a.Reports = reportscreen.Area{Shell: s, Services: services.Reports}
 	a.Reader = readerscreen.Area{Shell: s, Services: services.Reader,
-		OpenCompare: a.Compare.Open, OpenServiceCalls: a.Requests.Open, OpenHelp: a.OpenHelp,
+		OpenVersionComparison: a.Compare.Open, OpenServiceCalls: a.Requests.Open, OpenHelp: a.OpenHelp,
 		AnnouncementBanner: a.Requests.AnnouncementBanner, NewFloorControls: a.Speak.NewFloorControls}
 	a.Compare = comparescreen.Area{Shell: s, Services: services.Compare}
 	a.Projector = projectorscreen.Area{Shell: s, Services: services.Projector}
-	a.Tasks = taskscreen.Area{Shell: s, Services: services.Tasks, OpenOrigin: a.openTaskOrigin}
+	a.Tasks = taskscreen.Area{Shell: s, Services: services.Tasks, OpenTaskOrigin: a.openTaskOrigin}
 }
 
 // FirstView implements shell.Router.
@@ -115,8 +115,8 @@ func (a *App) FirstView(stage device.Stage) shell.View {
 func (a *App) BeforeDraw() {
 	a.restoreRoute()
 	a.autoOpenMeeting()
-	a.openPendingTarget()
-	a.Settings.ShowPINResets()
+	a.openPendingSearchHit()
+	a.Settings.ShowPINResetNotices()
 }
 
 // AfterDraw implements shell.Router.

@@ -43,9 +43,9 @@ func fakeWithHugeData() *screentest.Fake {
 // frames and against the 50 ms limit. Painting is not included.
 func BenchmarkScreensWithHugeData(b *testing.B) {
 	b.Cleanup(test.NewApp().Quit)
-	b.Cleanup(mainthread.Replace(func(f func()) { f() }))
+	b.Cleanup(mainthread.ReplaceRunner(func(f func()) { f() }))
 	w := test.NewWindow(nil)
-	w.Resize(screentest.Tablet)
+	w.Resize(screentest.TabletSize)
 	f := fakeWithHugeData()
 	s := screentest.Attach(f, w, screentest.VietnameseOptions(1))
 	b.Cleanup(s.Close)
@@ -63,7 +63,7 @@ func BenchmarkScreensWithHugeData(b *testing.B) {
 			b.ReportMetric(middle/float64(noticeableDelay), "of-limit")
 		})
 	}
-	measure("my meetings", func(int) { s.Push(appOf(s).Home.NewPage()); s.Pop() })
+	measure("my meetings", func(int) { s.Push(appUnderTest(s).Home.NewPage()); s.Pop() })
 	measure("agenda", func(int) { s.OpenAgenda("m"); s.Pop() })
 	s.OpenAgenda("m")
 	measure("another's title", func(n int) {

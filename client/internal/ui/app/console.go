@@ -10,10 +10,11 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// connectConsoles sets the links to the consoles that are available. The others stay nil, which hides their buttons.
+// connectConsoles sets the callbacks that open the available consoles (control screens). The callback of an unavailable
+// console stays nil, which hides its button.
 func (a *App) connectConsoles() {
 	consoles, window := a.Shell.Options.Consoles, a.Shell.Window
-	links := shell.Navigation{Leave: a.Shell.Pop, OpenDocument: a.openFromConsole, OpenAttendance: a.Attendance.Open, OpenConclusion: a.Minutes.OpenConclusion}
+	links := shell.Navigation{Leave: a.Shell.Pop, OpenDocument: a.openDocumentFromConsole, OpenAttendance: a.Attendance.Open, OpenConclusion: a.Minutes.OpenConclusion}
 	if consoles.Chair != nil {
 		open := func(id string) {
 			if !isChairConsole(a.Shell.Top()) {
@@ -42,11 +43,11 @@ func (a *App) connectConsoles() {
 	}
 }
 
-// openVotePage opens the document page that a vote refers to.
-func (a *App) openVotePage(v votes.BallotView) {
+// openDocumentPageOfVote opens the document page that a vote refers to.
+func (a *App) openDocumentPageOfVote(v votes.BallotView) {
 	at := v.Subject.Place
 	if err := a.reader.OpenDocument(v.Meeting, v.Subject.Item, at.Document, at.Version, max(at.Page, 1)); err != nil {
-		a.Shell.ShowResult(err)
+		a.Shell.ShowCommandResult(err)
 		return
 	}
 	if r, ok := a.Shell.Top().(*readerscreen.Page); !ok || r.MeetingID() != v.Meeting {
@@ -55,15 +56,15 @@ func (a *App) openVotePage(v votes.BallotView) {
 	a.Shell.Update()
 }
 
-// openFromConsole implements Navigation.Read. Without a document it opens the presented page if the item has no other
-// document, otherwise the item's document list.
-func (a *App) openFromConsole(meetingID string, item meeting.ItemID, doc meeting.DocumentID) {
+// openDocumentFromConsole implements Navigation.OpenDocument. If doc is "", it opens the item's document list, or the
+// presented page if that page belongs to the item's only document.
+func (a *App) openDocumentFromConsole(meetingID string, item meeting.ItemID, doc meeting.DocumentID) {
 	a.device.OpenMeeting(meetingID)
 	at := a.agenda.Meeting(meetingID).Presenting.Position
 	switch {
 	case doc != "":
 		if err := a.reader.OpenDocument(meetingID, item, doc, 0, 1); err != nil {
-			a.Shell.ShowResult(err)
+			a.Shell.ShowCommandResult(err)
 			return
 		}
 		a.Reader.Open(meetingID)

@@ -19,16 +19,16 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 			return f
 		}
 	}
-	o, size := screentest.VietnameseOptions(1), screentest.Tablet
+	o, size := screentest.VietnameseOptions(1), screentest.TabletSize
 	screentest.AssertNotClipped(t, []screentest.Case{
 		{"join", at(device.StageRooms), o, size, nil},
 		{"names", at(device.StageSignIn), o, size, nil},
 		{"pin", at(device.StageSignIn), o, size, func(s *screentest.Harness) { s.Tap(screentest.LongName) }},
 		{"meetings", screentest.FakeWithExtremeData, o, size, nil},
 		{"agenda", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }},
-		{"item", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { appOf(s).Agenda.OpenItem("m", "i2") }},
+		{"item", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { appUnderTest(s).Agenda.OpenItem("m", "i2") }},
 		{"reader", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { s.OpenReader("m") }},
-		{"search", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { appOf(s).Reader.OpenSearchResults("m") }},
+		{"search", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { appUnderTest(s).Reader.OpenSearchResults("m") }},
 		{"settings", screentest.FakeWithExtremeData, o, size, func(s *screentest.Harness) { s.OpenSettings() }},
 	})
 }
@@ -61,11 +61,11 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 		"PIN":      {names, func(s *screentest.Harness) { s.Tap(screentest.SampleUser.Name) }},
 		"meetings": {screentest.SignedInFake, nil},
 		"agenda":   {screentest.SignedInFake, func(s *screentest.Harness) { s.OpenAgenda("m") }},
-		"item":     {screentest.SignedInFake, func(s *screentest.Harness) { appOf(s).Agenda.OpenItem("m", "i2") }},
+		"item":     {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).Agenda.OpenItem("m", "i2") }},
 		"settings": {screentest.SignedInFake, func(s *screentest.Harness) { s.OpenSettings() }},
 		"own PIN":  {screentest.SignedInFake, func(s *screentest.Harness) { s.OpenSettings(); s.Tap(i18n.T("signin.change_pin")) }},
-		"search":   {screentest.SignedInFake, func(s *screentest.Harness) { appOf(s).Reader.OpenSearchResults("m") }},
-		"help":     {screentest.SignedInFake, func(s *screentest.Harness) { appOf(s).OpenHelp() }},
+		"search":   {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).Reader.OpenSearchResults("m") }},
+		"help":     {screentest.SignedInFake, func(s *screentest.Harness) { appUnderTest(s).OpenHelp() }},
 	} {
 		screentest.AssertFitsSmallPhone(t, name, p.fake, p.then)
 	}

@@ -18,7 +18,7 @@ func (a *App) autoOpenMeeting() {
 	if _, list := a.Shell.Top().(*homescreen.Page); !list {
 		return
 	}
-	if id := a.autoOpenMeetingID(); id != "" && id != a.autoOpenedMeetingID {
+	if id := a.meetingIDToAutoOpen(); id != "" && id != a.autoOpenedMeetingID {
 		a.autoOpenedMeetingID = id
 		a.Agenda.Open(id)
 	}
@@ -34,8 +34,8 @@ func (a *App) findItem(meetingID string, item meeting.ItemID) agenda.ItemRow {
 	return agenda.ItemRow{}
 }
 
-// openToReadEntry opens the agenda and then the entry's document or item on top of it.
-func (a *App) openToReadEntry(e agenda.ReadingListEntry) {
+// openReadingListEntry opens the agenda and then the entry's document or item on top of it.
+func (a *App) openReadingListEntry(e agenda.ReadingListEntry) {
 	a.Agenda.Open(e.MeetingID)
 	if e.Document.ID != "" {
 		a.Reader.OpenDocument(e.MeetingID, e.Document)
@@ -52,18 +52,18 @@ func (a *App) openTaskOrigin(o tasks.Origin) {
 	}
 }
 
-// openAllHits opens the agenda and then the list of all hits for a phrase in the meeting's documents.
-func (a *App) openAllHits(meetingID, phrase string) {
+// openAllSearchHits opens the agenda and then the list of all hits for a phrase in the meeting's documents.
+func (a *App) openAllSearchHits(meetingID, phrase string) {
 	a.Agenda.Open(meetingID)
 	_ = a.reader.Search(meetingID, reader.SearchScope{}, phrase) // cannot fail: the search across meetings has accepted this phrase
 	a.Reader.OpenSearchResults(meetingID)
 }
 
-// searchTargetTimeout is how long to wait for the data of a selected search hit.
-const searchTargetTimeout = 15 * time.Second
+// searchHitLoadTimeout is how long to wait for the data of a selected search hit.
+const searchHitLoadTimeout = 15 * time.Second
 
-// searchTarget is a selected search hit whose meeting may still be loading.
-type searchTarget struct {
+// selectedSearchHit is a selected search hit whose meeting may still be loading.
+type selectedSearchHit struct {
 	meetingID string
 	hit       protocol.MeetingHit
 	deadline  time.Time
@@ -71,16 +71,16 @@ type searchTarget struct {
 
 // openSearchHit opens the agenda and then the search hit on top of it, with the phrase highlighted.
 func (a *App) openSearchHit(meetingID string, hit protocol.MeetingHit, phrase string) {
-	a.pendingTarget = &searchTarget{meetingID, hit, time.Now().Add(searchTargetTimeout)}
+	a.pendingSearchHit = &selectedSearchHit{meetingID, hit, time.Now().Add(searchHitLoadTimeout)}
 	_ = a.reader.Search(meetingID, reader.SearchScope{}, phrase) // cannot fail: the search across meetings has accepted this phrase
 	a.Agenda.Open(meetingID)
-	a.openPendingTarget()
+	a.openPendingSearchHit()
 }
 
-// openPendingTarget opens the pending search hit once its data has loaded. It gives up on timeout or if the user
+// openPendingSearchHit opens the pending search hit once its data has loaded. It gives up on timeout or if the user
 // navigates elsewhere.
-func (a *App) openPendingTarget() {
-	t := a.pendingTarget
+func (a *App) openPendingSearchHit() {
+	t := a.pendingSearchHit
 	if t == nil {
 		return
 	}
@@ -88,19 +88,19 @@ func (a *App) openPendingTarget() {
 	item, doc := meeting.ItemID(t.hit.Item), meeting.DocumentID(t.hit.Document)
 	switch {
 	case !onAgenda || top.MeetingID != t.meetingID || time.Now().After(t.deadline):
-		a.pendingTarget = nil
+		a.pendingSearchHit = nil
 	case doc != "" && a.reader.OpenDocument(t.meetingID, item, doc, t.hit.Version, t.hit.Page) == nil:
-		a.pendingTarget = nil
+		a.pendingSearchHit = nil
 		a.Reader.Open(t.meetingID)
 	case doc == "" && a.findItem(t.meetingID, item).Readable:
-		a.pendingTarget = nil
+		a.pendingSearchHit = nil
 		a.Agenda.OpenItem(t.meetingID, item)
 	}
 }
 
-// autoOpenMeetingID returns the meeting to open automatically. A meeting whose QR code was scanned has priority, if
+// meetingIDToAutoOpen returns the meeting to open automatically. A meeting whose QR code was scanned has priority, if
 // the user can access it.
-func (a *App) autoOpenMeetingID() string {
+func (a *App) meetingIDToAutoOpen() string {
 	v, to := a.agenda.Meetings(), a.Shell.Options.QRCodeTarget
 	among := slices.Concat(v.Running, v.Upcoming)
 	if to.OpenEvenIfEnded {

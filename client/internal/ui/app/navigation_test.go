@@ -16,50 +16,51 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-// The console lists the documents if there are several, and opens a single presented one directly.
+// If an item has several documents, the console lists them. If its only document is being presented, the console opens
+// that document directly.
 func TestConsoleCanOpenEveryDocument(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	at := f.MeetingView.Presenting.Position.Item
 	i := slices.IndexFunc(f.MeetingView.Items, func(r agenda.ItemRow) bool { return r.ID == at })
 	if i < 0 || len(f.MeetingView.Items[i].Documents) < 2 {
 		t.Fatal("the sample has no item with several documents that is presented")
 	}
-	appOf(s).openFromConsole("m", at, "")
-	if s.TopType() != "*agendascreen.itemPage" {
+	appUnderTest(s).openDocumentFromConsole("m", at, "")
+	if s.TopViewTypeName() != "*agendascreen.itemPage" {
 		t.Errorf("top view = %T", s.Top())
 	}
 	s.Pop()
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
 	f.MeetingView.Items[i].Documents = f.MeetingView.Items[i].Documents[:1]
-	appOf(s).openFromConsole("m", at, "")
+	appUnderTest(s).openDocumentFromConsole("m", at, "")
 	if _, ok := s.Top().(*readerscreen.Page); !ok {
 		t.Errorf("top view = %T", s.Top())
 	}
 }
 
-// A tap opens the page even if the meeting has yet to load.
+// A tap on a search hit opens the document page, even if the meeting has not loaded yet.
 func TestSearchHitOpensPage(t *testing.T) {
 	f := screentest.FakeWithSearchResults()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	f.Err = device.NewError("not_found") // the meeting has not loaded yet
 	rows := screentest.FindAll[*widget.Excerpt](s)
 	if len(rows) != 4 {
 		t.Fatalf("%d hits are shown", len(rows))
 	}
 	rows[1].Tapped(nil)
-	if _, ok := s.Top().(*agendascreen.Page); !ok || !s.HasCommand("open o0") || !s.HasCommand(`search "đầu tư" in ""`) {
-		t.Fatalf("top view = %T, commands: %v", s.Top(), f.Commands)
+	if _, ok := s.Top().(*agendascreen.Page); !ok || !s.HasRecordedCommand("open o0") || !s.HasRecordedCommand(`search "đầu tư" in ""`) {
+		t.Fatalf("top view = %T, commands: %v", s.Top(), f.RecordedCommands)
 	}
 	f.Err = nil
 	s.Update()
-	if _, ok := s.Top().(*readerscreen.Page); !ok || !s.HasCommand("document i2 d1 1 6") || appOf(s).pendingTarget != nil {
-		t.Fatalf("top view = %T, commands: %v", s.Top(), f.Commands)
+	if _, ok := s.Top().(*readerscreen.Page); !ok || !s.HasRecordedCommand("document i2 d1 1 6") || appUnderTest(s).pendingSearchHit != nil {
+		t.Fatalf("top view = %T, commands: %v", s.Top(), f.RecordedCommands)
 	}
 	s.Pop()
 	s.Pop()
 	screentest.FindAll[*widget.Excerpt](s)[0].Tapped(nil)
-	if s.TopType() != "*agendascreen.itemPage" || s.Top().Title() != i18n.T("agenda.item", "2") {
+	if s.TopViewTypeName() != "*agendascreen.itemPage" || s.Top().Title() != i18n.T("agenda.item", "2") {
 		t.Fatalf("a hit in a conclusion opens %T", s.Top())
 	}
 	s.Pop()
@@ -70,29 +71,29 @@ func TestSearchHitOpensPage(t *testing.T) {
 	s.Pop()
 	f.Err = nil
 	s.Update()
-	if _, ok := s.Top().(*homescreen.Page); !ok || appOf(s).pendingTarget != nil {
+	if _, ok := s.Top().(*homescreen.Page); !ok || appUnderTest(s).pendingSearchHit != nil {
 		t.Errorf("top view = %T", s.Top())
 	}
 	s.Tap(i18n.N("finding.pages", 14))
-	if s.TopType() != "*readerscreen.searchScreen" || f.SearchedMeeting != "o0" {
+	if s.TopViewTypeName() != "*readerscreen.searchScreen" || f.SearchedMeetingID != "o0" {
 		t.Errorf("the button for all hits opens %T", s.Top())
 	}
 	s.Pop()
 	s.Pop()
 	s.Tap(i18n.T("finding.more"))
-	if !s.HasCommand("find more") {
-		t.Errorf("commands: %v", f.Commands)
+	if !s.HasRecordedCommand("find more") {
+		t.Errorf("commands: %v", f.RecordedCommands)
 	}
 }
 
 func TestEachSignInStageShowsItsScreen(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms(), SignInView: screentest.SampleSignIn()}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap("Hội trường Thống Nhất")
 	s.ExpectCommands("choose b")
 	f.CurrentStage = device.StageSignIn
 	s.Update()
-	if !s.Shows(i18n.T("signin.choose_name")) {
+	if !s.ShowsText(i18n.T("signin.choose_name")) {
 		t.Error("the name list is not shown after entering a room")
 	}
 	f.CurrentStage = device.StageSignedIn
@@ -100,7 +101,7 @@ func TestEachSignInStageShowsItsScreen(t *testing.T) {
 	f.MeetingsView.AutoOpenID = "m"
 	s.Update()
 	s.ExpectCommands("open m")
-	if !s.Shows("Dự toán ngân sách nhà nước năm 2027") {
+	if !s.ShowsText("Dự toán ngân sách nhà nước năm 2027") {
 		t.Error("the running meeting was not opened automatically")
 	}
 	s.PressKey(fyne.KeyEscape)
@@ -111,7 +112,7 @@ func TestEachSignInStageShowsItsScreen(t *testing.T) {
 	}
 	f.CurrentStage = device.StageRooms
 	s.Update()
-	if !s.Shows(i18n.T("join.title")) {
+	if !s.ShowsText(i18n.T("join.title")) {
 		t.Error("the room list is not shown after leaving the room")
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 // saveRoute saves the current route if it has changed.
 func (a *App) saveRoute() {
-	if a.Shell.Options.Routes == nil || a.pendingRoute != nil {
+	if a.Shell.Options.Routes == nil || a.routeToRestore != nil {
 		return
 	}
 	now := a.currentRoute()
@@ -44,7 +44,7 @@ func (a *App) loadRoute() {
 	}
 	a.routeLoaded = true
 	if at, ok := a.Shell.Options.Routes.Load(); ok && at.Meeting != "" && at.Person == a.agenda.Meetings().Me.ID {
-		a.pendingRoute = &at
+		a.routeToRestore = &at
 		a.autoOpenedMeetingID = at.Meeting // prevents autoOpenMeeting from opening it too
 	}
 }
@@ -53,21 +53,21 @@ func (a *App) loadRoute() {
 // elsewhere.
 func (a *App) restoreRoute() {
 	a.loadRoute()
-	at := a.pendingRoute
+	at := a.routeToRestore
 	if at == nil {
 		return
 	}
 	if len(a.Shell.Views()) == 1 {
-		if _, list := a.Shell.Views()[0].(*homescreen.Page); !list || a.restoredAgenda {
-			a.pendingRoute = nil // not the meeting list, or the user went back to it
+		if _, list := a.Shell.Views()[0].(*homescreen.Page); !list || a.isAgendaRestored {
+			a.routeToRestore = nil // not the meeting list, or the user went back to it
 			return
 		}
-		a.restoredAgenda = true
+		a.isAgendaRestored = true
 		a.Agenda.Open(at.Meeting)
 	}
 	v, ok := a.Shell.Top().(*agendascreen.Page)
 	if !ok || v.MeetingID != at.Meeting || !at.ReaderOpen {
-		a.pendingRoute = nil
+		a.routeToRestore = nil
 		return
 	}
 	var exists bool
@@ -78,7 +78,7 @@ func (a *App) restoreRoute() {
 	}
 	// Keep trying while the client is still connecting: the data may yet arrive.
 	if exists || a.agenda.Meeting(at.Meeting).Status.ConnState != session.Connecting {
-		a.pendingRoute = nil
+		a.routeToRestore = nil
 	}
 	if exists {
 		a.Reader.Open(at.Meeting)

@@ -14,8 +14,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// appOf returns the App that the harness runs.
-func appOf(s *screentest.Harness) *App { return screentest.AreaOf[*App](s) }
+// appUnderTest returns the App that the harness runs.
+func appUnderTest(s *screentest.Harness) *App { return screentest.AreaOf[*App](s) }
 
 // fakeRouteStore is an in-memory route store.
 type fakeRouteStore struct {
@@ -100,7 +100,7 @@ func TestNavigationCancelsRouteRestore(t *testing.T) {
 	f.ReaderView.Position = agenda.Position{}
 	at := &fakeRouteStore{route: shell.Route{Person: f.MeetingsView.Me.ID, Meeting: "m1", ReaderOpen: true}, saveCount: 1}
 	s := screentest.New(t, f, withRouteStore(at), fyne.NewSize(800, 1200))
-	if len(s.Views()) != 2 || appOf(s).pendingRoute == nil {
+	if len(s.Views()) != 2 || appUnderTest(s).routeToRestore == nil {
 		t.Fatalf("%d views while connecting", len(s.Views()))
 	}
 	s.Pop()

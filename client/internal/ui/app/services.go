@@ -63,13 +63,13 @@ type ReaderService interface {
 	Search(meetingID string, scope reader.SearchScope, query string) error
 }
 
-// ServicesOf returns the feature services of a controller.
-func ServicesOf(c *controller.Controller) Services {
+// ServicesFromController returns the feature services of a controller.
+func ServicesFromController(c *controller.Controller) Services {
 	loadDocument := func(id string, item meeting.ItemID, hash string) (display.Document, error) {
-		return asDocument(c.Reader.Document(id, item, hash))
+		return toDisplayDocument(c.Reader.Document(id, item, hash))
 	}
 	loadTaskDocument := func(id task.ID, hash string) (display.Document, error) {
-		return asDocument(c.Reader.TaskDocument(id, hash))
+		return toDisplayDocument(c.Reader.TaskDocument(id, hash))
 	}
 	return Services{
 		Shell:    shell.Services{Device: c.Device, Agenda: c.Agenda, Chair: c.Chair, Drafts: c.Annotations},
@@ -94,8 +94,8 @@ func ServicesOf(c *controller.Controller) Services {
 	}
 }
 
-// asDocument returns a nil interface, not a typed nil pointer, while the document is not available.
-func asDocument(d *reader.Document, err error) (display.Document, error) {
+// toDisplayDocument returns a nil interface, not a typed nil pointer, while the document is not available.
+func toDisplayDocument(d *reader.Document, err error) (display.Document, error) {
 	if d == nil {
 		return nil, err
 	}

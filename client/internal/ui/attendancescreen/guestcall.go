@@ -23,9 +23,9 @@ func (a *Area) guestCallPanel(call rollcall.GuestCall, postpone func()) fyne.Can
 	}
 	return widget.NewPanel(widget.Column(10,
 		widget.NewText(i18n.T(title, call.ItemNumber), widget.StyleStrong),
-		widget.NewText(i18n.T("guests.called_at", i18n.Clock(call.Since.Local())), widget.StyleSecondary),
+		widget.NewText(i18n.T("guests.called_at", i18n.FormatTimeOfDay(call.Since.Local())), widget.StyleSecondary),
 		widget.Flow(theme.Gap,
-			widget.NewButton(i18n.T("guests.i_am_in"), widget.Filled, func() { a.Shell.ShowResult(a.RollCall.AcceptGuestCall(call)) }),
+			widget.NewButton(i18n.T("guests.i_am_in"), widget.Filled, func() { a.Shell.ShowCommandResult(a.RollCall.AcceptGuestCall(call)) }),
 			widget.NewButton(i18n.T("alone.later"), widget.Outlined, postpone),
-		))).Colored(theme.Surface, theme.Accent)
+		))).WithColors(theme.Surface, theme.Accent)
 }

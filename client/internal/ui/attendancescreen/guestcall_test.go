@@ -15,26 +15,26 @@ func TestGuestCallPrompt(t *testing.T) {
 	f := screentest.SignedInFake()
 	to := rollcall.GuestCall{Meeting: "m", Item: "i3", ItemNumber: "3", Address: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
 	f.GuestCall = to
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.AssertScreenshot("called-tablet")
-	if !s.Shows("Mời ông, bà vào phòng họp: nội dung 3") {
+	if !s.ShowsText("Mời ông, bà vào phòng họp: nội dung 3") {
 		t.Error("the prompt does not use the meeting's form of address (ông, bà)")
 	}
 	s.Tap("Để sau")
-	if s.Shows("vào phòng họp") {
+	if s.ShowsText("vào phòng họp") {
 		t.Error("the prompt remains after being postponed")
 	}
 	to.Address, to.Since = meeting.Comrade, to.Since.Add(time.Minute)
 	f.GuestCall = to
 	s.Update()
-	if !s.Shows("Mời đại biểu vào phòng họp: nội dung 3") {
+	if !s.ShowsText("Mời đại biểu vào phòng họp: nội dung 3") {
 		t.Error("a guest must be addressed as đại biểu, not đồng chí")
 	}
 	s.Tap("Tôi đã vào")
-	if !slices.Contains(f.Commands, "come in to i3 of m") || s.Shows("vào phòng họp") {
-		t.Errorf("commands after the tap: %q", f.Commands)
+	if !slices.Contains(f.RecordedCommands, "come in to i3 of m") || s.ShowsText("vào phòng họp") {
+		t.Errorf("commands after the tap: %q", f.RecordedCommands)
 	}
 	f.GuestCall = to
-	phoned := screentest.New(t, f, screentest.VietnameseOptions(2), screentest.Phone)
+	phoned := screentest.New(t, f, screentest.VietnameseOptions(2), screentest.PhoneSize)
 	phoned.AssertScreenshot("called-phone-200")
 }

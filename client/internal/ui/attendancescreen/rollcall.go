@@ -26,9 +26,9 @@ func (a *Area) Open(meetingID string) {
 type rollCallPage struct {
 	shell.BaseView
 	*Area
-	meetingID string
-	scroll    *widget.Scroll
-	data      rollcall.AttendanceView
+	meetingID      string
+	scroll         *widget.Scroll
+	attendanceView rollcall.AttendanceView
 }
 
 type rollCallModel struct {
@@ -37,15 +37,15 @@ type rollCallModel struct {
 }
 
 func (v *rollCallPage) Model() any {
-	v.data = v.RollCall.Attendance(v.meetingID)
-	return rollCallModel{v.data, i18n.Current()}
+	v.attendanceView = v.RollCall.Attendance(v.meetingID)
+	return rollCallModel{v.attendanceView, i18n.CurrentLanguage()}
 }
 
 func (v *rollCallPage) Title() string { return i18n.T("attendance.title") }
 
 func (v *rollCallPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
-	a := v.data
+	a := v.attendanceView
 	if !a.Exists {
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
 	}
@@ -58,13 +58,13 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 	}
 	if a.HasSitting && v.Shell.Options.SaveFile != nil {
 		get := func(key, format string) fyne.CanvasObject {
-			return widget.NewButton(i18n.T(key), widget.Outlined, func() { v.export(format) }).WithIcon(icons.Download)
+			return widget.NewButton(i18n.T(key), widget.Outlined, func() { v.exportAttendanceList(format) }).WithIcon(icons.Download)
 		}
 		objects = append(objects, widget.Inset(0, 10, widget.Flow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
 	}
 	var foot fyne.CanvasObject
-	if a.CanRecord && v.countUnrecorded() > 0 {
-		foot = pane.ButtonFooter([]fyne.CanvasObject{widget.NewButton(i18n.T("attendance.all"), widget.Filled, func() { v.Shell.ShowResult(v.RollCall.MarkAllPresent(v.meetingID)) }).
+	if a.CanRecord && v.countPeopleWithoutRecordedPresence() > 0 {
+		foot = pane.ButtonFooter([]fyne.CanvasObject{widget.NewButton(i18n.T("attendance.all"), widget.Filled, func() { v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID)) }).
 			WithHeight(widget.HeightLarge).WithIcon(icons.Users)})
 	}
 	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot)
@@ -72,9 +72,9 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 
 // quorumPanel shows how many members are present, how many are required and by which rule, and who else is present.
 func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
-	q := v.data.Quorum
+	q := v.attendanceView.Quorum
 	if q.Members == 0 {
-		return widget.NewPanel(widget.NewText(i18n.T("attendance.present")+": "+strconv.Itoa(v.data.StandIns+v.data.OtherAttendees), widget.StyleTitle))
+		return widget.NewPanel(widget.NewText(i18n.T("attendance.present")+": "+strconv.Itoa(v.attendanceView.StandIns+v.attendanceView.OtherAttendees), widget.StyleTitle))
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("attendance.members", q.Present, q.Members), widget.StyleTitle)}
 	if q.Needed > 0 {
@@ -88,15 +88,15 @@ func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
 		}
 		objects = append(objects, widget.Flow(8, chip), widget.NewText(source, widget.StyleSecondary))
 	}
-	if v.data.StandIns+v.data.OtherAttendees > 0 {
-		objects = append(objects, widget.NewText(i18n.T("attendance.beside", v.data.StandIns, v.data.OtherAttendees), widget.StyleBody))
+	if v.attendanceView.StandIns+v.attendanceView.OtherAttendees > 0 {
+		objects = append(objects, widget.NewText(i18n.T("attendance.beside", v.attendanceView.StandIns, v.attendanceView.OtherAttendees), widget.StyleBody))
 	}
 	return widget.NewPanel(widget.Column(8, objects...))
 }
 
-// countUnrecorded returns how many people the "all present" button would record as present.
-func (v *rollCallPage) countUnrecorded() (n int) {
-	for _, r := range v.data.Rows {
+// countPeopleWithoutRecordedPresence returns how many people the "all present" button would record as present.
+func (v *rollCallPage) countPeopleWithoutRecordedPresence() (n int) {
+	for _, r := range v.attendanceView.Rows {
 		if r.IsExpected() {
 			n++
 		}
@@ -105,19 +105,19 @@ func (v *rollCallPage) countUnrecorded() (n int) {
 }
 
 func (v *rollCallPage) attendeeRow(r rollcall.Attendee) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: r.Presence == attendance.Present}, Title: r.Name, Subtitle: r.Position, Chips: presenceChips(r)}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: r.Presence == attendance.Present}, Title: r.Name, Subtitle: r.Position, Chips: buildPresenceChips(r)}
 	if r.StandInFor != "" {
 		data.Subtitle = display.JoinWithDots(r.Position, i18n.T("answer.account_for", r.StandInFor))
 	}
 	if r.Answer.Reason != "" && r.Presence != attendance.Present {
 		data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.T("answer.because", r.Answer.Reason))
 	}
-	if !v.data.CanRecord {
+	if !v.attendanceView.CanRecord {
 		return widget.NewCard(data, nil)
 	}
 	return widget.NewCard(data, func() {
 		if r.Presence == "" {
-			v.Shell.ShowResult(v.RollCall.RecordPresence(v.meetingID, r.ID, attendance.Present))
+			v.Shell.ShowCommandResult(v.RollCall.RecordPresence(v.meetingID, r.ID, attendance.Present))
 			return
 		}
 		v.showPresenceDialog(r)
@@ -136,14 +136,14 @@ var presenceOptions = []struct {
 	{attendance.Left, "attendance.left", widget.ChipNeutral},
 }
 
-func presenceChips(r rollcall.Attendee) []*widget.Chip {
+func buildPresenceChips(r rollcall.Attendee) []*widget.Chip {
 	for _, p := range presenceOptions {
 		if p.as != r.Presence {
 			continue
 		}
 		word := i18n.T(p.key)
 		if r.Presence != attendance.Absent && !r.Since.IsZero() {
-			word = display.JoinWithDots(word, i18n.Clock(r.Since.Local()))
+			word = display.JoinWithDots(word, i18n.FormatTimeOfDay(r.Since.Local()))
 		}
 		out := []*widget.Chip{widget.NewChip(word, p.kind)}
 		if r.ArrivedLate {
@@ -168,14 +168,14 @@ func (v *rollCallPage) showPresenceDialog(r rollcall.Attendee) {
 		}
 		objects = append(objects, widget.NewButton(i18n.T(p.key), kind, func() {
 			popup.Hide()
-			v.Shell.ShowResult(v.RollCall.RecordPresence(v.meetingID, r.ID, p.as))
+			v.Shell.ShowCommandResult(v.RollCall.RecordPresence(v.meetingID, r.ID, p.as))
 		}).WithHeight(widget.HeightLarge))
 	}
 	popup = widget.NewDialog(widget.Column(theme.Gap, objects...), 420)
 	popup.ShowOn(v.Shell.Window.Canvas())
 }
 
-// export fetches the attendance list as a file and lets the user save it.
-func (v *rollCallPage) export(format string) {
+// exportAttendanceList fetches the attendance list as a file and lets the user save it.
+func (v *rollCallPage) exportAttendanceList(format string) {
 	v.Shell.SaveGeneratedFile("diem-danh."+format, func(done func([]byte, error)) { v.RollCall.AttendanceReport(v.meetingID, format, done) })
 }

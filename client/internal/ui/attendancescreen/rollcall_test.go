@@ -9,13 +9,14 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-// The secretary records one person with one tap, corrects with two, and records all the rest with one.
+// The secretary marks one person present with one tap, corrects a record with two taps, and marks everybody else
+// present with one tap.
 func TestRollCall(t *testing.T) {
 	f := screentest.FakeWithAttendance(true)
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("attendance.title"))
-	f.Commands = nil
+	f.RecordedCommands = nil
 	s.Tap("Trần Thị An")
 	s.ExpectCommands("note m an present")
 	s.Tap("Phạm Thị Chi")
@@ -41,7 +42,7 @@ func TestRollCall(t *testing.T) {
 	s.Update()
 	s.Tap("Trần Thị An")
 	s.ExpectCommands()
-	if s.Shows(i18n.T("attendance.all")) {
+	if s.ShowsText(i18n.T("attendance.all")) {
 		t.Error("a read-only user is offered the all-present button")
 	}
 }

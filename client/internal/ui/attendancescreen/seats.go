@@ -26,12 +26,12 @@ type seatingPage struct {
 	*Area
 	meetingID string
 	scroll    *widget.Scroll
-	data      rollcall.SeatsView
-	// selectedPerson is the person being reseated. zoomedSeat is the seat on which the plan is zoomed, or 0 for the
-	// whole room.
-	selectedPerson device.PersonRow
-	zoomedSeat     int
-	choosingLayout bool
+	seatsView rollcall.SeatsView
+	// selectedPerson is the person being reseated. zoomedSeatNumber is the seat on which the plan is zoomed, or 0 for
+	// the whole room.
+	selectedPerson   device.PersonRow
+	zoomedSeatNumber int
+	choosingLayout   bool
 }
 
 type seatingModel struct {
@@ -53,11 +53,11 @@ func (a *Area) seatsCard(meetingID string) fyne.CanvasObject {
 }
 
 func (v *seatingPage) Model() any {
-	v.data = v.RollCall.Seats(v.meetingID)
-	if v.zoomedSeat > len(v.data.Seats) {
-		v.zoomedSeat = 0
+	v.seatsView = v.RollCall.Seats(v.meetingID)
+	if v.zoomedSeatNumber > len(v.seatsView.Seats) {
+		v.zoomedSeatNumber = 0
 	}
-	return seatingModel{v.data, v.selectedPerson.ID, v.zoomedSeat, v.choosingLayout, v.Shell.Window.Canvas().Size().Width, i18n.Current()}
+	return seatingModel{v.seatsView, v.selectedPerson.ID, v.zoomedSeatNumber, v.choosingLayout, v.Shell.Window.Canvas().Size().Width, i18n.CurrentLanguage()}
 }
 
 func (v *seatingPage) Title() string { return i18n.T("seats.title") }
@@ -69,8 +69,8 @@ func (v *seatingPage) Back() bool {
 		v.selectedPerson = device.PersonRow{}
 	case v.choosingLayout:
 		v.choosingLayout = false
-	case v.zoomedSeat > 0:
-		v.zoomedSeat = 0
+	case v.zoomedSeatNumber > 0:
+		v.zoomedSeatNumber = 0
 	default:
 		return false
 	}
@@ -84,18 +84,18 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 			v.Shell.Pop()
 		}
 	}, v.Title())
-	s := v.data
+	s := v.seatsView
 	switch {
 	case !s.Exists:
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
 	case s.Shape == seating.None && !s.CanAssignSeats:
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.LayoutGrid, i18n.T("seats.none"), "", nil)), nil)
 	case s.Shape == seating.None || v.choosingLayout:
-		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, v.layoutChoices()...), nil)
+		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, v.buildLayoutChoices()...), nil)
 	}
-	objects := append(v.Shell.StatusBanners(s.Status), v.legend(), v.buildPlan())
+	objects := append(v.Shell.StatusBanners(s.Status), v.buildLegend(), v.buildSeatingPlan())
 	if s.CanAssignSeats && v.selectedPerson.ID == "" {
-		objects = append(objects, v.planButtons())
+		objects = append(objects, v.buildSeatingPlanButtons())
 	}
 	if len(s.Unseated) > 0 {
 		objects = append(objects, widget.NewText(i18n.N("seats.without", len(s.Unseated)), widget.StyleHeading))
@@ -108,36 +108,36 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Selected: p.ID == v.selectedPerson.ID}, choose))
 		}
 	}
-	return widget.Frame(top, pane.ScrollBody(v.scroll, chart.SeatMapMaxWidth, objects...), v.footer())
+	return widget.Frame(top, pane.ScrollBody(v.scroll, chart.SeatMapMaxWidth, objects...), v.buildFooter())
 }
 
 // layoutLabelKeys maps each seating layout to its translation key.
 var layoutLabelKeys = map[seating.Shape]string{seating.U: "seats.u", seating.Round: "seats.round", seating.Rows: "seats.rows", seating.Hall: "seats.hall"}
 
-// layoutChoices offers the standard seating layouts. The first choice seats everybody by precedence; later choices
-// keep the seat numbers.
-func (v *seatingPage) layoutChoices() []fyne.CanvasObject {
-	first := v.data.Shape == seating.None
+// buildLayoutChoices offers the standard seating layouts. When a layout is first chosen, everybody is seated by rank.
+// A later change of layout keeps the seat numbers.
+func (v *seatingPage) buildLayoutChoices() []fyne.CanvasObject {
+	first := v.seatsView.Shape == seating.None
 	help := "seats.choose_again"
 	if first {
 		help = "seats.choose"
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T(help), widget.StyleBody)}
 	for _, shape := range seating.Shapes() {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T(layoutLabelKeys[shape]), Subtitle: i18n.T("seats.most", i18n.Number(shape.Capacity())), Selected: shape == v.data.Shape}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T(layoutLabelKeys[shape]), Subtitle: i18n.T("seats.most", i18n.FormatNumber(shape.Capacity())), Selected: shape == v.seatsView.Shape}
 		objects = append(objects, widget.NewCard(data, func() {
-			v.choosingLayout, v.zoomedSeat = false, 0
-			v.Shell.ShowResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
+			v.choosingLayout, v.zoomedSeatNumber = false, 0
+			v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))
 		}))
 	}
 	return append(objects, widget.Flow(theme.Gap, v.qrCardsButton()...)) // the door has a QR code even without a seating plan
 }
 
-// legend explains the seat symbols. Its counts match the roll call, so they include the speaker and people without a
-// seat.
-func (v *seatingPage) legend() fyne.CanvasObject {
+// buildLegend explains the seat symbols. Its counts match the roll call, so they include the speaker and people
+// without a seat.
+func (v *seatingPage) buildLegend() fyne.CanvasObject {
 	count, speaker := map[chart.SeatState]int{}, ""
-	for _, s := range slices.Concat(v.data.Seats, v.data.Unseated) {
+	for _, s := range slices.Concat(v.seatsView.Seats, v.seatsView.Unseated) {
 		if s.IsSpeaking {
 			speaker, s.IsSpeaking = s.Person.Name, false
 		}
@@ -154,28 +154,28 @@ func (v *seatingPage) legend() fyne.CanvasObject {
 	}{
 		{chart.SeatPresent, "attendance.present", widget.ChipLive},
 		{chart.SeatAbsent, "seats.away", widget.ChipOffline},
-		{chart.SeatExpected, "attendance.unknown", widget.ChipNeutral},
+		{chart.SeatAwaitingOccupant, "attendance.unknown", widget.ChipNeutral},
 		{chart.SeatFree, "seats.free", widget.ChipNeutral},
 	} {
 		if count[l.state] > 0 {
-			chip := widget.NewChip(i18n.T("seats.count", i18n.T(l.key), i18n.Number(count[l.state])), l.kind)
+			chip := widget.NewChip(i18n.T("seats.count", i18n.T(l.key), i18n.FormatNumber(count[l.state])), l.kind)
 			if icon := l.state.Icon(); icon != "" {
 				chip.WithIcon(icon)
 			}
 			chips = append(chips, chip)
 		}
 	}
-	if n := len(v.data.Unseated); n > 0 {
+	if n := len(v.seatsView.Unseated); n > 0 {
 		chips = append(chips, widget.NewChip(i18n.N("seats.without", n), widget.ChipNotice))
 	}
 	return widget.Flow(8, chips...)
 }
 
-// buildPlan draws the whole seating plan, or the region around the zoomed seat.
-func (v *seatingPage) buildPlan() fyne.CanvasObject {
+// buildSeatingPlan draws the whole seating plan, or the region around the zoomed seat.
+func (v *seatingPage) buildSeatingPlan() fyne.CanvasObject {
 	left, top, across, down := v.visibleRegion()
 	var seats []chart.Seat
-	for _, s := range v.data.Seats {
+	for _, s := range v.seatsView.Seats {
 		x, y := s.Location.X-left, s.Location.Y-top
 		if x < 0.5-1e-6 || y < 0.5-1e-6 || x > across-0.5+1e-6 || y > down-0.5+1e-6 {
 			continue
@@ -186,14 +186,14 @@ func (v *seatingPage) buildPlan() fyne.CanvasObject {
 	return chart.NewSeatMap(float32(across), float32(down), seats, v.onSeatTapped)
 }
 
-// visibleRegion returns the visible region of the plan, in seat units.
+// visibleRegion returns the visible part of the seating plan, in the plan's own coordinates (not pixels).
 func (v *seatingPage) visibleRegion() (left, top, width, height float64) {
-	width, height = v.data.Width, v.data.Height
-	if v.zoomedSeat == 0 {
+	width, height = v.seatsView.Width, v.seatsView.Height
+	if v.zoomedSeatNumber == 0 {
 		return 0, 0, width, height
 	}
 	wide := min(v.Shell.Window.Canvas().Size().Width, theme.Scaled(chart.SeatMapMaxWidth)) - theme.Scaled(32)
-	at := v.data.Seats[v.zoomedSeat-1].Location
+	at := v.seatsView.Seats[v.zoomedSeatNumber-1].Location
 	part := func(middle, all, limit float64) (from, size float64) {
 		size = min(all, limit)
 		return min(max(middle-size/2, 0), all-size), size
@@ -204,19 +204,19 @@ func (v *seatingPage) visibleRegion() (left, top, width, height float64) {
 }
 
 func (v *seatingPage) onSeatTapped(seatNumber int, tooSmall bool) {
-	seat := v.data.Seats[seatNumber-1]
+	seat := v.seatsView.Seats[seatNumber-1]
 	switch {
 	case tooSmall:
-		v.zoomedSeat = seatNumber
+		v.zoomedSeatNumber = seatNumber
 		v.Shell.Update()
 	case v.selectedPerson.ID != "" && seat.Person.ID == v.selectedPerson.ID:
 		v.selectPerson(device.PersonRow{})
 	case v.selectedPerson.ID != "":
 		who := v.selectedPerson.ID
 		v.selectedPerson = device.PersonRow{}
-		v.Shell.ShowResult(v.RollCall.AssignSeat(v.meetingID, meeting.AssignSeat{Person: who, Seat: seatNumber, ExpectedOccupant: seat.Person.ID}))
+		v.Shell.ShowCommandResult(v.RollCall.AssignSeat(v.meetingID, meeting.AssignSeat{Person: who, Seat: seatNumber, ExpectedOccupant: seat.Person.ID}))
 	case seat.Person.ID == "":
-	case v.data.CanAssignSeats:
+	case v.seatsView.CanAssignSeats:
 		v.selectPerson(seat.Person)
 	default:
 		widget.NewDialog(widget.Column(8, widget.NewText(seat.Person.Name, widget.StyleHeading), widget.NewText(seat.Person.Position, widget.StyleBody)), 420).ShowOn(v.Shell.Window.Canvas())
@@ -228,19 +228,19 @@ func (v *seatingPage) selectPerson(p device.PersonRow) {
 	v.Shell.Update()
 }
 
-// planButtons returns the buttons that change the whole plan. Reseating everybody asks for confirmation, because it
-// discards manual changes.
-func (v *seatingPage) planButtons() fyne.CanvasObject {
+// buildSeatingPlanButtons returns the buttons that change the whole plan. Reseating everybody asks for confirmation,
+// because it discards manual changes.
+func (v *seatingPage) buildSeatingPlanButtons() fyne.CanvasObject {
 	button := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
 		return widget.NewButton(i18n.T(key), widget.Outlined, do).WithIcon(icon)
 	}
 	return widget.Flow(theme.Gap, append(v.qrCardsButton(),
 		button("seats.more", icons.Plus, func() {
-			v.Shell.ShowResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: v.data.Shape, Seats: len(v.data.Seats) + max(1, len(v.data.Unseated))}))
+			v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: v.seatsView.Shape, Seats: len(v.seatsView.Seats) + max(1, len(v.seatsView.Unseated))}))
 		}),
 		button("seats.by_precedence", icons.Users, func() {
 			v.Shell.Confirm(widget.Confirmation{Title: i18n.T("seats.by_precedence_ask"), YesLabel: i18n.T("seats.by_precedence"), NoLabel: i18n.T("common.cancel")}, func() {
-				v.Shell.ShowResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: v.data.Shape, ByPrecedence: true}))
+				v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: v.seatsView.Shape, ByPrecedence: true}))
 			})
 		}),
 		button("seats.other", icons.LayoutGrid, func() { v.choosingLayout = true; v.Shell.Update() }))...)
@@ -256,14 +256,14 @@ func (v *seatingPage) qrCardsButton() []fyne.CanvasObject {
 	}).WithIcon(icons.QRCode)}
 }
 
-// footer shows who is being reseated and the zoom-out button. It returns nil if neither applies.
-func (v *seatingPage) footer() fyne.CanvasObject {
+// buildFooter shows who is being reseated and the zoom-out button. It returns nil if neither applies.
+func (v *seatingPage) buildFooter() fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	add := func(key string, icon icons.Name, do func()) {
 		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, do).WithIcon(icon))
 	}
-	if v.zoomedSeat > 0 {
-		add("seats.whole", icons.ZoomOut, func() { v.zoomedSeat = 0; v.Shell.Update() })
+	if v.zoomedSeatNumber > 0 {
+		add("seats.whole", icons.ZoomOut, func() { v.zoomedSeatNumber = 0; v.Shell.Update() })
 	}
 	who := v.selectedPerson.ID
 	if who == "" {
@@ -272,10 +272,10 @@ func (v *seatingPage) footer() fyne.CanvasObject {
 		}
 		return widget.Inset(16, 12, widget.Flow(theme.Gap, buttons...))
 	}
-	if slices.ContainsFunc(v.data.Seats, func(s rollcall.SeatRow) bool { return s.Person.ID == who }) {
+	if slices.ContainsFunc(v.seatsView.Seats, func(s rollcall.SeatRow) bool { return s.Person.ID == who }) {
 		add("seats.take_away", icons.X, func() {
 			v.selectedPerson = device.PersonRow{}
-			v.Shell.ShowResult(v.RollCall.AssignSeat(v.meetingID, meeting.AssignSeat{Person: who}))
+			v.Shell.ShowCommandResult(v.RollCall.AssignSeat(v.meetingID, meeting.AssignSeat{Person: who}))
 		})
 	}
 	add("common.cancel", icons.CornerUpLeft, func() { v.selectPerson(device.PersonRow{}) })

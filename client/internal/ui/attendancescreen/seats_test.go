@@ -24,7 +24,7 @@ import (
 	"phonghop/shared/domain/seating"
 )
 
-var seatedNames = []string{"Nguyễn Văn Minh", "Trần Thị Phương An", "Lê Quốc Bình", "Phạm Thị Chi", "Hoàng Tiến Dũng", "Đặng Thị Hòa", "Vũ Đức Giang",
+var sampleAttendeeNames = []string{"Nguyễn Văn Minh", "Trần Thị Phương An", "Lê Quốc Bình", "Phạm Thị Chi", "Hoàng Tiến Dũng", "Đặng Thị Hòa", "Vũ Đức Giang",
 	"Bùi Thị Thu Hà", "Đỗ Minh Khôi", "Ngô Thanh Lâm", "Hồ Xuân Nam", "Dương Thị Oanh", "Lý Hồng Phúc", "Phan Nhật Quang", "Trịnh Thị Sen", "Mai Văn Tú", "Cao Thị Uyên"}
 
 // fakeWithSeating returns a constructor of a fake with the given number of seats, all but the last two occupied.
@@ -37,7 +37,7 @@ func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *scree
 		for i, at := range room.Seats {
 			row := rollcall.SeatRow{Number: i + 1, Location: at}
 			if i < seats-2 {
-				row.Person = device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i+1)), Name: seatedNames[i%len(seatedNames)], Position: "Ủy viên Ủy ban nhân dân"}
+				row.Person = device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i+1)), Name: sampleAttendeeNames[i%len(sampleAttendeeNames)], Position: "Ủy viên Ủy ban nhân dân"}
 				row.Presence = []attendance.Presence{attendance.Present, attendance.Present, attendance.Present, "", attendance.Absent}[i%5]
 				row.IsSpeaking = i == 5
 			}
@@ -50,7 +50,7 @@ func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *scree
 func seatingCases() []screentest.Case {
 	open := func(s *screentest.Harness) {
 		s.Options.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
-		areaOf(s).openSeats("m")
+		areaUnderTest(s).openSeats("m")
 	}
 	chosen := func(s *screentest.Harness) {
 		open(s)
@@ -68,7 +68,7 @@ func seatingCases() []screentest.Case {
 	onWall := func(shape seating.Shape, seats int) func() *screentest.Fake {
 		return func() *screentest.Fake {
 			f := fakeWithSeating(shape, seats, false)()
-			f.ProjectorView = chair.ProjectorView{Meeting: "m", Title: f.MeetingView.Title, Phase: meeting.Open, Mode: meeting.ProjectorSeats, Seats: f.SeatsView, Speaker: seatedNames[5], Now: screentest.SampleMeetingTime}
+			f.ProjectorView = chair.ProjectorView{Meeting: "m", Title: f.MeetingView.Title, Phase: meeting.Open, Mode: meeting.ProjectorSeats, Seats: f.SeatsView, Speaker: sampleAttendeeNames[5], Now: screentest.SampleMeetingTime}
 			return f
 		}
 	}
@@ -78,17 +78,17 @@ func seatingCases() []screentest.Case {
 	return []screentest.Case{
 		{"projector-seats-vi", onWall(seating.U, 19), wall, screentest.ProjectorSize, nil},
 		{"projector-seats-hall-vi", onWall(seating.Hall, 600), wall, screentest.ProjectorSize, nil},
-		{"seats-none-vi", none, screentest.VietnameseOptions(1), screentest.Tablet, open},
-		{"seats-vi", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.Tablet, open},
-		{"seats-chosen-vi", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.Tablet, chosen},
-		{"seats-chair-en-dark", fakeWithSeating(seating.Round, 19, false), screentest.EnglishOptions(theme.Dark), screentest.Tablet, open},
+		{"seats-none-vi", none, screentest.VietnameseOptions(1), screentest.TabletSize, open},
+		{"seats-vi", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.TabletSize, open},
+		{"seats-chosen-vi", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.TabletSize, chosen},
+		{"seats-chair-en-dark", fakeWithSeating(seating.Round, 19, false), screentest.EnglishOptions(theme.Dark), screentest.TabletSize, open},
 		{"seats-rows-vi-upright", fakeWithSeating(seating.Rows, 45, true), screentest.VietnameseOptions(1), upright, open},
-		{"seats-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.Phone, open},
-		{"seats-near-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.Phone, near},
-		{"seats-vi-phone-200", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(2), screentest.Phone, open},
-		{"seats-vi-200", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(2), screentest.Tablet, open},
-		{"seats-hall-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.VietnameseOptions(1), screentest.Tablet, open},
-		{"seats-hall-near-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.VietnameseOptions(1), screentest.Tablet, near},
+		{"seats-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.PhoneSize, open},
+		{"seats-near-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.PhoneSize, near},
+		{"seats-vi-phone-200", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(2), screentest.PhoneSize, open},
+		{"seats-vi-200", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(2), screentest.TabletSize, open},
+		{"seats-hall-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.VietnameseOptions(1), screentest.TabletSize, open},
+		{"seats-hall-near-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.VietnameseOptions(1), screentest.TabletSize, near},
 	}
 }
 
@@ -99,7 +99,7 @@ func tapSeat(s *screentest.Harness, number int) {
 		if m, ok := o.(*chart.SeatMap); ok {
 			for n, seat := range m.Seats() {
 				if seat.Number == number {
-					m.Press(n)
+					m.PressSeat(n)
 					return
 				}
 			}
@@ -114,12 +114,12 @@ func TestAssignSeats(t *testing.T) { synctest.Test(t, testAssignSeats) }
 func testAssignSeats(t *testing.T) {
 	f := screentest.FakeWithAttendance(true)
 	f.SeatsView = rollcall.SeatsView{Exists: true, CanAssignSeats: true}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	var saved string
 	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, _ func(error)) { saved = name + " " + string(data) }
-	areaOf(s).Open("m")
+	areaUnderTest(s).Open("m")
 	s.Tap(i18n.T("seats.title"))
-	f.Commands = nil
+	f.RecordedCommands = nil
 	s.Tap(i18n.T("seats.u"))
 	s.ExpectCommands("seats of m u 0 true")
 	f.SeatsView = fakeWithSeating(seating.U, 19, true)().SeatsView
@@ -140,8 +140,8 @@ func testAssignSeats(t *testing.T) {
 	s.ExpectCommands()
 	s.Tap(i18n.T("seats.more"))
 	s.Tap(i18n.T("seats.by_precedence"))
-	time.Sleep(2 * widget.PressGuardDelay) // advances synctest's fake clock
-	s.Tap(i18n.T("seats.by_precedence"))   // asks for confirmation first
+	time.Sleep(2 * widget.DoubleTapGuardDelay) // advances synctest's fake clock
+	s.Tap(i18n.T("seats.by_precedence"))       // asks for confirmation first
 	s.ExpectCommands("seats of m u 20 false", "seats of m u 0 true")
 	s.Tap(i18n.T("seats.cards"))
 	s.RunQueuedWork()
@@ -156,16 +156,16 @@ func testAssignSeats(t *testing.T) {
 // In a large hall the seats are too small to tap, so the first tap zooms in. A read-only user sees who sits there.
 func TestLargeHallZoomsOnTap(t *testing.T) {
 	f := fakeWithSeating(seating.Hall, 2000, false)()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	areaOf(s).openSeats("m")
-	if s.Shows("Minh") {
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).openSeats("m")
+	if s.ShowsText("Minh") {
 		t.Error("a large hall shows names before zooming in")
 	}
 	tapSeat(s, 1)
-	if !s.Shows("Nguyễn Văn Minh") {
+	if !s.ShowsText("Nguyễn Văn Minh") {
 		t.Error("the zoomed plan shows no names")
 	}
-	f.Commands = nil
+	f.RecordedCommands = nil
 	tapSeat(s, 1)
 	s.ExpectCommands()
 	if s.Window.Canvas().Overlays().Top() == nil {
@@ -176,8 +176,8 @@ func TestLargeHallZoomsOnTap(t *testing.T) {
 func TestLegendCountsSpeakerAndUnseatedAsPresent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		// Of the 17 seated people, 11 are present, including the speaker. One more is present without a seat.
-		s := screentest.New(t, fakeWithSeating(seating.U, 19, true)(), screentest.VietnameseOptions(1), screentest.Tablet)
-		areaOf(s).openSeats("m")
+		s := screentest.New(t, fakeWithSeating(seating.U, 19, true)(), screentest.VietnameseOptions(1), screentest.TabletSize)
+		areaUnderTest(s).openSeats("m")
 		var labels []string
 		for _, o := range test.LaidOutObjects(s.Window.Canvas().Content()) {
 			if text, ok := o.(*canvas.Text); ok && strings.HasPrefix(text.Text, "Có mặt") {

@@ -7,8 +7,8 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-// areaOf returns the Area that the harness runs.
-func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaUnderTest returns the Area that the harness runs.
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
 
@@ -17,7 +17,7 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 // screenCases returns the states that have golden files.
 func screenCases() []screentest.Case {
 	return append(seatingCases(), []screentest.Case{
-		{"attendance-vi", func() *screentest.Fake { return screentest.FakeWithAttendance(true) }, screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) { areaOf(s).Open("m") }},
-		{"attendance-phone-en-dark", func() *screentest.Fake { return screentest.FakeWithAttendance(true) }, screentest.EnglishOptions(theme.Dark), screentest.Phone, func(s *screentest.Harness) { areaOf(s).Open("m") }},
+		{"attendance-vi", func() *screentest.Fake { return screentest.FakeWithAttendance(true) }, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { areaUnderTest(s).Open("m") }},
+		{"attendance-phone-en-dark", func() *screentest.Fake { return screentest.FakeWithAttendance(true) }, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(s *screentest.Harness) { areaUnderTest(s).Open("m") }},
 	}...)
 }

@@ -35,7 +35,7 @@ func newAgendaRow(i agenda.ItemRow) agendaRow {
 		r.Subtitle = i18n.T("agenda.minutes", planned)
 	}
 	if i.State != meeting.Waiting {
-		r.Subtitle = i18n.JoinDots(i18n.T(i.StateKey), r.Subtitle)
+		r.Subtitle = i18n.JoinWithDots(i18n.T(i.StateKey), r.Subtitle)
 	}
 	if i.Reason != "" {
 		r.Subtitle += "\n" + i18n.T("chair.reason") + ": " + i.Reason
@@ -58,9 +58,9 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 	}
 	head := i18n.T("agenda.title")
 	if total := wholeMinutes(v.PlannedTotal); total > 0 {
-		head = i18n.JoinDots(head, i18n.T("agenda.minutes_used", wholeMinutes(v.UsedTotal), total))
+		head = i18n.JoinWithDots(head, i18n.T("agenda.minutes_used", wholeMinutes(v.UsedTotal), total))
 	}
-	s.currentCard = nil
+	s.currentItemCard = nil
 	objects := []fyne.CanvasObject{widget.NewText(head, widget.StyleStrong.Colored(theme.Secondary))}
 	if len(v.Items) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("agenda.empty"), widget.StyleSecondary))
@@ -77,7 +77,7 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 			card = widget.Indent(20, card)
 		}
 		if r.IsCurrent {
-			s.currentCard = card
+			s.currentItemCard = card
 		}
 		objects = append(objects, card)
 	}
@@ -86,9 +86,9 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 
 // scrollToCurrentItem scrolls the agenda to the running item, once per item.
 func (s *Screen) scrollToCurrentItem() {
-	if s.scrolledToItem == s.view.CurrentItem || s.currentCard == nil || s.content.Size().IsZero() {
+	if s.lastAutoScrolledItem == s.view.CurrentItem || s.currentItemCard == nil || s.content.Size().IsZero() {
 		return
 	}
-	s.scrolledToItem = s.view.CurrentItem
-	s.columns.Reveal(0, s.currentCard.Position().Y)
+	s.lastAutoScrolledItem = s.view.CurrentItem
+	s.columns.ScrollColumnTo(0, s.currentItemCard.Position().Y)
 }

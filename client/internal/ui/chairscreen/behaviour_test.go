@@ -60,10 +60,10 @@ func findButton(t *testing.T, c fyne.Canvas, label string) *widget.Button {
 	return nil
 }
 
-// pressButton waits until a guarded button accepts taps, and taps it.
+// pressButton waits until the button's double-tap protection has ended, and then taps the button.
 func pressButton(t *testing.T, c fyne.Canvas, label string) {
 	t.Helper()
-	time.Sleep(2 * widget.PressGuardDelay) // advances synctest's fake clock
+	time.Sleep(2 * widget.DoubleTapGuardDelay) // advances synctest's fake clock
 	test.Tap(findButton(t, c, label))
 }
 
@@ -78,11 +78,11 @@ func openCard(t *testing.T, c fyne.Canvas, title string) {
 	t.Fatalf("no row %q", title)
 }
 
-// withConsole calls run with a console on a test canvas, inside a synctest bubble.
-func withConsole(t *testing.T, view chair.ConsoleView, run func(t *testing.T, actions *fakeActions, s *Screen, c fyne.Canvas)) {
+// runWithConsole calls run with a console on a test canvas, inside a synctest bubble.
+func runWithConsole(t *testing.T, view chair.ConsoleView, run func(t *testing.T, actions *fakeConsoleServices, s *Screen, c fyne.Canvas)) {
 	synctest.Test(t, func(t *testing.T) {
 		uitest.App(theme.Options{Mode: theme.Light})
-		r := &fakeActions{view: view}
+		r := &fakeConsoleServices{view: view}
 		s := New(fakeServices(r), "m", Options{})
 		defer s.Close()
 		w := test.NewWindow(s.Object())
@@ -101,39 +101,39 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 		do   func(t *testing.T, c fyne.Canvas)
 		want string
 	}{
-		{"next", sittingView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.next_item", 3)) }, "do next i3"},
-		{"open", publishedView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.open_meeting")) }, "do open "},
+		{"next", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.next_item", 3)) }, "do next i3"},
+		{"open", viewOfPublishedMeeting(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.open_meeting")) }, "do open "},
 		{"open with few", noQuorumView(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("chair.open_meeting"))
 			pressButton(t, c, i18n.T("attendance.open_anyway"))
 		}, "do open "},
-		{"undo opening", justOpenedView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, "undo opening"},
-		{"undo", justLeftItemView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, "go back"},
-		{"take the chair", deputyView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("alone.preside")) }, "pass chair to tuan"},
-		{"recall", sittingView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("presenter.bring_back")) }, "recall"},
-		{"take", sittingView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("presenter.take")) }, "give minh"},
-		{"wish", sittingView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.invite")) }, "give bao"},
-		{"decline", sittingView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.decline")) }, "decline bao"},
-		{"give", sittingView(), func(t *testing.T, c fyne.Canvas) {
+		{"undo opening", viewAfterOpeningMeeting(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, "undo opening"},
+		{"undo", viewAfterMovingToNextItem(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.undo")) }, "go back"},
+		{"take the chair", viewOfDeputyChair(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("alone.preside")) }, "pass chair to tuan"},
+		{"recall", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("presenter.bring_back")) }, "recall"},
+		{"take", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("presenter.take")) }, "give minh"},
+		{"wish", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.invite")) }, "give bao"},
+		{"decline", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.decline")) }, "decline bao"},
+		{"give", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("presenter.give"))
 			openCard(t, c, "Nguyễn Quốc Bảo")
 		}, "give bao"},
 		{"turn", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("reader.next")) }, "show d1 page 5"},
 		{"turn back", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("reader.previous")) }, "show d1 page 3"},
 		{"stop acting", actingSecretaryView(), func(t *testing.T, c fyne.Canvas) { pressButton(t, c, i18n.T("chair.stop_acting")) }, "allow lan false"},
-		{"pause", sittingView(), func(t *testing.T, c fyne.Canvas) {
+		{"pause", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("chair.pause"))
 			openCard(t, c, i18n.T("chair.pause_open"))
 		}, "pause"},
-		{"pause until", sittingView(), func(t *testing.T, c fyne.Canvas) {
+		{"pause until", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("chair.pause"))
-			openCard(t, c, i18n.T("chair.pause_minutes", 15, i18n.Clock(breakEnd(sittingView().Now, 15).Local())))
-		}, "pause until " + breakEnd(sittingView().Now, 15).Format("15:04")},
-		{"prolong", breakView(), func(t *testing.T, c fyne.Canvas) {
+			openCard(t, c, i18n.T("chair.pause_minutes", 15, i18n.FormatTimeOfDay(roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Local())))
+		}, "pause until " + roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Format("15:04")},
+		{"prolong", viewDuringBreak(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("chair.prolong_short"))
-			openCard(t, c, i18n.T("chair.prolong_until", i18n.Clock(breakEnd(sittingView().Now, 15).Local())))
-		}, "pause until " + breakEnd(sittingView().Now, 15).Format("15:04")},
-		{"wall", sittingView(), func(t *testing.T, c fyne.Canvas) {
+			openCard(t, c, i18n.T("chair.prolong_until", i18n.FormatTimeOfDay(roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Local())))
+		}, "pause until " + roundedBreakEndTime(viewOfMeetingInProgress().Now, 15).Format("15:04")},
+		{"wall", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("common.more"))
 			pressButton(t, c, i18n.T("chair.wall_choose"))
 			openCard(t, c, i18n.T("chair.wall_agenda"))
@@ -143,58 +143,58 @@ func TestButtonsSendTheirCommands(t *testing.T) {
 			pressButton(t, c, i18n.T("chair.wall_choose"))
 			openCard(t, c, i18n.T("chair.wall_seats"))
 		}, "wall seats"},
-		{"jump", sittingView(), func(t *testing.T, c fyne.Canvas) {
+		{"jump", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			openCard(t, c, third)
 			pressButton(t, c, i18n.T("chair.start_item", 3))
 		}, "start i3"},
-		{"suspend", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			openCard(t, c, sittingView().Items[1].Title)
+		{"suspend", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
+			openCard(t, c, viewOfMeetingInProgress().Items[1].Title)
 			pressButton(t, c, i18n.T("chair.suspend_item"))
 		}, "suspend i2"},
-		{"end item", sittingView(), func(t *testing.T, c fyne.Canvas) {
-			openCard(t, c, sittingView().Items[1].Title)
+		{"end item", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
+			openCard(t, c, viewOfMeetingInProgress().Items[1].Title)
 			pressButton(t, c, i18n.T("chair.end_item", 2))
 		}, "end i2"},
-		{"end sitting", sittingView(), func(t *testing.T, c fyne.Canvas) {
+		{"end sitting", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("common.more"))
 			pressButton(t, c, i18n.T("chair.end_sitting"))
 			pressButton(t, c, i18n.T("chair.end_sitting"))
 		}, "end sitting"},
-		{"close", sittingView(), func(t *testing.T, c fyne.Canvas) {
+		{"close", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("common.more"))
 			pressButton(t, c, i18n.T("chair.close_meeting"))
 			pressButton(t, c, i18n.T("chair.close_meeting"))
 		}, "close"},
-		{"pass chair", sittingView(), func(t *testing.T, c fyne.Canvas) {
+		{"pass chair", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("common.more"))
 			pressButton(t, c, i18n.T("chair.hand_over"))
 			openCard(t, c, "Trần Anh Tuấn")
 			pressButton(t, c, i18n.T("chair.hand_over"))
 		}, "pass chair to tuan"},
-		{"allow", sittingView(), func(t *testing.T, c fyne.Canvas) {
+		{"allow", viewOfMeetingInProgress(), func(t *testing.T, c fyne.Canvas) {
 			pressButton(t, c, i18n.T("common.more"))
 			findAll[*input.Choice](c)[0].OnSelected(1)
 		}, "allow lan true"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			withConsole(t, c.view, func(t *testing.T, r *fakeActions, _ *Screen, canvas fyne.Canvas) {
+			runWithConsole(t, c.view, func(t *testing.T, r *fakeConsoleServices, _ *Screen, canvas fyne.Canvas) {
 				c.do(t, canvas)
-				if !slices.Equal(r.commands, []string{c.want}) {
-					t.Errorf("asked for %q, want %q", r.commands, c.want)
+				if !slices.Equal(r.recordedCommands, []string{c.want}) {
+					t.Errorf("asked for %q, want %q", r.recordedCommands, c.want)
 				}
 			})
 		})
 	}
 }
 
-// A refusal keeps the typed text and shows the error.
+// If the command is refused, the form keeps the typed reason and shows the error.
 func TestReasonIsKeptWhenRefused(t *testing.T) {
-	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		openCard(t, c, longTitle)
 		pressButton(t, c, i18n.T("chair.withdraw"))
 		pressButton(t, c, i18n.T("chair.withdraw"))
-		if len(r.commands) != 0 || s.stack.Depth() != 2 {
-			t.Fatalf("withdrew without a reason: %q", r.commands)
+		if len(r.recordedCommands) != 0 || s.stack.Depth() != 2 {
+			t.Fatalf("withdrew without a reason: %q", r.recordedCommands)
 		}
 		r.err = device.NewError("bad_state")
 		field := findAll[*input.TextField](c)[0]
@@ -206,48 +206,48 @@ func TestReasonIsKeptWhenRefused(t *testing.T) {
 		r.err = nil
 		field.OnSubmitted(field.Text())
 		want := "withdraw i3: cơ quan trình xin rút"
-		if !slices.Equal(r.commands, []string{want, want}) || s.stack.Depth() != 0 {
-			t.Errorf("asked %q, %d pages left", r.commands, s.stack.Depth())
+		if !slices.Equal(r.recordedCommands, []string{want, want}) || s.stack.Depth() != 0 {
+			t.Errorf("asked %q, %d pages left", r.recordedCommands, s.stack.Depth())
 		}
 	})
 }
 
 // A tap meant for the old label must not trigger the new action.
 func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
-	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.next_item", 3))
 		r.view.NextStep.LabelArgs, r.view.NextStep.Item = []string{"4"}, "i4"
 		s.Refresh()
 		test.Tap(findButton(t, c, i18n.T("chair.next_item", 4)))
-		if len(r.commands) != 1 {
-			t.Errorf("a press right after the change was taken: %q", r.commands)
+		if len(r.recordedCommands) != 1 {
+			t.Errorf("a press right after the change was taken: %q", r.recordedCommands)
 		}
 		pressButton(t, c, i18n.T("chair.next_item", 4))
-		if len(r.commands) != 2 {
-			t.Errorf("the button stayed dead: %q", r.commands)
+		if len(r.recordedCommands) != 2 {
+			t.Errorf("the button stayed dead: %q", r.recordedCommands)
 		}
 	})
 }
 
 func TestCloseMeetingNeedsConfirmation(t *testing.T) {
-	v := sittingView()
+	v := viewOfMeetingInProgress()
 	v.NextStep = chair.Step{Kind: chair.StepClose, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
-	withConsole(t, v, func(t *testing.T, r *fakeActions, _ *Screen, c fyne.Canvas) {
+	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.close_meeting"))
 		pressButton(t, c, i18n.T("common.cancel"))
-		if len(r.commands) != 0 {
-			t.Fatalf("asked for %q", r.commands)
+		if len(r.recordedCommands) != 0 {
+			t.Fatalf("asked for %q", r.recordedCommands)
 		}
 		pressButton(t, c, i18n.T("chair.close_meeting"))
 		pressButton(t, c, i18n.T("chair.close_meeting"))
-		if !slices.Equal(r.commands, []string{"do close "}) {
-			t.Errorf("asked for %q", r.commands)
+		if !slices.Equal(r.recordedCommands, []string{"do close "}) {
+			t.Errorf("asked for %q", r.recordedCommands)
 		}
 	})
 }
 
 func TestRefusalIsShown(t *testing.T) {
-	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		r.err = device.NewError("conflict")
 		pressButton(t, c, i18n.T("presenter.bring_back"))
 		if n := len(findAll[*widget.Banner](c)); n != 1 {
@@ -262,9 +262,9 @@ func TestRefusalIsShown(t *testing.T) {
 
 // Transient banners appear and disappear while the console is open.
 func TestBannersUpdateWithView(t *testing.T) {
-	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
-		for name, now := range map[string]chair.ConsoleView{"opened": justOpenedView(), "left": justLeftItemView()} {
-			for _, v := range []chair.ConsoleView{now, sittingView()} {
+	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
+		for name, now := range map[string]chair.ConsoleView{"opened": viewAfterOpeningMeeting(), "left": viewAfterMovingToNextItem()} {
+			for _, v := range []chair.ConsoleView{now, viewOfMeetingInProgress()} {
 				r.view = v
 				s.Refresh()
 				want := map[bool]int{true: 1}[v.CanUndoOpening || v.Undo.ID != ""]
@@ -278,7 +278,7 @@ func TestBannersUpdateWithView(t *testing.T) {
 
 // A page closes on Back, or when its item is removed.
 func TestPageClosesOnBackOrItemRemoval(t *testing.T) {
-	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		openCard(t, c, longTitle)
 		if !s.Back() || s.Back() {
 			t.Error("the way back is not there, or twice")
@@ -295,7 +295,7 @@ func TestPageClosesOnBackOrItemRemoval(t *testing.T) {
 func TestNavigationCallbacks(t *testing.T) {
 	uitest.App(theme.Options{})
 	left, read := 0, meeting.ItemID("")
-	s := New(fakeServices(&fakeActions{view: sittingView()}), "m", Options{OnLeave: func() { left++ }, OnOpenDocuments: func(i meeting.ItemID) { read = i }})
+	s := New(fakeServices(&fakeConsoleServices{view: viewOfMeetingInProgress()}), "m", Options{OnLeave: func() { left++ }, OnOpenDocuments: func(i meeting.ItemID) { read = i }})
 	defer s.Close()
 	w := test.NewTempWindow(t, s.Object())
 	w.Resize(fyne.NewSize(1280, 800))
@@ -307,7 +307,7 @@ func TestNavigationCallbacks(t *testing.T) {
 }
 
 func TestRefreshUpdatesElapsedTimes(t *testing.T) {
-	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		r.view.Items[1].UsedTime += 7 * time.Minute
 		s.Refresh()
 		if !slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return x.Text() == "25" }) {

@@ -15,17 +15,17 @@ import (
 
 // unfinishedView returns a sitting with waiting items, a suspended item, and an approved and an unapproved conclusion.
 func unfinishedView() chair.ConsoleView {
-	v := sittingView()
+	v := viewOfMeetingInProgress()
 	v.Items[0].Conclusion = agenda.Conclusion{Text: "Thống nhất."}
 	v.Items[1].Conclusion = agenda.Conclusion{Text: "Đồng ý.", ApprovedAt: v.Now}
-	v.Items[2].State, v.Items[2].StateKey = meeting.Suspended, stateKeys[meeting.Suspended]
+	v.Items[2].State, v.Items[2].StateKey = meeting.Suspended, labelKeysByItemState[meeting.Suspended]
 	return v
 }
 
 func TestCloseConfirmationListsWhatIsOpen(t *testing.T) {
-	finished := sittingView()
+	finished := viewOfMeetingInProgress()
 	finished.Items = finished.Items[:2]
-	inSubItem := sittingView()
+	inSubItem := viewOfMeetingInProgress()
 	inSubItem.Items = inSubItem.Items[:2]
 	inSubItem.Items[0].State, inSubItem.Items[0].SubItemCount, inSubItem.Items[1].Parent = meeting.Suspended, 1, "i1"
 	long := longAgendaView()
@@ -41,9 +41,9 @@ func TestCloseConfirmationListsWhatIsOpen(t *testing.T) {
 			"Kết luận chưa thông qua:\n1. Báo cáo tình hình kinh tế…\n\n"},
 	} {
 		c.view.NextStep = chair.Step{Kind: chair.StepClose, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
-		for button, open := range map[string]func(*Screen){"main button": func(s *Screen) { s.footer.runNextStep() }, "more actions": (*Screen).confirmClose} {
+		for button, open := range map[string]func(*Screen){"main button": func(s *Screen) { s.footer.runNextStep() }, "more actions": (*Screen).confirmCloseMeeting} {
 			t.Run(name+", "+button, func(t *testing.T) {
-				withConsole(t, c.view, func(t *testing.T, _ *fakeActions, s *Screen, canvas fyne.Canvas) {
+				runWithConsole(t, c.view, func(t *testing.T, _ *fakeConsoleServices, s *Screen, canvas fyne.Canvas) {
 					open(s)
 					var texts []string
 					for _, text := range findAll[*widget.Text](canvas) {

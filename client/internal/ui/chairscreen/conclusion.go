@@ -37,14 +37,14 @@ func (s *Screen) buildConclusion() fyne.CanvasObject {
 	}
 	var buttons []fyne.CanvasObject
 	if s.view.CanApproveConclusion {
-		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.Outlined, func() { s.handleResult(s.services.Conclusions.ApproveConclusion(s.meetingID, item, is.Revision)) }).WithIcon(icons.Check))
+		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.approve"), widget.Outlined, func() { s.showCommandResult(s.services.Conclusions.ApproveConclusion(s.meetingID, item, is.Revision)) }).WithIcon(icons.Check))
 	}
 	if s.view.CanSetProjectorMode {
 		key, show := "conclusion.show", meeting.ProjectorConclusion
 		if s.view.ProjectorMode == show {
 			key, show = "conclusion.hide", meeting.ProjectorAuto
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.handleResult(s.services.Chair.SetProjectorMode(s.meetingID, show)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.showCommandResult(s.services.Chair.SetProjectorMode(s.meetingID, show)) }).WithIcon(icons.Presentation))
 	}
 	if s.options.OnOpenConclusion != nil {
 		buttons = append(buttons, widget.NewButton(i18n.T("conclusion.read"), widget.Plain, func() { s.options.OnOpenConclusion(item) }))

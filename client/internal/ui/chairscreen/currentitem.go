@@ -36,7 +36,7 @@ func (s *Screen) currentItemModel() any {
 func (s *Screen) buildCurrentItem() fyne.CanvasObject {
 	item, ok := s.currentItem()
 	if !ok {
-		return s.buildIdlePanel()
+		return s.buildNoRunningItemPanel()
 	}
 	head := []fyne.CanvasObject{widget.NewText(i18n.T("agenda.item", item.Number), widget.StyleStrong.Colored(theme.Accent))}
 	if item.Restricted {
@@ -46,7 +46,7 @@ func (s *Screen) buildCurrentItem() fyne.CanvasObject {
 	if by := reporterText(item); by != "" {
 		objects = append(objects, widget.NewText(by, widget.StyleSecondary))
 	}
-	return widget.NewPanel(widget.Column(8, append(objects, s.buildItemTime(item)...)...)).Colored(theme.Surface, theme.Accent)
+	return widget.NewPanel(widget.Column(8, append(objects, s.buildItemTime(item)...)...)).WithColors(theme.Surface, theme.Accent)
 }
 
 // buildItemTime shows the elapsed minutes in large type, with the planned minutes and a progress bar.
@@ -54,13 +54,13 @@ func (s *Screen) buildItemTime(item agenda.ItemRow) []fyne.CanvasObject {
 	used, planned := wholeMinutes(item.UsedTime), wholeMinutes(item.PlannedTime)
 	color := theme.Accent
 	if used > planned {
-		color = theme.Notice
+		color = theme.NoticeColor
 	}
 	if planned == 0 {
 		return []fyne.CanvasObject{widget.Flow(10, widget.NewText(strconv.Itoa(used), widget.StyleLargeNumber),
 			widget.NewText(i18n.T("chair.minutes_no_plan"), widget.StyleLead.Colored(theme.Secondary)))}
 	}
-	line := []fyne.CanvasObject{widget.NewText(strconv.Itoa(used), widget.StyleLargeNumber.Colored(map[bool]fyne.ThemeColorName{true: theme.Notice}[used > planned])),
+	line := []fyne.CanvasObject{widget.NewText(strconv.Itoa(used), widget.StyleLargeNumber.Colored(map[bool]fyne.ThemeColorName{true: theme.NoticeColor}[used > planned])),
 		widget.NewText(i18n.T("chair.of_minutes", planned), widget.StyleLead.Colored(theme.Secondary))}
 	if used > planned {
 		line = append(line, widget.NewChip(i18n.T("chair.over_by", used-planned), widget.ChipNotice).WithIcon(icons.Clock))
@@ -70,8 +70,8 @@ func (s *Screen) buildItemTime(item agenda.ItemRow) []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Flow(10, line...), bar}
 }
 
-// buildIdlePanel explains why no item is running.
-func (s *Screen) buildIdlePanel() fyne.CanvasObject {
+// buildNoRunningItemPanel explains why no item is running.
+func (s *Screen) buildNoRunningItemPanel() fyne.CanvasObject {
 	v := s.view
 	var title, help string
 	icon := icons.Clock
@@ -107,7 +107,7 @@ func (s *Screen) buildAttendance() fyne.CanvasObject {
 		return nil
 	}
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck, Done: v.Quorum.Needed > 0 && v.Quorum.Met()}, Title: i18n.T("attendance.title"),
-		Subtitle: i18n.Quorum(v.Quorum.Present, v.Quorum.Members, v.Quorum.Needed), ShowChevron: true}, s.options.OnOpenAttendance)
+		Subtitle: i18n.FormatQuorum(v.Quorum.Present, v.Quorum.Members, v.Quorum.Needed), ShowChevron: true}, s.options.OnOpenAttendance)
 }
 
 func (s *Screen) timeAndPlaceText() string {
@@ -115,7 +115,7 @@ func (s *Screen) timeAndPlaceText() string {
 	out := ""
 	if !v.Starts.IsZero() {
 		at := v.Starts.Local()
-		out = i18n.Clock(at) + " · " + i18n.Date(at)
+		out = i18n.FormatTimeOfDay(at) + " · " + i18n.FormatDate(at)
 	}
 	if v.Place != "" && out != "" {
 		out += "\n"
@@ -140,7 +140,7 @@ func reporterText(i agenda.ItemRow) string {
 
 func (s *Screen) presentationModel() any {
 	v := s.view
-	return []any{v.CurrentItem, v.Phase, v.CurrentItemHidden, v.Presenting, v.Followers, v.CanRecallFollowers, v.FollowersHeld, v.CanHoldFollowers, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.isVoteOnProjector(), s.projectorOffset(), v.Presenting.IsMe && s.services.Reader.IsPresentedPagePortrait(s.meetingID)}
+	return []any{v.CurrentItem, v.Phase, v.CurrentItemHidden, v.Presenting, v.Followers, v.CanRecallFollowers, v.FollowersHeld, v.CanHoldFollowers, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.isVoteOnProjector(), s.projectorScrollOffset(), v.Presenting.IsMe && s.services.Reader.IsPresentedPagePortrait(s.meetingID)}
 }
 
 // buildPresentation shows what is on the projector, who is presenting and how many people follow.
@@ -160,18 +160,18 @@ func (s *Screen) buildPresentation() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{
 		widget.NewText(i18n.T("chair.screen_shows"), widget.StyleStrong.Colored(theme.Secondary)),
 		widget.NewText(s.projectorText(), widget.StyleLead)}
-	if seen := s.audienceText(); seen != "" {
+	if seen := s.restrictedAudienceText(); seen != "" {
 		objects = append(objects, widget.NewText(seen, widget.StyleBody))
 	}
 	objects = append(objects, widget.Flow(8, widget.NewChip(who, widget.ChipAccent).WithIcon(icons.Presentation),
 		widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users)))
-	if turn := s.pageButtons(); turn != nil {
+	if turn := s.buildPageTurnButtons(); turn != nil {
 		objects = append(objects, turn)
 	}
 	return widget.NewPanel(widget.Column(theme.Gap, append(objects, s.presentationButtons())...))
 }
 
-// projectorText describes what the projector shows. For a restricted item it is a neutral text.
+// projectorText describes what the projector shows. For a restricted item, the text reveals nothing about the item.
 func (s *Screen) projectorText() string {
 	p := s.view.Presenting
 	switch {
@@ -187,8 +187,8 @@ func (s *Screen) projectorText() string {
 	return i18n.T("agenda.presenting_what", p.DocumentTitle, p.Position.Place.Page, p.Pages)
 }
 
-// isVoteOnProjector reports whether the projector shows a vote instead of the page, which lasts from the question to
-// the result.
+// isVoteOnProjector reports whether the projector shows a vote (its question, progress or result) instead of the
+// document page.
 func (s *Screen) isVoteOnProjector() bool {
 	switch s.view.NextStep.Kind {
 	case chair.StepOpenVote, chair.StepCloseVote, chair.StepCounting, chair.StepAnnounce:
@@ -197,9 +197,9 @@ func (s *Screen) isVoteOnProjector() bool {
 	return false
 }
 
-// audienceText describes what the audience of a restricted item sees while the projector hides it. Otherwise it
-// returns "".
-func (s *Screen) audienceText() string {
+// restrictedAudienceText describes what the people with access to a restricted item see on their devices while the
+// projector hides the item. In all other cases it returns "".
+func (s *Screen) restrictedAudienceText() string {
 	p := s.view.Presenting
 	if !s.view.HiddenFromProjector || s.view.CurrentItemHidden || p.DocumentTitle == "" {
 		return ""
@@ -207,8 +207,8 @@ func (s *Screen) audienceText() string {
 	return i18n.T("chair.audience_sees", i18n.T("agenda.presenting_what", p.DocumentTitle, p.Position.Place.Page, p.Pages))
 }
 
-// pageButtons returns the page buttons if the user is the presenter, otherwise nil.
-func (s *Screen) pageButtons() fyne.CanvasObject {
+// buildPageTurnButtons returns the page buttons if the user is the presenter, otherwise nil.
+func (s *Screen) buildPageTurnButtons() fyne.CanvasObject {
 	p := s.view.Presenting
 	if !p.IsMe || p.DocumentTitle == "" {
 		return nil
@@ -217,7 +217,7 @@ func (s *Screen) pageButtons() fyne.CanvasObject {
 		return func() {
 			at := p.Position
 			at.Place.Page = to
-			s.handleResult(s.services.Reader.PresentPosition(s.meetingID, at))
+			s.showCommandResult(s.services.Reader.PresentPosition(s.meetingID, at))
 		}
 	}
 	page := p.Position.Place.Page
@@ -227,31 +227,33 @@ func (s *Screen) pageButtons() fyne.CanvasObject {
 	on.SetEnabled(page < p.Pages)
 	objects := []fyne.CanvasObject{back, on}
 	if s.services.Reader.IsPresentedPagePortrait(s.meetingID) {
-		objects = append(objects, s.scrollButton())
+		objects = append(objects, s.buildProjectorScrollButton())
 	}
 	return widget.Flow(10, objects...)
 }
 
-// projectorScroll is the projector's scroll position on the presented page. A user who presents from the console has
-// no viewport for the projector to follow.
+// projectorScroll is the projector's scroll position on the presented page. The console stores it because the console
+// shows no page whose scrolling the projector could follow.
 type projectorScroll struct {
-	position       agenda.Position
-	offsetFraction float64
+	position             agenda.Position
+	offsetAsPageFraction float64
 }
 
-// projectorOffset returns the projector's scroll offset as a fraction of the page height. It is 0 after a page turn.
-func (s *Screen) projectorOffset() float64 {
+// projectorScrollOffset returns the projector's scroll offset as a fraction of the page height. It is 0 after a page
+// turn.
+func (s *Screen) projectorScrollOffset() float64 {
 	if s.projectorScroll.position != s.view.Presenting.Position {
 		return 0
 	}
-	return s.projectorScroll.offsetFraction
+	return s.projectorScroll.offsetAsPageFraction
 }
 
-// scrollButton returns the button that scrolls the projector down the page, or from the end back to the top.
-func (s *Screen) scrollButton() fyne.CanvasObject {
+// buildProjectorScrollButton returns the button that scrolls the projector down the page, or from the end back to the
+// top.
+func (s *Screen) buildProjectorScrollButton() fyne.CanvasObject {
 	const end = 1 - reader.ProjectorViewportHeight
-	key, icon, to := "chair.wall_down", icons.ArrowDown, min(s.projectorOffset()+0.3, end)
-	if s.projectorOffset() >= end {
+	key, icon, to := "chair.wall_down", icons.ArrowDown, min(s.projectorScrollOffset()+0.3, end)
+	if s.projectorScrollOffset() >= end {
 		key, icon, to = "chair.wall_top", icons.ArrowUp, 0
 	}
 	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
@@ -266,14 +268,14 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 	item := v.CurrentItem
 	var buttons []fyne.CanvasObject
 	if v.CanRecallFollowers {
-		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.Outlined, func() { s.handleResult(s.services.Chair.RecallFollowers(s.meetingID)) }).WithIcon(icons.CornerUpLeft))
+		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.Outlined, func() { s.showCommandResult(s.services.Chair.RecallFollowers(s.meetingID)) }).WithIcon(icons.CornerUpLeft))
 	}
 	if v.CanHoldFollowers {
 		key := "presenter.hold"
 		if v.FollowersHeld {
 			key = "presenter.let_go"
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.handleResult(s.services.Chair.HoldFollowers(s.meetingID, !v.FollowersHeld)) }).WithIcon(icons.Users))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.showCommandResult(s.services.Chair.HoldFollowers(s.meetingID, !v.FollowersHeld)) }).WithIcon(icons.Users))
 	}
 	if !v.CurrentItemHidden {
 		buttons = append(buttons, widget.NewButton(i18n.T("chair.read"), widget.Outlined, func() { s.openDocuments(item) }).WithIcon(icons.BookOpen))
@@ -283,7 +285,7 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 		if v.HasPresented {
 			take = i18n.T("presenter.take_back")
 		}
-		buttons = append(buttons, widget.NewButton(take, widget.Outlined, func() { s.handleResult(s.services.Chair.GivePresenter(s.meetingID, s.view.Me.Person)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(take, widget.Outlined, func() { s.showCommandResult(s.services.Chair.GivePresenter(s.meetingID, s.view.Me.Person)) }).WithIcon(icons.Presentation))
 	}
 	if len(v.Presenters) > 0 {
 		buttons = append(buttons, widget.NewButton(i18n.T("presenter.give"), widget.Outlined, s.pickPresenter).WithIcon(icons.Users))
@@ -314,8 +316,8 @@ func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 		if i > 0 {
 			objects = append(objects, widget.Divider())
 		}
-		give := widget.NewButton(i18n.T("chair.invite"), widget.Outlined, func() { s.handleResult(s.services.Chair.GivePresenter(s.meetingID, w.Person)) })
-		decline := widget.NewButton(i18n.T("chair.decline"), widget.Plain, func() { s.handleResult(s.services.Chair.DeclinePresenterRequest(s.meetingID, w.Person)) })
+		give := widget.NewButton(i18n.T("chair.invite"), widget.Outlined, func() { s.showCommandResult(s.services.Chair.GivePresenter(s.meetingID, w.Person)) })
+		decline := widget.NewButton(i18n.T("chair.decline"), widget.Plain, func() { s.showCommandResult(s.services.Chair.DeclinePresenterRequest(s.meetingID, w.Person)) })
 		objects = append(objects, widget.Column(8, widget.Row(theme.Gap, 1, widget.NewIcon(icons.Hand, theme.Accent, 24),
 			widget.Column(0, widget.NewText(w.Name, widget.StyleStrong), widget.NewText(w.Position, widget.StyleSecondary))),
 			widget.Flow(8, give, decline)))

@@ -15,9 +15,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// extremeView returns a sitting with the given number of items, 500-character titles (some a single word) and names of
-// maximum length.
-func extremeView(items int) chair.ConsoleView {
+// viewWithLongestTexts returns a sitting with the given number of items, 500-character titles (some a single word) and
+// names of maximum length.
+func viewWithLongestTexts(items int) chair.ConsoleView {
 	v := longAgendaView()
 	titles := []string{strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10)), strings.Repeat("ượng", 125)}
 	name := strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
@@ -51,18 +51,18 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 		then  func(*Screen)
 	}{
 		{"sitting", 200, func(*Screen) {}},
-		{"refused", 9, func(s *Screen) { s.handleResult(device.NewError("conflict")) }},
+		{"refused", 9, func(s *Screen) { s.showCommandResult(device.NewError("conflict")) }},
 		{"item", 9, func(s *Screen) { s.openItem("i3") }},
 		{"reason", 9, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
 		{"more", 9, (*Screen).openMoreActions},
 		{"presenter", 9, (*Screen).pickPresenter},
-		{"close", 9, (*Screen).confirmClose},
+		{"close", 9, (*Screen).confirmCloseMeeting},
 	} {
 		for _, d := range uitest.Devices {
 			t.Run(p.name+" "+d.String(), func(t *testing.T) {
 				i18n.SetLanguage(d.Language)
 				defer i18n.SetLanguage(i18n.Vietnamese)
-				s, c := showConsole(t, &fakeActions{view: extremeView(p.items)}, Options{}, theme.Options{Mode: theme.Light, Scale: d.Scale}, fyne.NewSize(360, 640))
+				s, c := showConsole(t, &fakeConsoleServices{view: viewWithLongestTexts(p.items)}, Options{}, theme.Options{Mode: theme.Light, Scale: d.Scale}, fyne.NewSize(360, 640))
 				p.then(s)
 				d.CheckLayout(t, c, s.Refresh)
 			})

@@ -14,97 +14,101 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// fakeActions is a fake controller. It returns a fixed view, records commands and answers with a preset error.
-type fakeActions struct {
+// fakeConsoleServices is a fake controller. It returns a fixed view, records commands and answers with a preset error.
+type fakeConsoleServices struct {
 	uitest.FakeDraftStore
-	view     chair.ConsoleView
-	commands []string
-	err      error
+	view             chair.ConsoleView
+	recordedCommands []string
+	err              error
 	// pageIsPortrait is true if the projector shows only a part of the page.
 	pageIsPortrait bool
 }
 
-func fakeServices(r *fakeActions) Services {
+func fakeServices(r *fakeConsoleServices) Services {
 	return Services{Chair: r, Reader: r, Conclusions: r, RollCall: r, Drafts: r}
 }
 
-func (f *fakeActions) record(format string, args ...any) error {
-	f.commands = append(f.commands, fmt.Sprintf(format, args...))
+func (f *fakeConsoleServices) record(format string, args ...any) error {
+	f.recordedCommands = append(f.recordedCommands, fmt.Sprintf(format, args...))
 	return f.err
 }
 
-func (f *fakeActions) Console(string) chair.ConsoleView { return f.view }
-func (f *fakeActions) PerformStep(_ string, step chair.Step) error {
+func (f *fakeConsoleServices) Console(string) chair.ConsoleView { return f.view }
+func (f *fakeConsoleServices) PerformStep(_ string, step chair.Step) error {
 	return f.record("do %s %s", step.Kind, step.Item)
 }
-func (f *fakeActions) Pause(_ string, until time.Time) error {
+func (f *fakeConsoleServices) Pause(_ string, until time.Time) error {
 	if until.IsZero() {
 		return f.record("pause")
 	}
 	return f.record("pause until %s", until.Format("15:04"))
 }
-func (f *fakeActions) ApproveConclusion(_ string, item meeting.ItemID, revision int) error {
+func (f *fakeConsoleServices) ApproveConclusion(_ string, item meeting.ItemID, revision int) error {
 	return f.record("approve %d of %s", revision, item)
 }
-func (f *fakeActions) SetProjectorMode(_ string, mode meeting.ProjectorView) error {
+func (f *fakeConsoleServices) SetProjectorMode(_ string, mode meeting.ProjectorView) error {
 	return f.record("wall %s", mode)
 }
-func (f *fakeActions) EndSitting(string) error   { return f.record("end sitting") }
-func (f *fakeActions) UndoOpening(string) error  { return f.record("undo opening") }
-func (f *fakeActions) CloseMeeting(string) error { return f.record("close") }
-func (f *fakeActions) PassChair(_ string, newChair meeting.PersonID) error {
+func (f *fakeConsoleServices) EndSitting(string) error   { return f.record("end sitting") }
+func (f *fakeConsoleServices) UndoOpening(string) error  { return f.record("undo opening") }
+func (f *fakeConsoleServices) CloseMeeting(string) error { return f.record("close") }
+func (f *fakeConsoleServices) PassChair(_ string, newChair meeting.PersonID) error {
 	return f.record("pass chair to %s", newChair)
 }
-func (f *fakeActions) AllowActing(_ string, person meeting.PersonID, enabled bool) error {
+func (f *fakeConsoleServices) AllowActing(_ string, person meeting.PersonID, enabled bool) error {
 	return f.record("allow %s %t", person, enabled)
 }
-func (f *fakeActions) StartItem(_ string, i meeting.ItemID) error { return f.record("start %s", i) }
-func (f *fakeActions) EndItem(_ string, i meeting.ItemID) error   { return f.record("end %s", i) }
-func (f *fakeActions) SuspendItem(_ string, i meeting.ItemID) error {
+func (f *fakeConsoleServices) StartItem(_ string, i meeting.ItemID) error {
+	return f.record("start %s", i)
+}
+func (f *fakeConsoleServices) EndItem(_ string, i meeting.ItemID) error { return f.record("end %s", i) }
+func (f *fakeConsoleServices) SuspendItem(_ string, i meeting.ItemID) error {
 	return f.record("suspend %s", i)
 }
-func (f *fakeActions) PostponeItem(_ string, i meeting.ItemID, reason string) error {
+func (f *fakeConsoleServices) PostponeItem(_ string, i meeting.ItemID, reason string) error {
 	return f.record("postpone %s: %s", i, reason)
 }
-func (f *fakeActions) ReinstateItem(_ string, i meeting.ItemID) error { return f.record("hold %s", i) }
-func (f *fakeActions) ReturnToItem(string) error                      { return f.record("go back") }
-func (f *fakeActions) WithdrawItem(_ string, i meeting.ItemID, reason string) error {
+func (f *fakeConsoleServices) ReinstateItem(_ string, i meeting.ItemID) error {
+	return f.record("hold %s", i)
+}
+func (f *fakeConsoleServices) ReturnToItem(string) error { return f.record("go back") }
+func (f *fakeConsoleServices) WithdrawItem(_ string, i meeting.ItemID, reason string) error {
 	return f.record("withdraw %s: %s", i, reason)
 }
-func (f *fakeActions) PresentPosition(_ string, position agenda.Position) error {
+func (f *fakeConsoleServices) PresentPosition(_ string, position agenda.Position) error {
 	return f.record("show %s page %d", position.Place.Document, position.Place.Page)
 }
-func (f *fakeActions) IsPresentedPagePortrait(string) bool { return f.pageIsPortrait }
-func (f *fakeActions) ScrollProjector(_ string, offsetFraction float64) {
+func (f *fakeConsoleServices) IsPresentedPagePortrait(string) bool { return f.pageIsPortrait }
+func (f *fakeConsoleServices) ScrollProjector(_ string, offsetFraction float64) {
 	f.record("wall from %.2f", offsetFraction)
 }
-func (f *fakeActions) GivePresenter(_ string, presenter meeting.PersonID) error {
+func (f *fakeConsoleServices) GivePresenter(_ string, presenter meeting.PersonID) error {
 	return f.record("give %s", presenter)
 }
-func (f *fakeActions) DeclinePresenterRequest(_ string, person meeting.PersonID) error {
+func (f *fakeConsoleServices) DeclinePresenterRequest(_ string, person meeting.PersonID) error {
 	return f.record("decline %s", person)
 }
-func (f *fakeActions) HoldFollowers(_ string, enabled bool) error {
+func (f *fakeConsoleServices) HoldFollowers(_ string, enabled bool) error {
 	return f.record("together %t", enabled)
 }
-func (f *fakeActions) SetGuestPresence(_ string, i meeting.ItemID, presence attendance.Presence, people ...meeting.PersonID) error {
+func (f *fakeConsoleServices) SetGuestPresence(_ string, i meeting.ItemID, presence attendance.Presence, people ...meeting.PersonID) error {
 	return f.record("guests %s %s %v", i, presence, people)
 }
-func (f *fakeActions) RecallFollowers(string) error { return f.record("recall") }
+func (f *fakeConsoleServices) RecallFollowers(string) error { return f.record("recall") }
 
 const longTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
 
-var stateKeys = map[meeting.ItemState]string{meeting.Waiting: "agenda.planned", meeting.Running: "agenda.running", meeting.Suspended: "agenda.paused",
+var labelKeysByItemState = map[meeting.ItemState]string{meeting.Waiting: "agenda.planned", meeting.Running: "agenda.running", meeting.Suspended: "agenda.paused",
 	meeting.Done: "agenda.done", meeting.Postponed: "agenda.postponed", meeting.Withdrawn: "agenda.withdrawn"}
 
 func newItemRow(itemID, number, title string, state meeting.ItemState, usedMinutes, plannedMinutes int) agenda.ItemRow {
-	return agenda.ItemRow{ID: meeting.ItemID(itemID), Number: number, Title: title, State: state, StateKey: stateKeys[state], IsCurrent: state == meeting.Running,
+	return agenda.ItemRow{ID: meeting.ItemID(itemID), Number: number, Title: title, State: state, StateKey: labelKeysByItemState[state], IsCurrent: state == meeting.Running,
 		UsedTime: time.Duration(usedMinutes) * time.Minute, PlannedTime: time.Duration(plannedMinutes) * time.Minute, Readable: true,
 		Documents: []agenda.DocumentRow{{ID: "d1", Title: "Tờ trình"}}}
 }
 
-// sittingView returns a meeting whose second item is running.
-func sittingView() chair.ConsoleView {
+// viewOfMeetingInProgress returns a meeting whose second item is running.
+func viewOfMeetingInProgress() chair.ConsoleView {
 	opened := time.Date(2026, 11, 23, 8, 5, 0, 0, time.Local)
 	v := chair.ConsoleView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}, RuleCitation: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
 		MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Open,
@@ -135,18 +139,18 @@ func sittingView() chair.ConsoleView {
 	return v
 }
 
-// breakView returns a meeting in a break that ends in five minutes.
-func breakView() chair.ConsoleView {
-	v := sittingView()
+// viewDuringBreak returns a meeting in a break that ends in five minutes.
+func viewDuringBreak() chair.ConsoleView {
+	v := viewOfMeetingInProgress()
 	v.Phase, v.PhaseKey, v.ResumesAt = meeting.Paused, "meetings.paused", v.Now.Add(5*time.Minute)
 	v.CanPause, v.CanExtendBreak, v.CanResume, v.CanSetProjectorMode = false, true, true, false
 	v.NextStep = chair.Step{Kind: chair.StepResume, LabelKey: "chair.resume", Enabled: true}
 	return v
 }
 
-// publishedView returns a meeting that is published but not opened.
-func publishedView() chair.ConsoleView {
-	v := sittingView()
+// viewOfPublishedMeeting returns a meeting that is published but not opened.
+func viewOfPublishedMeeting() chair.ConsoleView {
+	v := viewOfMeetingInProgress()
 	v.Phase, v.PhaseKey, v.CurrentItem, v.OpenedAt = meeting.Published, "meetings.published", "", time.Time{}
 	v.Starts = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
 	v.Place = "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố"
@@ -161,7 +165,7 @@ func publishedView() chair.ConsoleView {
 
 // noQuorumView returns a meeting that is not opened and has no quorum.
 func noQuorumView() chair.ConsoleView {
-	v := publishedView()
+	v := viewOfPublishedMeeting()
 	v.Quorum.Present = 11
 	v.OpeningQuorum = v.Quorum
 	return v
@@ -169,7 +173,7 @@ func noQuorumView() chair.ConsoleView {
 
 // longAgendaView returns a sitting with 40 long-titled items, whose running item is over time.
 func longAgendaView() chair.ConsoleView {
-	v := sittingView()
+	v := viewOfMeetingInProgress()
 	v.Title = longTitle
 	v.Items[1].UsedTime, v.Items[1].Title = 47*time.Minute, longTitle
 	for n := 7; n <= 40; n++ {
@@ -182,32 +186,32 @@ func longAgendaView() chair.ConsoleView {
 	return v
 }
 
-// deputyView returns the view of a user who may preside but is not presiding.
-func deputyView() chair.ConsoleView {
-	v := sittingView()
+// viewOfDeputyChair returns the view of a user who may preside but is not presiding.
+func viewOfDeputyChair() chair.ConsoleView {
+	v := viewOfMeetingInProgress()
 	v.Me = meeting.Participant{Person: "tuan", Name: "Trần Anh Tuấn", Roles: []meeting.Role{meeting.Chair}}
 	v.CanTakeChair, v.CanPassChair = true, false
 	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecallFollowers, v.CanSetProjectorMode, v.NextStep.Enabled, v.Presenters = false, false, false, false, false, false, nil
 	return v
 }
 
-// justLeftItemView returns the view just after the chair moved to the next item.
-func justLeftItemView() chair.ConsoleView {
-	v := sittingView()
+// viewAfterMovingToNextItem returns the view just after the chair moved to the next item.
+func viewAfterMovingToNextItem() chair.ConsoleView {
+	v := viewOfMeetingInProgress()
 	v.Undo = chair.UndoTarget{ID: "i1", Number: "1"}
 	return v
 }
 
-// justOpenedView returns the view just after the sitting was opened.
-func justOpenedView() chair.ConsoleView {
-	v := sittingView()
+// viewAfterOpeningMeeting returns the view just after the sitting was opened.
+func viewAfterOpeningMeeting() chair.ConsoleView {
+	v := viewOfMeetingInProgress()
 	v.CanUndoOpening = true
 	return v
 }
 
 // actingSecretaryView returns the view of a secretary who acts and presents for the chair.
 func actingSecretaryView() chair.ConsoleView {
-	v := sittingView()
+	v := viewOfMeetingInProgress()
 	v.ActingForName, v.IsChair = "Nguyễn Văn Minh", true
 	v.Me = meeting.Participant{Person: "lan", Name: "Đỗ Thị Lan"}
 	v.Presenting.IsMe, v.Presenting.PresenterName = true, "Nguyễn Văn Minh"
@@ -216,7 +220,7 @@ func actingSecretaryView() chair.ConsoleView {
 
 // viewWithSeats returns a sitting that has a seating plan.
 func viewWithSeats() chair.ConsoleView {
-	v := sittingView()
+	v := viewOfMeetingInProgress()
 	v.HasSeats = true
 	return v
 }

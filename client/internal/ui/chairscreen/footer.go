@@ -19,7 +19,7 @@ import (
 type footer struct {
 	fynewidget.BaseWidget
 	screen         *Screen
-	step           chair.Step
+	nextStep       chair.Step
 	nextStepButton *widget.Button
 	breakButton    *widget.Button
 	moreButton     *widget.Button
@@ -30,7 +30,7 @@ type footer struct {
 
 func newFooter(s *Screen) *footer {
 	f := &footer{screen: s, hint: widget.NewText("", widget.StyleSecondary), background: canvas.NewRectangle(nil), separator: canvas.NewLine(nil)}
-	f.nextStepButton = widget.NewButton("", widget.Filled, f.runNextStep).WithHeight(widget.HeightExtraLarge).WithPressGuard()
+	f.nextStepButton = widget.NewButton("", widget.Filled, f.runNextStep).WithHeight(widget.HeightExtraLarge).WithDoubleTapGuard()
 	f.breakButton = widget.NewButton("", widget.Outlined, s.pickBreakLength).WithIcon(icons.Pause)
 	f.moreButton = widget.NewButton("", widget.Outlined, s.openMoreActions).WithIcon(icons.Ellipsis)
 	f.ExtendBaseWidget(f)
@@ -40,10 +40,10 @@ func newFooter(s *Screen) *footer {
 // update shows the given console state in the footer. It reuses the primary button, which ignores taps briefly after
 // its label changes.
 func (f *footer) update(v chair.ConsoleView) {
-	f.step = v.NextStep
+	f.nextStep = v.NextStep
 	f.nextStepButton.Hidden = v.NextStep.Kind == ""
 	if !f.nextStepButton.Hidden {
-		f.nextStepButton.SetLabel(stepLabel(v.NextStep))
+		f.nextStepButton.SetLabel(nextStepButtonLabel(v.NextStep))
 	}
 	f.nextStepButton.SetEnabled(v.NextStep.Enabled)
 	icon, label := icons.Pause, i18n.T("chair.pause")
@@ -55,12 +55,12 @@ func (f *footer) update(v chair.ConsoleView) {
 	f.moreButton.SetLabel(i18n.T("common.more"))
 	f.breakButton.Hidden = !v.CanPause && !v.CanExtendBreak
 	f.moreButton.Hidden = !hasMoreActions(v)
-	f.hint.SetText(stepHint(v))
+	f.hint.SetText(nextStepHintText(v))
 	f.Refresh()
 }
 
-// stepLabel returns the label of the primary button for a step. It does not include the item title.
-func stepLabel(step chair.Step) string {
+// nextStepButtonLabel returns the label of the primary button for a step. It does not include the item title.
+func nextStepButtonLabel(step chair.Step) string {
 	if step.Pending {
 		return i18n.T("chair.under_way")
 	}
@@ -71,8 +71,9 @@ func stepLabel(step chair.Step) string {
 	return i18n.T(step.LabelKey, args...)
 }
 
-// stepHint returns the text beside the primary button: the title of the next item, or why the button is disabled.
-func stepHint(v chair.ConsoleView) string {
+// nextStepHintText returns the text beside the primary button: the title of the next item, or why the button is
+// disabled.
+func nextStepHintText(v chair.ConsoleView) string {
 	if v.NextStep.Kind == "" || v.NextStep.Pending {
 		return ""
 	}
@@ -91,8 +92,8 @@ func stepHint(v chair.ConsoleView) string {
 }
 
 func (f *footer) runNextStep() {
-	s, st := f.screen, f.step
-	do := func() { s.handleResult(s.services.Chair.PerformStep(s.meetingID, st)) }
+	s, st := f.screen, f.nextStep
+	do := func() { s.showCommandResult(s.services.Chair.PerformStep(s.meetingID, st)) }
 	if st.Kind == chair.StepOpen && !s.view.OpeningQuorum.Met() {
 		s.confirm(noQuorumConfirmation(s.view.OpeningQuorum), do)
 		return
@@ -122,7 +123,7 @@ func noQuorumConfirmation(q rollcall.Quorum) widget.Confirmation {
 }
 
 func stepConfirmation(step chair.Step, items []agenda.ItemRow) widget.Confirmation {
-	q := widget.Confirmation{Title: stepLabel(step) + "?", YesLabel: stepLabel(step), NoLabel: i18n.T("common.cancel")}
+	q := widget.Confirmation{Title: nextStepButtonLabel(step) + "?", YesLabel: nextStepButtonLabel(step), NoLabel: i18n.T("common.cancel")}
 	switch step.Kind {
 	case chair.StepClose:
 		return closeMeetingConfirmation(items)
@@ -156,14 +157,14 @@ func (f *footer) computeLayout(width float32) footerLayout {
 		p.nextButtonWidth = min(max(f.nextStepButton.NaturalWidth(), theme.Scaled(280)), inner*0.45)
 		p.hintWidth = min(inner-p.nextButtonWidth-f.secondaryButtonsWidth(p)-2*p.gap, theme.Scaled(360))
 		p.nextButtonHeight, p.hintHeight = f.nextStepButton.HeightFor(p.nextButtonWidth), f.hint.HeightFor(p.hintWidth)
-		if f.step.Enabled && p.hintHeight > p.nextButtonHeight {
+		if f.nextStep.Enabled && p.hintHeight > p.nextButtonHeight {
 			p.hintHeight = 0 // hide the hint to save space; the agenda also shows the title
 		}
 		p.height = max(p.nextButtonHeight, p.hintHeight, p.smallButtonHeight)
 	} else {
 		p.nextButtonWidth, p.hintWidth = inner, inner
 		p.nextButtonHeight = f.nextStepButton.HeightFor(p.nextButtonWidth)
-		if !f.step.Enabled && !f.step.Pending {
+		if !f.nextStep.Enabled && !f.nextStep.Pending {
 			p.hintHeight = f.hint.HeightFor(p.hintWidth) + theme.Scaled(6)
 		}
 		p.height = p.nextButtonHeight + p.hintHeight

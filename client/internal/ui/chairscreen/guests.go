@@ -16,25 +16,26 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// maxGuestNames limits the names shown per guest group. The guest list page shows all of them.
-const maxGuestNames = 8
+// maxGuestNamesPerGroup limits the names shown per guest group. The guest list page shows all of them.
+const maxGuestNamesPerGroup = 8
 
-// guestStep describes the next action for a group of guests.
-type guestStep struct {
-	namesKey     string // translation key of the text before the names
-	buttonKey    string // translation key of the button label
-	nextPresence attendance.Presence
-	icon         icons.Name
+// guestGroupAction describes the next action for a group of guests.
+type guestGroupAction struct {
+	namesTranslationKey  string // translation key of the text before the names
+	buttonTranslationKey string // translation key of the button label
+	nextPresence         attendance.Presence
+	icon                 icons.Name
 }
 
-var guestSteps = map[attendance.Presence]guestStep{
+var guestActionsByPresence = map[attendance.Presence]guestGroupAction{
 	"":                 {"guests.outside", "guests.call", attendance.Called, icons.Users},
 	attendance.Called:  {"guests.awaited", "guests.in", attendance.Present, icons.Check},
 	attendance.Present: {"guests.inside", "guests.dismiss", attendance.Left, icons.LogOut},
 }
 
-// guestGroup returns the group of a guest. A guest who has left counts as outside.
-func guestGroup(g rollcall.GuestRow) attendance.Presence {
+// presenceGroupOfGuest returns the presence state under which a guest is listed. A guest who has left is listed as
+// outside the room.
+func presenceGroupOfGuest(g rollcall.GuestRow) attendance.Presence {
 	if g.Presence == attendance.Left {
 		return ""
 	}
@@ -49,12 +50,12 @@ func (s *Screen) buildGuests() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("guests.title", v.ItemNumber), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, group := range []attendance.Presence{"", attendance.Called, attendance.Present} {
-		in := slices.DeleteFunc(slices.Clone(v.Rows), func(g rollcall.GuestRow) bool { return guestGroup(g) != group })
+		in := slices.DeleteFunc(slices.Clone(v.Rows), func(g rollcall.GuestRow) bool { return presenceGroupOfGuest(g) != group })
 		if len(in) == 0 {
 			continue
 		}
-		step := guestSteps[group]
-		objects = append(objects, widget.NewText(i18n.T(step.namesKey, guestNames(in)), widget.StyleBody))
+		step := guestActionsByPresence[group]
+		objects = append(objects, widget.NewText(i18n.T(step.namesTranslationKey, guestNames(in)), widget.StyleBody))
 		if v.CanCallIn {
 			objects = append(objects, s.guestButton(step, in...))
 		}
@@ -66,21 +67,21 @@ func (s *Screen) buildGuests() fyne.CanvasObject {
 }
 
 // guestButton returns the button that advances the given guests to the next state.
-func (s *Screen) guestButton(step guestStep, guests ...rollcall.GuestRow) fyne.CanvasObject {
+func (s *Screen) guestButton(step guestGroupAction, guests ...rollcall.GuestRow) fyne.CanvasObject {
 	who := make([]meeting.PersonID, len(guests))
 	for i, g := range guests {
 		who[i] = g.ID
 	}
 	item := s.view.Guests.Item
-	button := widget.NewButton(i18n.T(step.buttonKey), widget.Outlined, func() {
-		s.handleResult(s.services.RollCall.SetGuestPresence(s.meetingID, item, step.nextPresence, who...))
+	button := widget.NewButton(i18n.T(step.buttonTranslationKey), widget.Outlined, func() {
+		s.showCommandResult(s.services.RollCall.SetGuestPresence(s.meetingID, item, step.nextPresence, who...))
 	}).WithIcon(step.icon)
 	return widget.Flow(theme.Gap, button)
 }
 
 func guestNames(guests []rollcall.GuestRow) string {
 	var names []string
-	for _, g := range guests[:min(len(guests), maxGuestNames)] {
+	for _, g := range guests[:min(len(guests), maxGuestNamesPerGroup)] {
 		names = append(names, g.Name)
 	}
 	out := strings.Join(names, ", ")
@@ -96,8 +97,8 @@ func (s *Screen) openGuests() {
 		v := s.view.Guests
 		var objects []fyne.CanvasObject
 		for _, g := range v.Rows {
-			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleStrong), widget.NewText(i18n.JoinDots(g.Position, g.Unit), widget.StyleSecondary),
-				s.guestButton(guestSteps[guestGroup(g)], g)), widget.Divider())
+			objects = append(objects, widget.Column(6, widget.NewText(g.Name, widget.StyleStrong), widget.NewText(i18n.JoinWithDots(g.Position, g.Unit), widget.StyleSecondary),
+				s.guestButton(guestActionsByPresence[presenceGroupOfGuest(g)], g)), widget.Divider())
 		}
 		return pane.FormLayout(i18n.T("guests.title", v.ItemNumber), s.closeTopPage, nil, objects...)
 	})

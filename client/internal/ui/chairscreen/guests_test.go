@@ -22,7 +22,7 @@ func guestRow(personID, name, position string, presence attendance.Presence) rol
 
 // viewWithGuests returns a sitting with two guests outside, one called and one in the room.
 func viewWithGuests() chair.ConsoleView {
-	v := sittingView()
+	v := viewOfMeetingInProgress()
 	v.Guests = rollcall.GuestsView{Item: "i2", ItemNumber: "2", CanCallIn: true, Rows: []rollcall.GuestRow{
 		guestRow("moi", "Vũ Thị Mời", "Chủ tịch Ủy ban nhân dân phường Lam Sơn", ""),
 		guestRow("cho", "Đỗ Văn Chờ", "Phó Giám đốc Công ty Cấp nước", attendance.Left),
@@ -33,12 +33,12 @@ func viewWithGuests() chair.ConsoleView {
 }
 
 func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
-	withConsole(t, viewWithGuests(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+	runWithConsole(t, viewWithGuests(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		for _, label := range []string{"Mời vào", "Đã vào", "Mời ra"} {
 			pressButton(t, c, label)
 		}
-		if want := []string{"guests i2 called [moi cho]", "guests i2 present [den]", "guests i2 left [trong]"}; !slices.Equal(r.commands, want) {
-			t.Errorf("asked for %q, want %q", r.commands, want)
+		if want := []string{"guests i2 called [moi cho]", "guests i2 present [den]", "guests i2 left [trong]"}; !slices.Equal(r.recordedCommands, want) {
+			t.Errorf("asked for %q, want %q", r.recordedCommands, want)
 		}
 		says := func(text string) bool {
 			return slices.ContainsFunc(uitest.VisibleElements(c), func(x uitest.Element) bool { return strings.Contains(x.Text, text) })

@@ -16,11 +16,11 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	for _, scale := range []float32{1, 2} {
 		for _, language := range []i18n.Language{i18n.Vietnamese, i18n.English} {
-			for name, p := range narrowPages() {
+			for name, p := range narrowScreenCases() {
 				t.Run(name, func(t *testing.T) {
 					i18n.SetLanguage(language)
 					defer i18n.SetLanguage(i18n.Vietnamese)
-					s, c := showConsole(t, &fakeActions{view: p.view()}, Options{}, theme.Options{Mode: theme.Light, Scale: scale}, fyne.NewSize(360, 640))
+					s, c := showConsole(t, &fakeConsoleServices{view: p.view()}, Options{}, theme.Options{Mode: theme.Light, Scale: scale}, fyne.NewSize(360, 640))
 					if p.open != nil {
 						p.open(s)
 					}
@@ -33,24 +33,24 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 	}
 }
 
-type narrowPage struct {
+type narrowScreenCase struct {
 	view func() chair.ConsoleView
 	open func(*Screen)
 }
 
-func narrowPages() map[string]narrowPage {
+func narrowScreenCases() map[string]narrowScreenCase {
 	hidden := func() chair.ConsoleView {
-		v := sittingView()
+		v := viewOfMeetingInProgress()
 		v.HiddenFromProjector = true
 		return v
 	}
-	return map[string]narrowPage{
-		"sitting": {sittingView, nil}, "before": {publishedView, nil}, "overfull": {longAgendaView, nil}, "behalf": {actingSecretaryView, nil}, "hidden": {hidden, nil},
-		"item":      {sittingView, func(s *Screen) { s.openItem("i3") }},
-		"reason":    {sittingView, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
-		"more":      {sittingView, (*Screen).openMoreActions},
-		"presenter": {sittingView, (*Screen).pickPresenter},
-		"close":     {sittingView, (*Screen).confirmClose},
+	return map[string]narrowScreenCase{
+		"sitting": {viewOfMeetingInProgress, nil}, "before": {viewOfPublishedMeeting, nil}, "overfull": {longAgendaView, nil}, "behalf": {actingSecretaryView, nil}, "hidden": {hidden, nil},
+		"item":      {viewOfMeetingInProgress, func(s *Screen) { s.openItem("i3") }},
+		"reason":    {viewOfMeetingInProgress, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
+		"more":      {viewOfMeetingInProgress, (*Screen).openMoreActions},
+		"presenter": {viewOfMeetingInProgress, (*Screen).pickPresenter},
+		"close":     {viewOfMeetingInProgress, (*Screen).confirmCloseMeeting},
 		"guests":    {viewWithGuests, nil}, "each guest": {viewWithGuests, (*Screen).openGuests},
 	}
 }

@@ -25,10 +25,10 @@ func (s *Screen) pushPage(model func() (any, bool), build func() fyne.CanvasObje
 
 func (s *Screen) closeTopPage() { s.stack.Back() }
 
-// closePagesWithResult closes all pages and shows the result of a command on the console.
-func (s *Screen) closePagesWithResult(err error) {
+// closePagesAndShowResult closes all pages and shows the result of a command on the console.
+func (s *Screen) closePagesAndShowResult(err error) {
 	s.stack.Clear()
-	s.handleResult(err)
+	s.showCommandResult(err)
 }
 
 func (s *Screen) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
@@ -82,17 +82,17 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	}
 	inSitting := v.Phase == meeting.Open
 	if inSitting && !i.IsCurrent {
-		start := widget.NewButton(i18n.T("chair.start_item", i.Number), widget.Filled, func() { s.closePagesWithResult(s.services.Chair.StartItem(s.meetingID, i.ID)) }).WithHeight(widget.HeightLarge)
+		start := widget.NewButton(i18n.T("chair.start_item", i.Number), widget.Filled, func() { s.closePagesAndShowResult(s.services.Chair.StartItem(s.meetingID, i.ID)) }).WithHeight(widget.HeightLarge)
 		out = slices.Insert(out, 0, fyne.CanvasObject(start))
 	}
 	if inSitting && i.IsCurrent {
-		add(i18n.T("chair.suspend_item"), widget.Outlined, icons.Pause, func() { s.closePagesWithResult(s.services.Chair.SuspendItem(s.meetingID, i.ID)) })
+		add(i18n.T("chair.suspend_item"), widget.Outlined, icons.Pause, func() { s.closePagesAndShowResult(s.services.Chair.SuspendItem(s.meetingID, i.ID)) })
 	}
 	if i.State == meeting.Running || i.State == meeting.Suspended {
-		add(i18n.T("chair.end_item", i.Number), widget.Outlined, icons.Check, func() { s.closePagesWithResult(s.services.Chair.EndItem(s.meetingID, i.ID)) })
+		add(i18n.T("chair.end_item", i.Number), widget.Outlined, icons.Check, func() { s.closePagesAndShowResult(s.services.Chair.EndItem(s.meetingID, i.ID)) })
 	}
 	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
-		add(i18n.T("chair.hold_after_all"), widget.Outlined, icons.CornerUpLeft, func() { s.closePagesWithResult(s.services.Chair.ReinstateItem(s.meetingID, i.ID)) })
+		add(i18n.T("chair.hold_after_all"), widget.Outlined, icons.CornerUpLeft, func() { s.closePagesAndShowResult(s.services.Chair.ReinstateItem(s.meetingID, i.ID)) })
 	}
 	if v.Phase != meeting.Closed && i.State != meeting.Done {
 		if i.State != meeting.Postponed {
@@ -124,21 +124,21 @@ func (s *Screen) askReason(i agenda.ItemRow, labelKey string, sendCommand func(s
 			return
 		}
 		typed.Discard()
-		s.closePagesWithResult(nil)
+		s.closePagesAndShowResult(nil)
 	}
 	field.OnSubmitted = func(string) { submit() }
 	foot := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { typed.Discard(); s.closeTopPage() }), widget.NewButton(labelKey, widget.Filled, submit))
 	page := pane.FormLayout(labelKey, s.closeTopPage, foot, widget.NewText(i18n.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading),
 		widget.NewText(i18n.T("chair.drop_help"), widget.StyleSecondary), field)
-	s.stack.Push(pane.Page{Object: page, Focus: field.Focusable()})
+	s.stack.Push(pane.Page{Object: page, InitialFocus: field.Focusable()})
 }
 
 func hasMoreActions(v chair.ConsoleView) bool {
-	return v.Exists && (v.CanPassChair || v.CanEndSitting || v.CanClose || canDelegate(v))
+	return v.Exists && (v.CanPassChair || v.CanEndSitting || v.CanClose || canChooseActingSecretaries(v))
 }
 
-// canDelegate reports whether the user may choose which secretaries act for the chair.
-func canDelegate(v chair.ConsoleView) bool {
+// canChooseActingSecretaries reports whether the user may choose which secretaries act for the chair.
+func canChooseActingSecretaries(v chair.ConsoleView) bool {
 	return v.IsChair && v.ActingForName == "" && len(v.Secretaries) > 0 && v.Phase != meeting.Closed
 }
 
@@ -154,19 +154,19 @@ func (s *Screen) openMoreActions() {
 			objects = append(objects, widget.NewText(i18n.T("meetings.chair", v.PresidingName), widget.StyleHeading))
 		}
 		if v.CanPassChair {
-			objects = append(objects, widget.NewButton(i18n.T("chair.hand_over"), widget.Outlined, s.pickChair).WithIcon(icons.UserCheck))
+			objects = append(objects, widget.NewButton(i18n.T("chair.hand_over"), widget.Outlined, s.pickNewChair).WithIcon(icons.UserCheck))
 		}
 		if v.CanSetProjectorMode {
 			objects = append(objects, widget.NewButton(i18n.T("chair.wall_choose"), widget.Outlined, s.pickProjectorMode).WithIcon(icons.Presentation))
 		}
-		if canDelegate(v) {
-			objects = append(objects, s.buildDelegation())
+		if canChooseActingSecretaries(v) {
+			objects = append(objects, s.buildActingSecretaryList())
 		}
 		if v.CanEndSitting {
 			objects = append(objects, widget.NewButton(i18n.T("chair.end_sitting"), widget.Outlined, s.confirmEndSitting).WithIcon(icons.Clock))
 		}
 		if v.CanClose {
-			objects = append(objects, widget.NewButton(i18n.T("chair.close_meeting"), widget.Danger, s.confirmClose).WithIcon(icons.Square))
+			objects = append(objects, widget.NewButton(i18n.T("chair.close_meeting"), widget.Danger, s.confirmCloseMeeting).WithIcon(icons.Square))
 		}
 		if v.CanEndSitting && v.CanClose {
 			objects = append(objects, widget.NewText(i18n.T("chair.end_or_close"), widget.StyleSecondary))
@@ -175,28 +175,28 @@ func (s *Screen) openMoreActions() {
 	})
 }
 
-// buildDelegation lists the secretaries, each with a switch that lets them act for the chair.
-func (s *Screen) buildDelegation() fyne.CanvasObject {
+// buildActingSecretaryList lists the secretaries, each with a switch that lets them act for the chair.
+func (s *Screen) buildActingSecretaryList() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.secretaries"), widget.StyleStrong),
 		widget.NewText(i18n.T("chair.secretaries_help"), widget.StyleSecondary)}
 	for _, p := range s.view.Secretaries {
 		on := slices.Contains(s.view.ActingSecretaries, p.ID)
 		choice := input.NewChoice([]string{i18n.T("chair.acting_off"), i18n.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
-			s.handleResult(s.services.Chair.AllowActing(s.meetingID, p.ID, i == 1))
+			s.showCommandResult(s.services.Chair.AllowActing(s.meetingID, p.ID, i == 1))
 		})
 		objects = append(objects, widget.Divider(), widget.Flow(theme.Gap,
-			widget.NewText(i18n.JoinDots(p.Name, p.Position), widget.StyleBody), choice))
+			widget.NewText(i18n.JoinWithDots(p.Name, p.Position), widget.StyleBody), choice))
 	}
 	return widget.NewPanel(widget.Column(10, objects...))
 }
 
 func (s *Screen) confirmEndSitting() {
 	s.confirm(widget.Confirmation{Title: i18n.T("chair.end_sitting_ask"), HelpText: i18n.T("chair.end_sitting_help"), YesLabel: i18n.T("chair.end_sitting"), NoLabel: i18n.T("common.cancel")},
-		func() { s.closePagesWithResult(s.services.Chair.EndSitting(s.meetingID)) })
+		func() { s.closePagesAndShowResult(s.services.Chair.EndSitting(s.meetingID)) })
 }
 
-func (s *Screen) confirmClose() {
-	s.confirm(closeMeetingConfirmation(s.view.Items), func() { s.closePagesWithResult(s.services.Chair.CloseMeeting(s.meetingID)) })
+func (s *Screen) confirmCloseMeeting() {
+	s.confirm(closeMeetingConfirmation(s.view.Items), func() { s.closePagesAndShowResult(s.services.Chair.CloseMeeting(s.meetingID)) })
 }
 
 func (s *Screen) pickPresenter() {
@@ -205,17 +205,17 @@ func (s *Screen) pickPresenter() {
 		reporter = i.ReporterID
 	}
 	s.pickPerson(i18n.T("presenter.give"), reporter, func() []device.PersonRow { return s.view.Presenters },
-		func(id meeting.PersonID) { s.closePagesWithResult(s.services.Chair.GivePresenter(s.meetingID, id)) })
+		func(id meeting.PersonID) { s.closePagesAndShowResult(s.services.Chair.GivePresenter(s.meetingID, id)) })
 }
 
-func (s *Screen) pickChair() {
+func (s *Screen) pickNewChair() {
 	s.pickPerson(i18n.T("chair.hand_over"), "", func() []device.PersonRow { return s.view.Chairs }, func(id meeting.PersonID) {
 		at := slices.IndexFunc(s.view.Chairs, func(p device.PersonRow) bool { return p.ID == id })
 		if at < 0 {
 			return
 		}
 		s.confirm(widget.Confirmation{Title: i18n.T("chair.hand_over_ask", s.view.Chairs[at].Name), YesLabel: i18n.T("chair.hand_over"), NoLabel: i18n.T("common.cancel")},
-			func() { s.closePagesWithResult(s.services.Chair.PassChair(s.meetingID, id)) })
+			func() { s.closePagesAndShowResult(s.services.Chair.PassChair(s.meetingID, id)) })
 	})
 }
 
@@ -224,7 +224,7 @@ func (s *Screen) pickPerson(title string, reporter meeting.PersonID, people func
 	s.pushPage(func() (any, bool) { return people(), len(people()) > 0 }, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
 		for _, p := range people() {
-			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.JoinDots(p.Position, p.Unit), ShowChevron: true}
+			data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.JoinWithDots(p.Position, p.Unit), ShowChevron: true}
 			if p.ID == reporter {
 				data.Chips = []*widget.Chip{widget.NewChip(i18n.T("desk.item_presenter"), widget.ChipAccent)}
 			}

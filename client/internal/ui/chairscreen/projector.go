@@ -50,14 +50,14 @@ func (s *Screen) pickProjectorMode() {
 			if c.show == s.view.ProjectorMode {
 				data.Badge.Icon = icons.Check
 			}
-			objects = append(objects, widget.NewCard(data, func() { s.closePagesWithResult(s.services.Chair.SetProjectorMode(s.meetingID, c.show)) }))
+			objects = append(objects, widget.NewCard(data, func() { s.closePagesAndShowResult(s.services.Chair.SetProjectorMode(s.meetingID, c.show)) }))
 		}
 		return pane.FormLayout(i18n.T("chair.wall_choose"), s.closeTopPage, nil, append(objects, widget.NewText(i18n.T("chair.wall_choose_help"), widget.StyleSecondary))...)
 	})
 }
 
-// breakMinutes lists the break lengths offered.
-var breakMinutes = []int{10, 15, 30, 60}
+// breakLengthsInMinutes lists the break lengths offered.
+var breakLengthsInMinutes = []int{10, 15, 30, 60}
 
 // pickBreakLength opens a page for choosing the length of a break. During a break it changes the end time.
 func (s *Screen) pickBreakLength() {
@@ -71,13 +71,13 @@ func (s *Screen) pickBreakLength() {
 	}, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.pause_help"), widget.StyleSecondary)}
 		offer := func(icon icons.Name, title string, until time.Time) {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() { s.closePagesWithResult(s.services.Chair.Pause(s.meetingID, until)) }))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() { s.closePagesAndShowResult(s.services.Chair.Pause(s.meetingID, until)) }))
 		}
-		for _, n := range breakMinutes {
-			until := breakEnd(s.view.Now, n)
-			length := i18n.T("chair.pause_minutes", n, i18n.Clock(until.Local()))
+		for _, n := range breakLengthsInMinutes {
+			until := roundedBreakEndTime(s.view.Now, n)
+			length := i18n.T("chair.pause_minutes", n, i18n.FormatTimeOfDay(until.Local()))
 			if prolong {
-				length = i18n.T("chair.prolong_until", i18n.Clock(until.Local()))
+				length = i18n.T("chair.prolong_until", i18n.FormatTimeOfDay(until.Local()))
 			}
 			offer(icons.Clock, length, until)
 		}
@@ -88,8 +88,8 @@ func (s *Screen) pickBreakLength() {
 	})
 }
 
-// breakEnd returns now plus the given minutes, rounded to the nearest five minutes.
-func breakEnd(now time.Time, lengthMinutes int) time.Time {
+// roundedBreakEndTime returns now plus the given minutes, rounded to the nearest five minutes.
+func roundedBreakEndTime(now time.Time, lengthMinutes int) time.Time {
 	const round = 5 * time.Minute
 	return now.Add(time.Duration(lengthMinutes)*time.Minute + round/2).Truncate(round)
 }

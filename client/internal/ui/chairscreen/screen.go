@@ -36,8 +36,8 @@ type Options struct {
 	OnOpenConclusion func(item meeting.ItemID)
 	// Votes is the section for the votes of the running item. It may be nil.
 	Votes Section
-	// Floor is the section for the speaker queue. It may be nil.
-	Floor Section
+	// SpeakerQueue is the section for the speaker queue. It may be nil.
+	SpeakerQueue Section
 }
 
 // Section is a component of the console that manages its own content.
@@ -57,40 +57,40 @@ type Screen struct {
 	options   Options
 	view      chair.ConsoleView
 	lastErr   error // error of the last command
-	// scrolledToItem is the item to which the agenda was last scrolled automatically. After that, the user controls
-	// the scrolling.
-	scrolledToItem  meeting.ItemID
-	projectorScroll projectorScroll
-	currentCard     fyne.CanvasObject
+	// lastAutoScrolledItem is the item to which the agenda was last scrolled automatically. After that, the user
+	// controls the scrolling.
+	lastAutoScrolledItem meeting.ItemID
+	projectorScroll      projectorScroll
+	currentItemCard      fyne.CanvasObject
 
-	stack             *pane.Stack
-	columns           *pane.Columns
-	header            *pane.Component
-	notices           *pane.Component
-	currentPanel      *pane.Component
-	attendance        *pane.Component
-	guests            *pane.Component
-	conclusion        *pane.Component
-	presentation      *pane.Component
-	presenterRequests *pane.Component
-	agenda            *pane.Component
-	footer            *footer
-	content           *fyne.Container
+	stack                  *pane.Stack
+	columns                *pane.Columns
+	header                 *pane.Component
+	noticeBanners          *pane.Component
+	currentItemPanel       *pane.Component
+	attendancePanel        *pane.Component
+	guestsPanel            *pane.Component
+	conclusionPanel        *pane.Component
+	presentationPanel      *pane.Component
+	presenterRequestsPanel *pane.Component
+	agenda                 *pane.Component
+	footer                 *footer
+	content                *fyne.Container
 }
 
-// New creates the console for a meeting to which the controller is subscribed.
+// New creates the chair's console for a meeting. The controller must already be subscribed to that meeting.
 func New(services Services, meetingID string, options Options) *Screen {
-	s := &Screen{services: services, meetingID: meetingID, options: options, header: pane.NewComponent(), notices: pane.NewComponent(), currentPanel: pane.NewComponent(), attendance: pane.NewComponent(), guests: pane.NewComponent(), conclusion: pane.NewComponent(),
-		presentation: pane.NewComponent(), presenterRequests: pane.NewComponent(), agenda: pane.NewComponent()}
-	now, shows, wishes, agenda := s.currentPanel.Object(), s.presentation.Object(), s.presenterRequests.Object(), s.agenda.Object()
-	there, guests := s.attendance.Object(), s.guests.Object()
-	middle := []fyne.CanvasObject{now, s.conclusion.Object(), shows}
+	s := &Screen{services: services, meetingID: meetingID, options: options, header: pane.NewComponent(), noticeBanners: pane.NewComponent(), currentItemPanel: pane.NewComponent(), attendancePanel: pane.NewComponent(), guestsPanel: pane.NewComponent(), conclusionPanel: pane.NewComponent(),
+		presentationPanel: pane.NewComponent(), presenterRequestsPanel: pane.NewComponent(), agenda: pane.NewComponent()}
+	now, shows, wishes, agenda := s.currentItemPanel.Object(), s.presentationPanel.Object(), s.presenterRequestsPanel.Object(), s.agenda.Object()
+	there, guests := s.attendancePanel.Object(), s.guestsPanel.Object()
+	middle := []fyne.CanvasObject{now, s.conclusionPanel.Object(), shows}
 	if options.Votes != nil {
-		middle = []fyne.CanvasObject{now, options.Votes.Object(), s.conclusion.Object(), shows}
+		middle = []fyne.CanvasObject{now, options.Votes.Object(), s.conclusionPanel.Object(), shows}
 	}
 	side := []fyne.CanvasObject{there, wishes}
-	if options.Floor != nil {
-		side = []fyne.CanvasObject{options.Floor.Object(), there, wishes}
+	if options.SpeakerQueue != nil {
+		side = []fyne.CanvasObject{options.SpeakerQueue.Object(), there, wishes}
 	}
 	narrow := append(slices.Insert(slices.Clone(middle), 1, guests), side...) // guests are called in when the item starts
 	s.columns = pane.NewColumns(
@@ -99,7 +99,7 @@ func New(services Services, meetingID string, options Options) *Screen {
 		pane.Breakpoint{Columns: [][]fyne.CanvasObject{append(slices.Clip(narrow), agenda)}, Widths: []float32{0}},
 	)
 	s.footer = newFooter(s)
-	s.content = widget.Frame(s.header.Object(), widget.WithNotices(s.columns, s.notices.Object()), s.footer)
+	s.content = widget.Frame(s.header.Object(), widget.WithNotices(s.columns, s.noticeBanners.Object()), s.footer)
 	s.stack = pane.NewStack(s.content)
 	for _, part := range s.sections() {
 		part.Attach(s.stack)
@@ -110,7 +110,7 @@ func New(services Services, meetingID string, options Options) *Screen {
 
 // sections returns the optional sections that are set.
 func (s *Screen) sections() (out []Section) {
-	for _, part := range []Section{s.options.Votes, s.options.Floor} {
+	for _, part := range []Section{s.options.Votes, s.options.SpeakerQueue} {
 		if part != nil {
 			out = append(out, part)
 		}
@@ -130,22 +130,22 @@ func (s *Screen) Close() {
 
 // Back closes the page on top of the console and reports whether there was one. Use it for Escape and the device's
 // back key.
-func (s *Screen) Back() bool { return s.stack.Escape() }
+func (s *Screen) Back() bool { return s.stack.HandleEscape() }
 
 // Refresh updates the console from the controller and rebuilds only what has changed. Call it after every change of
 // the models, language or theme, and every few seconds to advance the times.
 func (s *Screen) Refresh() {
 	s.view = s.services.Chair.Console(s.meetingID)
 	v := s.view
-	changed := s.header.Show(s.headerModel(), s.buildHeader)
-	changed = s.notices.Show([]any{v.Status.ConnState, device.ErrorCode(s.lastErr), v.Undo, v.CanUndoOpening}, s.buildNotices) || changed
-	changed = s.currentPanel.Show(s.currentItemModel(), s.buildCurrentItem) || changed
-	changed = s.attendance.Show([]any{v.Exists, v.Phase, v.Quorum}, s.buildAttendance) || changed
-	changed = s.guests.Show(v.Guests, s.buildGuests) || changed
-	changed = s.conclusion.Show([]any{s.currentConclusion(), v.CurrentItem, v.CanApproveConclusion, v.CanSetProjectorMode, v.ProjectorMode}, s.buildConclusion) || changed
-	changed = s.presentation.Show(s.presentationModel(), s.buildPresentation) || changed
-	changed = s.presenterRequests.Show([]any{v.PresenterRequests, v.CurrentItem, v.Exists}, s.buildPresenterRequests) || changed
-	changed = s.agenda.Show(s.agendaModel(), s.buildAgenda) || changed
+	changed := s.header.RebuildIfChanged(s.headerModel(), s.buildHeader)
+	changed = s.noticeBanners.RebuildIfChanged([]any{v.Status.ConnState, device.ErrorCode(s.lastErr), v.Undo, v.CanUndoOpening}, s.buildNotices) || changed
+	changed = s.currentItemPanel.RebuildIfChanged(s.currentItemModel(), s.buildCurrentItem) || changed
+	changed = s.attendancePanel.RebuildIfChanged([]any{v.Exists, v.Phase, v.Quorum}, s.buildAttendance) || changed
+	changed = s.guestsPanel.RebuildIfChanged(v.Guests, s.buildGuests) || changed
+	changed = s.conclusionPanel.RebuildIfChanged([]any{s.currentConclusion(), v.CurrentItem, v.CanApproveConclusion, v.CanSetProjectorMode, v.ProjectorMode}, s.buildConclusion) || changed
+	changed = s.presentationPanel.RebuildIfChanged(s.presentationModel(), s.buildPresentation) || changed
+	changed = s.presenterRequestsPanel.RebuildIfChanged([]any{v.PresenterRequests, v.CurrentItem, v.Exists}, s.buildPresenterRequests) || changed
+	changed = s.agenda.RebuildIfChanged(s.agendaModel(), s.buildAgenda) || changed
 	for _, part := range s.sections() {
 		changed = part.Refresh() || changed
 	}
@@ -157,8 +157,8 @@ func (s *Screen) Refresh() {
 	s.scrollToCurrentItem()
 }
 
-// handleResult stores the error of a command and refreshes the console.
-func (s *Screen) handleResult(err error) {
+// showCommandResult stores the error of a command and refreshes the console.
+func (s *Screen) showCommandResult(err error) {
 	s.lastErr = err
 	s.Refresh()
 }
@@ -180,7 +180,7 @@ func (s *Screen) buildHeader() fyne.CanvasObject {
 	v := s.view
 	var chips []fyne.CanvasObject
 	if v.Exists {
-		chips = append(chips, phaseChip(v))
+		chips = append(chips, buildMeetingPhaseChip(v))
 	}
 	objects := []fyne.CanvasObject{widget.NewTopBar(i18n.T("common.back"), s.leaveConsole, v.Title, chips...)}
 	if v.ActingForName != "" {
@@ -192,11 +192,11 @@ func (s *Screen) buildHeader() fyne.CanvasObject {
 	}
 	if by := v.CoveringSecretary; by.ID != "" {
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("chair.covered_by", by.Name), i18n.T("chair.stop_cover"),
-			func() { s.handleResult(s.services.Chair.AllowActing(s.meetingID, by.ID, false)) })))
+			func() { s.showCommandResult(s.services.Chair.AllowActing(s.meetingID, by.ID, false)) })))
 	}
 	if v.CanTakeChair {
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("meetings.chair", v.PresidingName), i18n.T("alone.preside"),
-			func() { s.handleResult(s.services.Chair.PassChair(s.meetingID, s.view.Me.Person)) })))
+			func() { s.showCommandResult(s.services.Chair.PassChair(s.meetingID, s.view.Me.Person)) })))
 	}
 	return widget.Column(0, objects...)
 }
@@ -208,13 +208,13 @@ func (s *Screen) buildNotices() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerOffline, i18n.T("chair.offline"), "", nil))
 	}
 	if s.lastErr != nil {
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.lastErr), i18n.T("common.close"), func() { s.handleResult(nil) }))
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.lastErr), i18n.T("common.close"), func() { s.showCommandResult(nil) }))
 	}
 	if back := s.view.Undo; back.ID != "" {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.left_item", back.Number), i18n.T("chair.undo"), func() { s.handleResult(s.services.Chair.ReturnToItem(s.meetingID)) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.left_item", back.Number), i18n.T("chair.undo"), func() { s.showCommandResult(s.services.Chair.ReturnToItem(s.meetingID)) }))
 	}
 	if s.view.CanUndoOpening {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.opened"), i18n.T("chair.undo"), func() { s.handleResult(s.services.Chair.UndoOpening(s.meetingID)) }))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.opened"), i18n.T("chair.undo"), func() { s.showCommandResult(s.services.Chair.UndoOpening(s.meetingID)) }))
 	}
 	if len(objects) == 0 {
 		return nil
@@ -235,17 +235,17 @@ func (s *Screen) openDocuments(item meeting.ItemID) {
 }
 
 func (s *Screen) stopActingForChair() {
-	s.handleResult(s.services.Chair.AllowActing(s.meetingID, s.view.Me.Person, false))
+	s.showCommandResult(s.services.Chair.AllowActing(s.meetingID, s.view.Me.Person, false))
 }
 
-func phaseChip(v chair.ConsoleView) *widget.Chip {
+func buildMeetingPhaseChip(v chair.ConsoleView) *widget.Chip {
 	switch v.Phase {
 	case meeting.Open:
 		return widget.NewChip(i18n.T("state.live_for", formatHoursMinutes(timeSinceOpened(v))), widget.ChipLive)
 	case meeting.Paused:
 		word := i18n.T(v.PhaseKey)
 		if !v.ResumesAt.IsZero() {
-			word = i18n.T("meetings.paused_until", i18n.Clock(v.ResumesAt.Local()))
+			word = i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(v.ResumesAt.Local()))
 		}
 		return widget.NewChip(word, widget.ChipNotice).WithIcon(icons.Pause)
 	}

@@ -13,7 +13,7 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-func showConsole(t *testing.T, r *fakeActions, options Options, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
+func showConsole(t *testing.T, r *fakeConsoleServices, options Options, o theme.Options, size fyne.Size) (*Screen, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
 	s := New(fakeServices(r), "m", options)
@@ -37,47 +37,47 @@ func TestScreenshots(t *testing.T) {
 		options  theme.Options
 		then     func(*Screen)
 	}{
-		{"sitting", sittingView, tablet, i18n.Vietnamese, light, nil},
-		{"sitting-en-dark", sittingView, tablet, i18n.English, theme.Options{Mode: theme.Dark}, nil},
-		{"sitting-200", sittingView, tablet, i18n.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, nil},
-		{"sitting-upright", sittingView, upright, i18n.Vietnamese, light, nil},
-		{"sitting-phone", sittingView, phone, i18n.Vietnamese, light, nil},
-		{"before", publishedView, tablet, i18n.Vietnamese, light, nil},
+		{"sitting", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, nil},
+		{"sitting-en-dark", viewOfMeetingInProgress, tablet, i18n.English, theme.Options{Mode: theme.Dark}, nil},
+		{"sitting-200", viewOfMeetingInProgress, tablet, i18n.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, nil},
+		{"sitting-upright", viewOfMeetingInProgress, upright, i18n.Vietnamese, light, nil},
+		{"sitting-phone", viewOfMeetingInProgress, phone, i18n.Vietnamese, light, nil},
+		{"before", viewOfPublishedMeeting, tablet, i18n.Vietnamese, light, nil},
 		{"few", noQuorumView, tablet, i18n.Vietnamese, light, nil},
 		{"few-asks-phone", noQuorumView, phone, i18n.Vietnamese, light, func(s *Screen) { s.footer.runNextStep() }},
 		{"overfull", longAgendaView, tablet, i18n.Vietnamese, light, nil},
 		{"overfull-upright-en", longAgendaView, upright, i18n.English, light, nil},
 		{"behalf", actingSecretaryView, tablet, i18n.Vietnamese, light, nil},
 		{"arriving", func() chair.ConsoleView { return chair.ConsoleView{} }, tablet, i18n.Vietnamese, light, nil},
-		{"item", sittingView, tablet, i18n.Vietnamese, light, func(s *Screen) { s.openItem("i3") }},
-		{"item-phone-en", sittingView, phone, i18n.English, light, func(s *Screen) { s.openItem("i2") }},
-		{"reason-phone", sittingView, phone, i18n.Vietnamese, light, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
-		{"more", sittingView, tablet, i18n.Vietnamese, light, (*Screen).openMoreActions},
-		{"more-phone", sittingView, phone, i18n.Vietnamese, light, (*Screen).openMoreActions},
+		{"item", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, func(s *Screen) { s.openItem("i3") }},
+		{"item-phone-en", viewOfMeetingInProgress, phone, i18n.English, light, func(s *Screen) { s.openItem("i2") }},
+		{"reason-phone", viewOfMeetingInProgress, phone, i18n.Vietnamese, light, func(s *Screen) { i, _ := s.findItem("i3"); s.askReason(i, i18n.T("chair.postpone"), nil) }},
+		{"more", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, (*Screen).openMoreActions},
+		{"more-phone", viewOfMeetingInProgress, phone, i18n.Vietnamese, light, (*Screen).openMoreActions},
 		{"guests", viewWithGuests, tablet, i18n.Vietnamese, light, nil},
 		{"guests-phone-en-dark", viewWithGuests, phone, i18n.English, theme.Options{Mode: theme.Dark}, nil},
 		{"guests-each-200", viewWithGuests, tablet, i18n.Vietnamese, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).openGuests},
 		{"guests-each-phone", viewWithGuests, phone, i18n.Vietnamese, light, (*Screen).openGuests},
-		{"left", justLeftItemView, tablet, i18n.Vietnamese, light, nil},
-		{"left-phone-en", justLeftItemView, phone, i18n.English, light, nil},
-		{"deputy", deputyView, tablet, i18n.Vietnamese, light, nil},
-		{"item-postponed", sittingView, tablet, i18n.Vietnamese, light, func(s *Screen) { s.openItem("i4") }},
+		{"left", viewAfterMovingToNextItem, tablet, i18n.Vietnamese, light, nil},
+		{"left-phone-en", viewAfterMovingToNextItem, phone, i18n.English, light, nil},
+		{"deputy", viewOfDeputyChair, tablet, i18n.Vietnamese, light, nil},
+		{"item-postponed", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, func(s *Screen) { s.openItem("i4") }},
 		{"conclusion", viewWithConclusion, tablet, i18n.Vietnamese, light, nil},
 		{"conclusion-phone-en-dark", viewWithConclusion, phone, i18n.English, theme.Options{Mode: theme.Dark}, nil},
-		{"wall", sittingView, tablet, i18n.Vietnamese, light, (*Screen).pickProjectorMode},
-		{"break", sittingView, tablet, i18n.Vietnamese, light, (*Screen).pickBreakLength},
-		{"break-phone-en", sittingView, phone, i18n.English, light, (*Screen).pickBreakLength},
-		{"in-break", breakView, tablet, i18n.Vietnamese, light, nil},
-		{"in-break-phone", breakView, phone, i18n.Vietnamese, light, nil},
-		{"prolong-phone", breakView, phone, i18n.Vietnamese, light, (*Screen).pickBreakLength},
-		{"presenter", sittingView, upright, i18n.Vietnamese, light, (*Screen).pickPresenter},
-		{"refused", sittingView, tablet, i18n.Vietnamese, light, func(s *Screen) { s.handleResult(device.NewError("conflict")) }},
-		{"close-open-phone", unfinishedView, phone, i18n.Vietnamese, light, (*Screen).confirmClose},
-		{"close-open-phone-en-200", unfinishedView, phone, i18n.English, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).confirmClose},
-		{"close", sittingView, tablet, i18n.Vietnamese, light, (*Screen).confirmClose},
+		{"wall", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, (*Screen).pickProjectorMode},
+		{"break", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, (*Screen).pickBreakLength},
+		{"break-phone-en", viewOfMeetingInProgress, phone, i18n.English, light, (*Screen).pickBreakLength},
+		{"in-break", viewDuringBreak, tablet, i18n.Vietnamese, light, nil},
+		{"in-break-phone", viewDuringBreak, phone, i18n.Vietnamese, light, nil},
+		{"prolong-phone", viewDuringBreak, phone, i18n.Vietnamese, light, (*Screen).pickBreakLength},
+		{"presenter", viewOfMeetingInProgress, upright, i18n.Vietnamese, light, (*Screen).pickPresenter},
+		{"refused", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, func(s *Screen) { s.showCommandResult(device.NewError("conflict")) }},
+		{"close-open-phone", unfinishedView, phone, i18n.Vietnamese, light, (*Screen).confirmCloseMeeting},
+		{"close-open-phone-en-200", unfinishedView, phone, i18n.English, theme.Options{Mode: theme.Light, Scale: 2}, (*Screen).confirmCloseMeeting},
+		{"close", viewOfMeetingInProgress, tablet, i18n.Vietnamese, light, (*Screen).confirmCloseMeeting},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			s, c := showConsole(t, &fakeActions{view: p.view()}, Options{OnOpenAttendance: func() {}}, o, size)
+			s, c := showConsole(t, &fakeConsoleServices{view: p.view()}, Options{OnOpenAttendance: func() {}}, o, size)
 			if p.then != nil {
 				p.then(s)
 			}

@@ -15,11 +15,11 @@ func containsText(c fyne.Canvas, text string) bool {
 	return slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return strings.Contains(x.Text(), text) })
 }
 
-// For a restricted item, the panel shows both the projector's neutral text and what the audience sees.
+// For a restricted item, the panel shows both the projector's placeholder text and what the people with access see.
 func TestPanelExplainsHiddenProjectorContent(t *testing.T) {
-	v := sittingView()
+	v := viewOfMeetingInProgress()
 	v.Items[1].Restricted, v.HiddenFromProjector = true, true
-	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		what := i18n.T("agenda.presenting_what", "Tờ trình 12/TTr-STC", 4, 27)
 		if !containsText(c, i18n.T("state.restricted_now")) || !containsText(c, i18n.T("chair.audience_sees", what)) {
 			t.Error("the panel does not tell what the screen shows, or what those inside see")
@@ -30,33 +30,33 @@ func TestPanelExplainsHiddenProjectorContent(t *testing.T) {
 	})
 }
 
-// While a step awaits the server, the button says so and does not send it again.
+// While a command waits for the server's reply, the button shows a waiting state and does not send the command again.
 func TestPendingStepIsNotRepeated(t *testing.T) {
-	v := sittingView()
+	v := viewOfMeetingInProgress()
 	v.NextStep.Pending, v.NextStep.Enabled = true, false
-	withConsole(t, v, func(t *testing.T, r *fakeActions, _ *Screen, c fyne.Canvas) {
+	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.under_way"))
-		if len(r.commands) > 0 {
-			t.Errorf("taken again: %q", r.commands)
+		if len(r.recordedCommands) > 0 {
+			t.Errorf("taken again: %q", r.recordedCommands)
 		}
 	})
 }
 
 func TestFormerPresenterTakesRoleBack(t *testing.T) {
-	v := sittingView()
+	v := viewOfMeetingInProgress()
 	v.HasPresented = true
-	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("presenter.take_back"))
-		if !slices.Equal(r.commands, []string{"give minh"}) {
-			t.Errorf("asked for %q", r.commands)
+		if !slices.Equal(r.recordedCommands, []string{"give minh"}) {
+			t.Errorf("asked for %q", r.recordedCommands)
 		}
 	})
 }
 
 func TestPresenterListMarksReporter(t *testing.T) {
-	v := sittingView()
+	v := viewOfMeetingInProgress()
 	v.Items[1].ReporterID = "bao"
-	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("presenter.give"))
 		for _, card := range findAll[*widget.Card](c) {
 			if marked := len(card.Data().Chips) == 1; marked != (card.Data().Title == "Nguyễn Quốc Bảo") {
@@ -67,7 +67,7 @@ func TestPresenterListMarksReporter(t *testing.T) {
 }
 
 func TestEndSittingAndCloseAreExplained(t *testing.T) {
-	withConsole(t, sittingView(), func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("common.more"))
 		if !containsText(c, i18n.T("chair.end_or_close")) {
 			t.Error("the difference is not told")
@@ -77,16 +77,16 @@ func TestEndSittingAndCloseAreExplained(t *testing.T) {
 
 // A user who presents from the console can scroll the projector to the end of the page.
 func TestConsoleScrollsProjector(t *testing.T) {
-	v := sittingView()
+	v := viewOfMeetingInProgress()
 	v.Presenting.IsMe = true
-	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		r.pageIsPortrait = true
 		s.Refresh()
 		for _, key := range []string{"chair.wall_down", "chair.wall_down", "chair.wall_down", "chair.wall_top"} {
 			pressButton(t, c, i18n.T(key))
 		}
-		if want := []string{"wall from 0.30", "wall from 0.60", "wall from 0.65", "wall from 0.00"}; !slices.Equal(r.commands, want) {
-			t.Errorf("%q, want %q", r.commands, want)
+		if want := []string{"wall from 0.30", "wall from 0.60", "wall from 0.65", "wall from 0.00"}; !slices.Equal(r.recordedCommands, want) {
+			t.Errorf("%q, want %q", r.recordedCommands, want)
 		}
 		r.pageIsPortrait = false // slides fit without scrolling
 		s.Refresh()

@@ -22,10 +22,10 @@ func hasExactText(c fyne.Canvas, text string) bool {
 
 // After the last item the primary button closes the meeting, and no text may suggest starting an item.
 func TestAfterLastItemOnlyCloseIsOffered(t *testing.T) {
-	v := sittingView()
+	v := viewOfMeetingInProgress()
 	v.CurrentItem = ""
 	v.NextStep = chair.Step{Kind: chair.StepClose, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
-	withConsole(t, v, func(t *testing.T, r *fakeActions, s *Screen, c fyne.Canvas) {
+	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		if !hasExactText(c, i18n.T("chair.all_done")) || hasExactText(c, i18n.T("chair.between_items")) {
 			t.Error("the console asks for another item")
 		}
@@ -37,23 +37,23 @@ func TestAfterLastItemOnlyCloseIsOffered(t *testing.T) {
 	})
 }
 
-// confirmingSection is a votes section that requires confirmation for every step.
-type confirmingSection struct{ object fyne.CanvasObject }
+// fakeVotesSection is a votes section that requires confirmation for every step.
+type fakeVotesSection struct{ object fyne.CanvasObject }
 
-func (a confirmingSection) Object() fyne.CanvasObject { return a.object }
-func (confirmingSection) Attach(*pane.Stack)          {}
-func (confirmingSection) Refresh() bool               { return false }
-func (confirmingSection) Close()                      {}
-func (confirmingSection) StepConfirmation(vote meeting.VoteID) (widget.Confirmation, bool) {
+func (a fakeVotesSection) Object() fyne.CanvasObject { return a.object }
+func (fakeVotesSection) Attach(*pane.Stack)          {}
+func (fakeVotesSection) Refresh() bool               { return false }
+func (fakeVotesSection) Close()                      {}
+func (fakeVotesSection) StepConfirmation(vote meeting.VoteID) (widget.Confirmation, bool) {
 	return widget.Confirmation{Title: "?", HelpText: "2/4 " + string(vote), YesLabel: "yes", NoLabel: "no"}, vote != ""
 }
 
 func TestVoteStepConfirmationShowsCounts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		v := sittingView()
+		v := viewOfMeetingInProgress()
 		v.NextStep = chair.Step{Kind: chair.StepCloseVote, LabelKey: "vote.chair.close", Vote: "v7", NeedsConfirmation: true, Enabled: true}
-		r := &fakeActions{view: v}
-		s, c := showConsole(t, r, Options{Votes: confirmingSection{container.NewStack()}}, theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
+		r := &fakeConsoleServices{view: v}
+		s, c := showConsole(t, r, Options{Votes: fakeVotesSection{container.NewStack()}}, theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
 		page := s.view.Presenting
 		if at := i18n.T("agenda.presenting_what", page.DocumentTitle, page.Position.Place.Page, page.Pages); page.DocumentTitle == "" || hasExactText(c, at) || !hasExactText(c, i18n.T("vote.chair.votes")) {
 			t.Errorf("the big screen shows the vote, and the console says %q", at)

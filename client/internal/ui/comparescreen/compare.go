@@ -33,20 +33,20 @@ type comparePage struct {
 	title             string
 	versions          []reader.VersionRow
 	status            agenda.Status
-	older, newer      *compareSide
-	rows              []pagePair
-	rowIndex          int // index into rows
+	older, newer      *comparedVersion
+	pagePairs         []pagePair
+	currentPairIndex  int // index into rows
 	pageOffset        int
 	manualPairing     bool // pair pages by pageOffset, not by text
-	showOlder         bool // narrow screens: show the older version
+	showOlderVersion  bool // narrow screens: show the older version
 	showAlignControls bool // tiny screens: show the alignment controls instead of the page
 	scroll            *widget.Scroll
-	// adjustScroll holds the alignment controls on tiny screens.
-	adjustScroll *widget.Scroll
+	// alignControlsScroll holds the alignment controls on tiny screens.
+	alignControlsScroll *widget.Scroll
 }
 
-// compareSide is one of the two compared versions.
-type compareSide struct {
+// comparedVersion is one of the two compared versions.
+type comparedVersion struct {
 	pageView *pageview.PageView
 	inkView  *inkview.View
 	version  reader.VersionRow
@@ -55,8 +55,8 @@ type compareSide struct {
 	err      error
 }
 
-func newCompareSide(a *Area) *compareSide {
-	c := &compareSide{pageView: pageview.NewPageView()}
+func newComparedVersion(a *Area) *comparedVersion {
+	c := &comparedVersion{pageView: pageview.NewPageView()}
 	c.inkView = inkview.New(c.pageView, inkview.Callbacks{})
 	c.pageView.SetColorMode(a.Shell.Preferences().Paper)
 	return c
@@ -64,7 +64,7 @@ func newCompareSide(a *Area) *compareSide {
 
 // newComparePage compares the version at the given position with its predecessor, starting at that page.
 func newComparePage(a *Area, meetingID string, position agenda.Position) *comparePage {
-	c := &comparePage{Area: a, meetingID: meetingID, item: position.Item, doc: position.Place.Document, rows: []pagePair{{0, max(position.Place.Page, 1)}}, older: newCompareSide(a), newer: newCompareSide(a), scroll: pane.NewScroll(), adjustScroll: pane.NewScroll()}
+	c := &comparePage{Area: a, meetingID: meetingID, item: position.Item, doc: position.Place.Document, pagePairs: []pagePair{{0, max(position.Place.Page, 1)}}, older: newComparedVersion(a), newer: newComparedVersion(a), scroll: pane.NewScroll(), alignControlsScroll: pane.NewScroll()}
 	_, all := a.Reader.Versions(meetingID, c.item, c.doc)
 	for i, v := range all {
 		if i > 0 && (i == len(all)-1 || v.Number == position.Place.Version) {
@@ -72,10 +72,10 @@ func newComparePage(a *Area, meetingID string, position agenda.Position) *compar
 			break
 		}
 	}
-	c.older.pageView.OnTurn = func(page int) { c.showRow(c.rowOf(pagePair{olderPage: page})) }
-	c.newer.pageView.OnTurn = func(page int) { c.showRow(c.rowOf(pagePair{newerPage: page})) }
-	c.older.pageView.OnMoved = func(part pageview.PageRect) { c.newer.pageView.ShowRect(part) }
-	c.newer.pageView.OnMoved = func(part pageview.PageRect) { c.older.pageView.ShowRect(part) }
+	c.older.pageView.OnPageTurn = func(page int) { c.showPairAtIndex(c.indexOfPair(pagePair{olderPage: page})) }
+	c.newer.pageView.OnPageTurn = func(page int) { c.showPairAtIndex(c.indexOfPair(pagePair{newerPage: page})) }
+	c.older.pageView.OnViewportMoved = func(part pageview.PageRect) { c.newer.pageView.ShowRect(part) }
+	c.newer.pageView.OnViewportMoved = func(part pageview.PageRect) { c.older.pageView.ShowRect(part) }
 	return c
 }
 
@@ -83,17 +83,17 @@ func newComparePage(a *Area, meetingID string, position agenda.Position) *compar
 func hasMultipleVersions(versions []reader.VersionRow) bool { return len(versions) > 1 }
 
 type compareModel struct {
-	Title                  string
-	Versions               []reader.VersionRow
-	ConnState              session.ConnState
-	Pages                  pagePair
-	RowIndex, LastRowIndex int
-	Older, Newer           compareSideModel
-	ShowOlder              bool
-	ShowAlignControls      bool
+	Title                    string
+	Versions                 []reader.VersionRow
+	ConnState                session.ConnState
+	Pages                    pagePair
+	PairIndex, LastPairIndex int
+	Older, Newer             comparedVersionModel
+	ShowOlderVersion         bool
+	ShowAlignControls        bool
 }
 
-type compareSideModel struct {
+type comparedVersionModel struct {
 	VersionNumber int
 	Hash          string
 	ErrorCode     string
@@ -102,37 +102,37 @@ type compareSideModel struct {
 func (c *comparePage) Model() any {
 	c.title, c.versions = c.Reader.Versions(c.meetingID, c.item, c.doc)
 	c.status = c.Agenda.Meeting(c.meetingID).Status
-	for _, s := range []*compareSide{c.older, c.newer} {
+	for _, s := range []*comparedVersion{c.older, c.newer} {
 		c.loadDocument(s)
 	}
 	c.alignPages()
 	p := c.currentPair()
-	c.showInk(c.older, p.olderPage)
-	c.showInk(c.newer, p.newerPage)
-	return compareModel{c.title, c.versions, c.status.ConnState, p, c.rowIndex, len(c.rows) - 1, c.older.snapshot(), c.newer.snapshot(), c.showOlder, c.showAlignControls}
+	c.showAnnotations(c.older, p.olderPage)
+	c.showAnnotations(c.newer, p.newerPage)
+	return compareModel{c.title, c.versions, c.status.ConnState, p, c.currentPairIndex, len(c.pagePairs) - 1, c.older.snapshot(), c.newer.snapshot(), c.showOlderVersion, c.showAlignControls}
 }
 
-func (s *compareSide) snapshot() compareSideModel {
-	out := compareSideModel{VersionNumber: s.version.Number, ErrorCode: device.ErrorCode(s.err)}
+func (s *comparedVersion) snapshot() comparedVersionModel {
+	out := comparedVersionModel{VersionNumber: s.version.Number, ErrorCode: device.ErrorCode(s.err)}
 	if s.doc != nil {
 		out.Hash = s.doc.Hash()
 	}
 	return out
 }
 
-// loadDocument loads the document of one side. After a failure, only the user can retry.
-func (c *comparePage) loadDocument(s *compareSide) {
+// loadDocument loads the document of one compared version. It does not retry after a failure until the user asks.
+func (c *comparePage) loadDocument(s *comparedVersion) {
 	if s.version.Hash == "" || s.err != nil || s.doc != nil && s.doc.Hash() == s.version.Hash {
 		return
 	}
 	s.doc, s.err = c.LoadDocument(c.meetingID, c.item, s.version.Hash)
 }
 
-func (c *comparePage) showInk(s *compareSide, page int) {
+func (c *comparePage) showAnnotations(s *comparedVersion, page int) {
 	s.inkView.Show(c.Ink.InkAt(c.meetingID, agenda.Position{Item: c.item, Place: meeting.PageRef{Document: c.doc, Version: s.version.Number, Page: page}}))
 }
 
-func (c *comparePage) retry() {
+func (c *comparePage) retryLoading() {
 	c.older.err, c.newer.err = nil, nil
 	c.Shell.Redraw()
 }
@@ -140,7 +140,7 @@ func (c *comparePage) retry() {
 func (c *comparePage) Title() string { return i18n.T("compare.title") }
 
 func (c *comparePage) Close() {
-	for _, s := range []*compareSide{c.older, c.newer} {
+	for _, s := range []*comparedVersion{c.older, c.newer} {
 		s.inkView.Close()
 		s.pageView.Close()
 	}
@@ -178,7 +178,7 @@ func (c *comparePage) Draw() fyne.CanvasObject {
 		return widget.Frame(top, pane.ScrollBody(c.scroll, pane.ListWidth, widget.EmptyState(icons.FileText, i18n.T("compare.one_version"), "", nil)), nil)
 	}
 	if err := cmp.Or(c.older.err, c.newer.err); err != nil {
-		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, c.retry).WithIcon(icons.RefreshCw)
+		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, c.retryLoading).WithIcon(icons.RefreshCw)
 		return widget.Frame(top, pane.ScrollBody(c.scroll, pane.ListWidth, widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.ErrorMessage(err), again)), nil)
 	}
 	p := c.currentPair()
@@ -186,27 +186,27 @@ func (c *comparePage) Draw() fyne.CanvasObject {
 	c.showPage(c.newer, p.newerPage)
 	middle := pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		if wide {
-			return widget.EqualHalves(c.buildSide(c.older, p.olderPage), c.buildSide(c.newer, p.newerPage))
+			return widget.EqualHalves(c.buildVersionView(c.older, p.olderPage), c.buildVersionView(c.newer, p.newerPage))
 		}
 		s, page := c.newer, p.newerPage
-		if c.showOlder {
+		if c.showOlderVersion {
 			s, page = c.older, p.olderPage
 		}
 		chosen := 1
-		if c.showOlder {
+		if c.showOlderVersion {
 			chosen = 0
 		}
 		choice := input.NewChoice([]string{i18n.T("compare.old"), i18n.T("compare.new")}, chosen, func(i int) {
-			c.showOlder = i == 0
+			c.showOlderVersion = i == 0
 			c.Shell.Redraw()
 		})
-		return widget.Frame(widget.Inset(12, 4, choice), c.buildSide(s, page), nil)
+		return widget.Frame(widget.Inset(12, 4, choice), c.buildVersionView(s, page), nil)
 	})
 	return widget.Frame(top, middle, widget.Column(0, widget.Divider(), widget.Inset(12, 4, c.toolbar())))
 }
 
 // showPage shows a page on one side. It ignores pages that are out of range.
-func (c *comparePage) showPage(s *compareSide, page int) {
+func (c *comparePage) showPage(s *comparedVersion, page int) {
 	if s.doc == nil || page < 1 || page > s.doc.Pages() {
 		return
 	}
@@ -218,26 +218,26 @@ func (c *comparePage) showPage(s *compareSide, page int) {
 	s.pageView.SetPage(page)
 }
 
-// buildSide builds the view of one version under its caption.
-func (c *comparePage) buildSide(s *compareSide, page int) fyne.CanvasObject {
-	caption := i18n.T("compare.version", s.version.Number, i18n.ShortDate(s.version.UploadedAt.Local()), page, s.version.Pages)
+// buildVersionView builds the view of one version under its caption.
+func (c *comparePage) buildVersionView(s *comparedVersion, page int) fyne.CanvasObject {
+	caption := i18n.T("compare.version", s.version.Number, i18n.FormatShortDate(s.version.UploadedAt.Local()), page, s.version.Pages)
 	head := widget.Inset(16, 6, widget.NewText(caption, widget.StyleStrong))
 	switch {
 	case s.doc == nil:
 		return widget.Frame(head, widget.EmptyState(icons.FileText, i18n.T("reader.loading"), "", nil), nil)
 	case page < 1 || page > s.doc.Pages():
-		head = widget.Inset(16, 6, widget.NewText(i18n.T("compare.version_short", s.version.Number, i18n.ShortDate(s.version.UploadedAt.Local())), widget.StyleStrong))
+		head = widget.Inset(16, 6, widget.NewText(i18n.T("compare.version_short", s.version.Number, i18n.FormatShortDate(s.version.UploadedAt.Local())), widget.StyleStrong))
 		return widget.Frame(head, widget.EmptyState(icons.FileText, i18n.T("compare.no_page"), "", nil), nil)
 	}
 	return widget.Frame(head, s.pageView, nil)
 }
 
-// toolbar returns the buttons that turn both versions and shift one against the other.
+// toolbar returns the buttons that turn the pages of both versions and that change which pages are paired.
 func (c *comparePage) toolbar() fyne.CanvasObject {
 	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { c.turnPages(-1) })
-	back.SetEnabled(c.rowIndex > 0)
+	back.SetEnabled(c.currentPairIndex > 0)
 	on := widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { c.turnPages(1) })
-	on.SetEnabled(c.rowIndex < len(c.rows)-1)
+	on.SetEnabled(c.currentPairIndex < len(c.pagePairs)-1)
 	out := []fyne.CanvasObject{back, on}
 	for _, w := range c.alignmentActions() {
 		b := widget.NewIconButton(w.icon, i18n.T(w.labelKey), w.run)
@@ -257,10 +257,10 @@ type alignmentAction struct {
 
 // alignmentActions returns the actions that shift the page pairing and, where possible, select another older version.
 func (c *comparePage) alignmentActions() []alignmentAction {
-	old := c.nearestPair().olderPage
+	old := c.currentPairWithNearestPages().olderPage
 	out := []alignmentAction{
-		{icons.Minus, "compare.shift_back", old > 1, func() { c.shiftOlder(-1) }},
-		{icons.Plus, "compare.shift_on", old < c.older.version.Pages, func() { c.shiftOlder(1) }},
+		{icons.Minus, "compare.shift_back", old > 1, func() { c.shiftOlderVersionPages(-1) }},
+		{icons.Plus, "compare.shift_on", old < c.older.version.Pages, func() { c.shiftOlderVersionPages(1) }},
 	}
 	i := c.versionIndex(c.older.version.Number)
 	if i > 0 {

@@ -13,23 +13,23 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// areaOf returns the Area that the harness runs.
-func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaUnderTest returns the Area that the harness runs.
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 func newCompareHarness(t *testing.T, o shell.Options, size fyne.Size) (*screentest.Harness, *comparePage) {
 	t.Helper()
 	s := screentest.New(t, screentest.SignedInFake(), o, size)
 	s.Fake.VersionRows = screentest.SampleVersions()
 	s.Fake.UseSeparateDocuments()
-	at := screentest.FollowingView().Position
+	at := screentest.ViewFollowingPresenter().Position
 	at.Place.Version = 3
-	c := newComparePage(areaOf(s), "m", at)
+	c := newComparePage(areaUnderTest(s), "m", at)
 	s.Push(c)
 	return s, c
 }
 
 func TestPageTurnMovesBothVersions(t *testing.T) {
-	_, c := newCompareHarness(t, screentest.VietnameseOptions(1), screentest.Tablet)
+	_, c := newCompareHarness(t, screentest.VietnameseOptions(1), screentest.TabletSize)
 	want := func(what string, old, now int) {
 		t.Helper()
 		if c.older.pageView.Page() != old || c.newer.pageView.Page() != now {
@@ -42,32 +42,32 @@ func TestPageTurnMovesBothVersions(t *testing.T) {
 	want("at first", 6, 6)
 	c.TypedKey(&fyne.KeyEvent{Name: fyne.KeyRight})
 	want("turned", 7, 7)
-	c.shiftOlder(-2)
+	c.shiftOlderVersionPages(-2)
 	want("the old one moved", 5, 7)
-	c.newer.pageView.OnTurn(8)
+	c.newer.pageView.OnPageTurn(8)
 	want("turned by the new one", 6, 8)
-	c.older.pageView.OnTurn(2)
+	c.older.pageView.OnPageTurn(2)
 	want("turned by the old one", 2, 4)
-	c.showRow(c.rowOf(pagePair{newerPage: 1}))
+	c.showPairAtIndex(c.indexOfPair(pagePair{newerPage: 1}))
 	if c.currentPair() != (pagePair{0, 1}) {
 		t.Error("the first row should have no older page")
 	}
-	c.shiftOlder(-1)
+	c.shiftOlderVersionPages(-1)
 	if c.pageOffset != -2 {
 		t.Errorf("shifted to a page that does not exist: %d", c.pageOffset)
 	}
-	c.showRow(99)
+	c.showPairAtIndex(99)
 	if c.currentPair() != (pagePair{12, 0}) {
 		t.Errorf("last pair = %v", c.currentPair())
 	}
-	c.showRow(c.rowOf(pagePair{newerPage: 6}))
+	c.showPairAtIndex(c.indexOfPair(pagePair{newerPage: 6}))
 	c.selectOlderVersion(c.versions[0])
 	if c.older.version.Number != 1 || c.pageOffset != 0 {
 		t.Errorf("compares with version %d, shifted by %d", c.older.version.Number, c.pageOffset)
 	}
 	want("with the first version", 6, 6)
 	c.older.pageView.ZoomBy(2)
-	c.older.pageView.OnMoved(c.older.pageView.VisibleRect())
+	c.older.pageView.OnViewportMoved(c.older.pageView.VisibleRect())
 	if a, b := c.older.pageView.Zoom(), c.newer.pageView.Zoom(); a/b > 1.02 || b/a > 1.02 {
 		t.Errorf("zoom levels differ: %v and %v", a, b)
 	}
@@ -75,11 +75,11 @@ func TestPageTurnMovesBothVersions(t *testing.T) {
 
 // Pages stay paired by text when a cover page is inserted.
 func TestComparePairsPagesByText(t *testing.T) {
-	s, c := newCompareHarness(t, screentest.VietnameseOptions(1), screentest.Tablet)
+	s, c := newCompareHarness(t, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if c.currentPair() != (pagePair{6, 6}) {
 		t.Fatalf("pair before the mapping is known = %v", c.currentPair())
 	}
-	s.Fake.MappedPages = []int{2, 3, 4, 5, 6, 7, 0, 8, 9, 10, 11, 12} // page 7 was removed
+	s.Fake.PageMappingResult = []int{2, 3, 4, 5, 6, 7, 0, 8, 9, 10, 11, 12} // page 7 was removed
 	s.Redraw()
 	want := func(what string, p pagePair) {
 		t.Helper()
@@ -94,15 +94,15 @@ func TestComparePairsPagesByText(t *testing.T) {
 	want("what is gone", pagePair{7, 0})
 	c.turnPages(1)
 	want("behind it", pagePair{8, 8})
-	c.older.pageView.OnTurn(1)
+	c.older.pageView.OnPageTurn(1)
 	want("turned by the old one", pagePair{1, 2})
 	c.turnPages(-1)
 	want("the cover", pagePair{0, 1})
-	c.shiftOlder(1)
+	c.shiftOlderVersionPages(1)
 	want("by hand", pagePair{1, 1})
 	c.turnPages(4)
 	want("by hand, on", pagePair{5, 5})
-	s.Fake.MappedPages = s.Fake.MappedPages[:10]
+	s.Fake.PageMappingResult = s.Fake.PageMappingResult[:10]
 	c.selectOlderVersion(c.versions[0])
 	want("with another version", pagePair{4, 5})
 }
@@ -148,12 +148,12 @@ func TestRemovedPageIsPairedWithReplacement(t *testing.T) {
 }
 
 func TestCompareWithOneVersionDoesNotPanic(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Fake.VersionRows = screentest.SampleVersions()[:1]
-	c := newComparePage(areaOf(s), "m", screentest.FollowingView().Position)
+	c := newComparePage(areaUnderTest(s), "m", screentest.ViewFollowingPresenter().Position)
 	s.Push(c)
-	c.showRow(3)
-	c.retry()
+	c.showPairAtIndex(3)
+	c.retryLoading()
 	s.Pop()
 }
 
@@ -165,14 +165,14 @@ func TestCompareScreenshots(t *testing.T) {
 		size    fyne.Size
 		then    func(*comparePage)
 	}{
-		{"compare-vi", screentest.VietnameseOptions(1), screentest.Tablet, func(c *comparePage) { c.shiftOlder(-1) }},
-		{"compare-cover-vi", screentest.VietnameseOptions(1), screentest.Tablet, func(c *comparePage) {
-			c.Reader.(*screentest.Fake).MappedPages = []int{2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 0}
+		{"compare-vi", screentest.VietnameseOptions(1), screentest.TabletSize, func(c *comparePage) { c.shiftOlderVersionPages(-1) }},
+		{"compare-cover-vi", screentest.VietnameseOptions(1), screentest.TabletSize, func(c *comparePage) {
+			c.Reader.(*screentest.Fake).PageMappingResult = []int{2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 0}
 			c.Shell.Redraw()
-			c.showRow(0)
+			c.showPairAtIndex(0)
 		}},
-		{"compare-en-dark-phone", screentest.EnglishOptions(theme.Dark), screentest.Phone, func(c *comparePage) { c.showOlder = true; c.Shell.Redraw() }},
-		{"compare-vi-phone-200", screentest.VietnameseOptions(2), screentest.Phone, func(*comparePage) {}},
+		{"compare-en-dark-phone", screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(c *comparePage) { c.showOlderVersion = true; c.Shell.Redraw() }},
+		{"compare-vi-phone-200", screentest.VietnameseOptions(2), screentest.PhoneSize, func(*comparePage) {}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s, v := newCompareHarness(t, c.options, c.size)
@@ -186,13 +186,13 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 	open := func(adjusting bool) func(*screentest.Harness) {
 		return func(s *screentest.Harness) {
 			s.Fake.VersionRows = screentest.SampleVersions()
-			c := newComparePage(areaOf(s), "m", screentest.FollowingView().Position)
+			c := newComparePage(areaUnderTest(s), "m", screentest.ViewFollowingPresenter().Position)
 			s.Push(c)
 			c.showAlignControls = adjusting
 		}
 	}
 	screentest.AssertNotClipped(t, []screentest.Case{
-		{"pages", screentest.FakeWithExtremeData, screentest.VietnameseOptions(1), screentest.Tablet, open(false)},
-		{"adjusting", screentest.FakeWithExtremeData, screentest.VietnameseOptions(1), screentest.Tablet, open(true)},
+		{"pages", screentest.FakeWithExtremeData, screentest.VietnameseOptions(1), screentest.TabletSize, open(false)},
+		{"adjusting", screentest.FakeWithExtremeData, screentest.VietnameseOptions(1), screentest.TabletSize, open(true)},
 	})
 }

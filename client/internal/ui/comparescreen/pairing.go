@@ -33,11 +33,11 @@ func pairByContent(pageMapping []int, newerPageCount int) []pagePair {
 			rows = append(rows, behind[first[n]]...)
 		}
 	}
-	return pairReplacements(rows)
+	return pairRemovedWithAddedPages(rows)
 }
 
-// pairReplacements pairs removed pages with the added pages that follow them.
-func pairReplacements(rows []pagePair) (out []pagePair) {
+// pairRemovedWithAddedPages pairs removed pages with the added pages that follow them.
+func pairRemovedWithAddedPages(rows []pagePair) (out []pagePair) {
 	free := 0 // index of the first row that still lacks a newer page
 	for _, p := range rows {
 		if p.olderPage == 0 && free < len(out) {
@@ -77,60 +77,61 @@ func (c *comparePage) alignPages() {
 			rows = pairByContent(pages, c.newer.version.Pages)
 		}
 	}
-	if !slices.Equal(rows, c.rows) {
-		c.rows = rows
-		c.rowIndex = c.rowOf(was)
+	if !slices.Equal(rows, c.pagePairs) {
+		c.pagePairs = rows
+		c.currentPairIndex = c.indexOfPair(was)
 	}
 }
 
-// rowOf returns the row that has p's newer page or, failing that, its older page. It defaults to row 0.
-func (c *comparePage) rowOf(p pagePair) int {
-	at := slices.IndexFunc(c.rows, func(r pagePair) bool { return r.newerPage == p.newerPage && p.newerPage > 0 })
+// indexOfPair returns the row that has p's newer page or, failing that, its older page. It defaults to row 0.
+func (c *comparePage) indexOfPair(p pagePair) int {
+	at := slices.IndexFunc(c.pagePairs, func(r pagePair) bool { return r.newerPage == p.newerPage && p.newerPage > 0 })
 	if at < 0 {
-		at = slices.IndexFunc(c.rows, func(r pagePair) bool { return r.olderPage == p.olderPage && p.olderPage > 0 })
+		at = slices.IndexFunc(c.pagePairs, func(r pagePair) bool { return r.olderPage == p.olderPage && p.olderPage > 0 })
 	}
 	return max(at, 0)
 }
 
 func (c *comparePage) currentPair() pagePair {
-	if c.rowIndex >= len(c.rows) {
+	if c.currentPairIndex >= len(c.pagePairs) {
 		return pagePair{}
 	}
-	return c.rows[c.rowIndex]
+	return c.pagePairs[c.currentPairIndex]
 }
 
-// nearestPair returns the current pair, with a missing page replaced by the closest preceding page of that version.
-func (c *comparePage) nearestPair() pagePair {
+// currentPairWithNearestPages returns the current pair, with a missing page replaced by the closest preceding page of
+// that version.
+func (c *comparePage) currentPairWithNearestPages() pagePair {
 	p := c.currentPair()
-	for i := c.rowIndex; i >= 0 && i < len(c.rows) && (p.olderPage == 0 || p.newerPage == 0); i-- {
+	for i := c.currentPairIndex; i >= 0 && i < len(c.pagePairs) && (p.olderPage == 0 || p.newerPage == 0); i-- {
 		if p.olderPage == 0 {
-			p.olderPage = c.rows[i].olderPage
+			p.olderPage = c.pagePairs[i].olderPage
 		}
 		if p.newerPage == 0 {
-			p.newerPage = c.rows[i].newerPage
+			p.newerPage = c.pagePairs[i].newerPage
 		}
 	}
 	return p
 }
 
 // turnPages moves forward or backward by the given number of pairs.
-func (c *comparePage) turnPages(delta int) { c.showRow(c.rowIndex + delta) }
+func (c *comparePage) turnPages(delta int) { c.showPairAtIndex(c.currentPairIndex + delta) }
 
-func (c *comparePage) showRow(rowIndex int) {
-	rowIndex = max(min(rowIndex, len(c.rows)-1), 0)
-	if rowIndex != c.rowIndex {
-		c.rowIndex = rowIndex
+func (c *comparePage) showPairAtIndex(rowIndex int) {
+	rowIndex = max(min(rowIndex, len(c.pagePairs)-1), 0)
+	if rowIndex != c.currentPairIndex {
+		c.currentPairIndex = rowIndex
 		c.Shell.Redraw()
 	}
 }
 
-// shiftOlder shifts all pages of the older version against the newer one and switches to manual pairing.
-func (c *comparePage) shiftOlder(delta int) {
-	p := c.nearestPair()
+// shiftOlderVersionPages shifts all pages of the older version against the newer one and switches to manual pairing.
+func (c *comparePage) shiftOlderVersionPages(delta int) {
+	p := c.currentPairWithNearestPages()
 	if to := p.olderPage + delta; to >= 1 && to <= c.older.version.Pages {
 		c.manualPairing, c.pageOffset = true, to-p.newerPage
 		c.alignPages()
-		c.rowIndex = c.rowOf(pagePair{to, p.newerPage})
+		c.currentPairIndex = c.indexOfPair(pagePair{to, p.newerPage})
 		c.Shell.Redraw()
 	}
 }

@@ -14,11 +14,11 @@ import (
 // versions. The alignment controls replace the page when opened.
 func (c *comparePage) drawForTinyScreen() fyne.CanvasObject {
 	if c.showAlignControls {
-		return c.drawAdjustControls()
+		return c.drawAlignControls()
 	}
 	top := widget.NewTopBar(i18n.T("common.back"), c.Shell.Pop, "")
 	s, page := c.newer, c.currentPair().newerPage
-	if c.showOlder {
+	if c.showOlderVersion {
 		s, page = c.older, c.currentPair().olderPage
 	}
 	c.showPage(s, page)
@@ -27,42 +27,42 @@ func (c *comparePage) drawForTinyScreen() fyne.CanvasObject {
 	case !hasMultipleVersions(c.versions):
 		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.one_version"), widget.StyleBody))
 	case s.err != nil:
-		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.ErrorMessage(s.err), widget.StyleBody), widget.NewButton(i18n.T("common.retry"), widget.Outlined, c.retry))
+		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.ErrorMessage(s.err), widget.StyleBody), widget.NewButton(i18n.T("common.retry"), widget.Outlined, c.retryLoading))
 	case s.doc != nil && (page < 1 || page > s.doc.Pages()):
 		middle = pane.ScrollBody(c.scroll, pane.ListWidth, widget.NewText(i18n.T("compare.no_page"), widget.StyleBody))
 	}
 	turn := widget.NewIconButton(icons.RefreshCw, "", func() {
-		c.showOlder = !c.showOlder
+		c.showOlderVersion = !c.showOlderVersion
 		c.Shell.Redraw()
 	})
 	back := widget.NewIconButton(icons.ChevronLeft, "", func() { c.turnPages(-1) })
-	back.SetEnabled(c.rowIndex > 0)
+	back.SetEnabled(c.currentPairIndex > 0)
 	on := widget.NewIconButton(icons.ChevronRight, "", func() { c.turnPages(1) })
-	on.SetEnabled(c.rowIndex < len(c.rows)-1)
+	on.SetEnabled(c.currentPairIndex < len(c.pagePairs)-1)
 	foot := widget.Inset(4, 4, widget.EqualWidths(200, back, turn, on))
 	caption := widget.NewText(shortVersionLabel(s, page), widget.StyleSecondary)
 	head := fyne.CanvasObject(caption)
 	if hasMultipleVersions(c.versions) {
-		head = widget.Row(8, 0, caption, widget.NewIconButton(icons.Ellipsis, "", func() { c.setAdjusting(true) }))
+		head = widget.Row(8, 0, caption, widget.NewIconButton(icons.Ellipsis, "", func() { c.setAlignControlsVisible(true) }))
 	}
 	return widget.Frame(widget.Column(0, top, widget.Inset(16, 2, head)), middle, widget.Column(0, widget.Divider(), foot))
 }
 
 // shortVersionLabel names a version and its page; page 0 is omitted.
-func shortVersionLabel(s *compareSide, page int) string {
+func shortVersionLabel(s *comparedVersion, page int) string {
 	if page == 0 {
-		return i18n.T("compare.version_short", s.version.Number, i18n.ShortDate(s.version.UploadedAt.Local()))
+		return i18n.T("compare.version_short", s.version.Number, i18n.FormatShortDate(s.version.UploadedAt.Local()))
 	}
 	return i18n.T("compare.version_tiny", s.version.Number, page, s.version.Pages)
 }
 
-func (c *comparePage) setAdjusting(enabled bool) {
+func (c *comparePage) setAlignControlsVisible(enabled bool) {
 	c.showAlignControls = enabled
 	c.Shell.Redraw()
 }
 
-// drawAdjustControls shows which pages are paired and the buttons that change the pairing.
-func (c *comparePage) drawAdjustControls() fyne.CanvasObject {
+// drawAlignControls shows which pages are paired and the buttons that change the pairing.
+func (c *comparePage) drawAlignControls() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{
 		widget.NewText(shortVersionLabel(c.newer, c.currentPair().newerPage), widget.StyleStrong),
 		widget.NewText(shortVersionLabel(c.older, c.currentPair().olderPage), widget.StyleStrong),
@@ -72,7 +72,7 @@ func (c *comparePage) drawAdjustControls() fyne.CanvasObject {
 		b.SetEnabled(w.enabled)
 		objects = append(objects, b)
 	}
-	pane.SetScrollContent(c.adjustScroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
-	closeButton := widget.NewButton(i18n.T("common.close"), widget.Outlined, func() { c.setAdjusting(false) })
-	return widget.Frame(widget.Inset(12, 6, closeButton), c.adjustScroll, nil)
+	pane.SetScrollContent(c.alignControlsScroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
+	closeButton := widget.NewButton(i18n.T("common.close"), widget.Outlined, func() { c.setAlignControlsVisible(false) })
+	return widget.Frame(widget.Inset(12, 6, closeButton), c.alignControlsScroll, nil)
 }

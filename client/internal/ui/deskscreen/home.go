@@ -30,11 +30,11 @@ func (h *homePage) object() fyne.CanvasObject { return h.component.Object() }
 func (h *homePage) refresh() {
 	v := h.screen.services.Agenda.Meetings()
 	v.Status = agenda.Status{ConnState: v.Status.ConnState, EndErrorCode: v.Status.EndErrorCode}
-	h.component.Show(v, func() fyne.CanvasObject { return h.build(v) })
+	h.component.RebuildIfChanged(v, func() fyne.CanvasObject { return h.build(v) })
 }
 
-// secretaryMeetings returns the meetings of this room in which the user is a secretary.
-func secretaryMeetings(rows []agenda.MeetingRow) []agenda.MeetingRow {
+// meetingsWhereUserIsSecretary returns the meetings of this room in which the user is a secretary.
+func meetingsWhereUserIsSecretary(rows []agenda.MeetingRow) []agenda.MeetingRow {
 	return slices.DeleteFunc(slices.Clone(rows), func(m agenda.MeetingRow) bool {
 		return !m.IsInCurrentRoom() || !slices.Contains(m.Roles, meeting.Secretary)
 	})
@@ -45,19 +45,19 @@ func (h *homePage) build(v agenda.MeetingsView) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if v.CanCreate {
 		objects = append(objects, widget.Flow(theme.Gap,
-			widget.NewButton(i18n.T("desk.new_meeting"), widget.Filled, s.forms.OpenNew).WithIcon(icons.Plus),
+			widget.NewButton(i18n.T("desk.new_meeting"), widget.Filled, s.meetingForms.OpenNewMeetingForm).WithIcon(icons.Plus),
 			widget.NewButton(i18n.T("desk.from_earlier"), widget.Outlined, s.openCopySourceList).WithIcon(icons.Copy),
-			widget.NewButton(i18n.T("desk.roster"), widget.Outlined, s.room.OpenRoster).WithIcon(icons.Users),
-			widget.NewButton(i18n.T("lists.title"), widget.Outlined, s.room.OpenLists).WithIcon(icons.List),
-			widget.NewButton(i18n.T("rules.title"), widget.Outlined, s.rules.Open).WithIcon(icons.Vote)))
+			widget.NewButton(i18n.T("desk.roster"), widget.Outlined, s.roomAdminPages.OpenRoster).WithIcon(icons.Users),
+			widget.NewButton(i18n.T("lists.title"), widget.Outlined, s.roomAdminPages.OpenSuggestionLists).WithIcon(icons.List),
+			widget.NewButton(i18n.T("rules.title"), widget.Outlined, s.rulesPages.Open).WithIcon(icons.Vote)))
 	}
-	objects = append(objects, maintenanceBanners(v.Maintenance)...)
+	objects = append(objects, buildMaintenanceBanners(v.Maintenance)...)
 	none := true
 	for _, group := range []struct {
 		title string
 		rows  []agenda.MeetingRow
 	}{{i18n.T("meetings.open"), v.Running}, {i18n.T("meetings.coming"), v.Upcoming}, {i18n.T("meetings.past"), v.Past}} {
-		rows := secretaryMeetings(group.rows)
+		rows := meetingsWhereUserIsSecretary(group.rows)
 		if len(rows) == 0 {
 			continue
 		}
@@ -84,7 +84,7 @@ func (s *Screen) meetingCard(m agenda.MeetingRow, tapped func()) fyne.CanvasObje
 	case meeting.Open, meeting.Paused:
 		kind = widget.ChipLive
 	}
-	when := i18n.TimeRange(m.Starts, m.Ends)
+	when := i18n.FormatTimeRange(m.Starts, m.Ends)
 	if when == "" {
 		when = i18n.T("desk.no_time")
 	}
@@ -97,11 +97,11 @@ func (s *Screen) openCopySourceList() {
 	s.host.Push(func() (any, bool) { v := s.services.Agenda.Meetings(); v.Status = agenda.Status{}; return v, true }, func() fyne.CanvasObject {
 		v := s.services.Agenda.Meetings()
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.copy_from_help"), widget.StyleSecondary)}
-		rows := secretaryMeetings(slices.Concat(v.Past, v.Running, v.Upcoming))
+		rows := meetingsWhereUserIsSecretary(slices.Concat(v.Past, v.Running, v.Upcoming))
 		for _, m := range rows[:min(len(rows), deskui.MaxListRows)] {
 			objects = append(objects, s.meetingCard(m, func() {
 				s.host.Back()
-				s.forms.OpenCopy(m, false)
+				s.meetingForms.OpenCopyMeetingForm(m, false)
 			}))
 		}
 		if len(rows) == 0 {

@@ -11,8 +11,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// maintenanceBanners returns a banner for each maintenance alert.
-func maintenanceBanners(u agenda.MaintenanceAlerts) (out []fyne.CanvasObject) {
+// buildMaintenanceBanners returns a banner for each maintenance alert.
+func buildMaintenanceBanners(u agenda.MaintenanceAlerts) (out []fyne.CanvasObject) {
 	notice := func(text ...string) {
 		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(text, " "), "", nil))
 	}
@@ -37,7 +37,7 @@ func maintenanceBanners(u agenda.MaintenanceAlerts) (out []fyne.CanvasObject) {
 	if u.BackupMessageKey != "" {
 		last := i18n.T("upkeep.no_backup")
 		if !u.LastBackup.IsZero() {
-			last = i18n.T("upkeep.last_backup", i18n.Date(u.LastBackup.Local()))
+			last = i18n.T("upkeep.last_backup", i18n.FormatDate(u.LastBackup.Local()))
 		}
 		notice(i18n.T(u.BackupMessageKey), last, i18n.T("upkeep.tell_operator"))
 	}
@@ -47,7 +47,7 @@ func maintenanceBanners(u agenda.MaintenanceAlerts) (out []fyne.CanvasObject) {
 		}))
 	}
 	if !u.CertificateDeadline.IsZero() {
-		notice(i18n.T("upkeep.certificate", i18n.Date(u.CertificateDeadline.Local())), i18n.T("upkeep.certificate_where"))
+		notice(i18n.T("upkeep.certificate", i18n.FormatDate(u.CertificateDeadline.Local())), i18n.T("upkeep.certificate_where"))
 	}
 	return out
 }

@@ -49,28 +49,28 @@ type Device interface {
 type Callbacks struct {
 	// OnLeave is called when the user leaves the screen.
 	OnLeave func()
-	// OnRead opens a document in the reader.
-	OnRead func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
-	// Save saves a file on the device; see pane.Host.Save.
-	Save func(name string, data []byte, done func(error))
+	// OnOpenDocument opens a document in the reader.
+	OnOpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
+	// SaveFile saves a file on the device; see pane.Host.Save.
+	SaveFile func(name string, data []byte, done func(error))
 	// Votes shows the votes of an item.
 	Votes editor.VotesPanel
 }
 
 // Screen is the secretary's screen. All methods must be called on the main goroutine.
 type Screen struct {
-	host      *pane.Host
-	services  Services
-	callbacks Callbacks
-	files     *filepicker.Picker
-	forms     *meetingform.Forms
-	room      *roomadmin.Pages
-	rules     *rules.Pages
-	// The base of the stack is either home or rootEditor; the other is nil.
+	host           *pane.Host
+	services       Services
+	callbacks      Callbacks
+	filePicker     *filepicker.Picker
+	meetingForms   *meetingform.Forms
+	roomAdminPages *roomadmin.Pages
+	rulesPages     *rules.Pages
+	// The bottom page is either home or rootEditor. The other field is nil.
 	home       *homePage
 	rootEditor *editor.Editor
-	// editor is the topmost editor, or nil.
-	editor *editor.Editor
+	// topEditor is the topmost editor, or nil.
+	topEditor *editor.Editor
 }
 
 // New creates the screen for one meeting or, if meetingID is "", for the list of meetings that the user prepares. The
@@ -78,19 +78,19 @@ type Screen struct {
 func New(services Services, meetingID string, files filepicker.Files, callbacks Callbacks) *Screen {
 	s := &Screen{services: services, callbacks: callbacks}
 	s.host = pane.NewHost(services.Drafts, s.Refresh)
-	s.host.Save = callbacks.Save
-	s.files, s.room, s.rules = filepicker.New(s.host, files), roomadmin.New(s.host, services.Room), rules.New(s.host, services.Rules)
-	s.forms = meetingform.New(s.host, services.Forms, func(id string, lastErr error) {
+	s.host.Save = callbacks.SaveFile
+	s.filePicker, s.roomAdminPages, s.rulesPages = filepicker.New(s.host, files), roomadmin.New(s.host, services.Room), rules.New(s.host, services.Rules)
+	s.meetingForms = meetingform.New(s.host, services.Forms, func(id string, lastErr error) {
 		s.openEditor(id)
-		s.editor.Meeting.ShowResult(lastErr)
+		s.topEditor.Meeting.ShowCommandResult(lastErr)
 	})
 	if meetingID == "" {
 		s.home = newHomePage(s)
 		s.host.Stack = pane.NewStack(s.home.object())
 	} else {
 		s.rootEditor = s.newEditor(meetingID, 0, s.leave)
-		s.editor = s.rootEditor
-		s.host.Stack = pane.NewStack(s.editor.Object())
+		s.topEditor = s.rootEditor
+		s.host.Stack = pane.NewStack(s.topEditor.Object())
 	}
 	if callbacks.Votes != nil {
 		callbacks.Votes.Attach(s.host.Stack)
@@ -112,7 +112,7 @@ func (s *Screen) Close() {
 
 // Back closes the top page and reports whether there was one. It handles the Escape key and the device's back button.
 // A form with unsaved input asks first.
-func (s *Screen) Back() bool { return s.host.Stack.Escape() }
+func (s *Screen) Back() bool { return s.host.Stack.HandleEscape() }
 
 // Refresh shows the current state of the services. Call it after every change of models, language or theme. It
 // rebuilds only what changed, and never a form that is being filled in.
@@ -128,8 +128,8 @@ func (s *Screen) Refresh() {
 // DropFiles handles files dropped on the window. A single file becomes a document of the visible item; several files
 // open the page that assigns them to items.
 func (s *Screen) DropFiles(uris []fyne.URI) {
-	if s.editor != nil {
-		s.editor.DropFiles(uris)
+	if s.topEditor != nil {
+		s.topEditor.DropFiles(uris)
 	}
 }
 
@@ -137,8 +137,8 @@ func (s *Screen) DropFiles(uris []fyne.URI) {
 func (s *Screen) Undo() {
 	if undo := s.host.Stack.Top().Undo; undo != nil {
 		undo()
-	} else if s.editor != nil {
-		s.editor.Undo()
+	} else if s.topEditor != nil {
+		s.topEditor.Undo()
 	}
 }
 
@@ -146,8 +146,8 @@ func (s *Screen) Undo() {
 func (s *Screen) Redo() {
 	if redo := s.host.Stack.Top().Redo; redo != nil {
 		redo()
-	} else if s.editor != nil {
-		s.editor.Redo()
+	} else if s.topEditor != nil {
+		s.topEditor.Redo()
 	}
 }
 
@@ -158,31 +158,31 @@ func (s *Screen) leave() {
 }
 
 func (s *Screen) newEditor(id string, depth int, onLeave func()) *editor.Editor {
-	return editor.New(s.host, id, s.services.Editor, editor.Options{Forms: s.forms, Files: s.files, Votes: s.callbacks.Votes, Depth: depth,
-		OnLeave: onLeave, OnOpenRules: s.rules.Open, OnRead: s.callbacks.OnRead})
+	return editor.New(s.host, id, s.services.Editor, editor.Options{Forms: s.meetingForms, Files: s.filePicker, Votes: s.callbacks.Votes, PageStackDepth: depth,
+		OnLeave: onLeave, OnOpenRules: s.rulesPages.Open, OnOpenDocument: s.callbacks.OnOpenDocument})
 }
 
 // openEditor opens the editor of a meeting on top of the current page.
 func (s *Screen) openEditor(id string) {
 	s.services.Device.OpenMeeting(id)
-	below := s.editor
+	below := s.topEditor
 	leave := func() {
-		s.setEditor(below)
+		s.setActiveEditor(below)
 		s.host.Back()
 		s.services.Device.LeaveMeeting(id)
 	}
 	ed := s.newEditor(id, s.host.Stack.Depth()+1, leave)
-	s.setEditor(ed)
+	s.setActiveEditor(ed)
 	ed.Refresh()
 	s.host.Stack.Push(pane.Page{Object: ed.Object(), OnBack: leave, Refresh: func() bool { ed.Refresh(); return true }})
 }
 
-// setEditor makes ed, which may be nil, the only active editor.
-func (s *Screen) setEditor(ed *editor.Editor) {
-	if s.editor != nil {
-		s.editor.Meeting.Inactive = true
+// setActiveEditor makes ed, which may be nil, the only active editor.
+func (s *Screen) setActiveEditor(ed *editor.Editor) {
+	if s.topEditor != nil {
+		s.topEditor.Meeting.Inactive = true
 	}
-	if s.editor = ed; ed != nil {
+	if s.topEditor = ed; ed != nil {
 		ed.Meeting.Inactive = false
 	}
 }

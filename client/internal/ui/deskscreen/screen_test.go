@@ -19,18 +19,18 @@ import (
 )
 
 // The form has the earlier meeting's details with the date advanced. Documents are copied only on request.
-func TestCopyFromTheList(t *testing.T) {
-	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Press(i18n.T("desk.from_earlier"))
+func TestCopyMeetingFromList(t *testing.T) {
+	homeSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.PressButton(i18n.T("desk.from_earlier"))
 		b.TapCard("Phiên họp thường kỳ tháng 10")
-		if got := b.Field(0).Text(); got != "Phiên họp thường kỳ tháng 11" {
+		if got := b.TextFieldAt(0).Text(); got != "Phiên họp thường kỳ tháng 11" {
 			t.Errorf("title: %q", got)
 		}
 		b.TapIconButton(i18n.N("desk.copy_documents", 4))
-		b.Field(1).SetText("Phiên họp thường kỳ")
-		b.Press(i18n.T("desk.create"))
-		b.WantCalls("open o", "copy o as Phiên họp thường kỳ tháng 11|Phiên họp thường kỳ|08:00 - 11:00 · Thứ Sáu, 27/11/2026|true", "leave o", "open new")
-		if b.UI.editor == nil || b.UI.editor.Meeting.ID != "new" || b.Host.Stack.Depth() != 1 {
+		b.TextFieldAt(1).SetText("Phiên họp thường kỳ")
+		b.PressButton(i18n.T("desk.create"))
+		b.AssertCalls("open o", "copy o as Phiên họp thường kỳ tháng 11|Phiên họp thường kỳ|08:00 - 11:00 · Thứ Sáu, 27/11/2026|true", "leave o", "open new")
+		if b.UI.topEditor == nil || b.UI.topEditor.Meeting.ID != "new" || b.Host.Stack.Depth() != 1 {
 			t.Errorf("the new meeting's editor is not open: %d pages", b.Host.Stack.Depth())
 		}
 	})
@@ -38,32 +38,33 @@ func TestCopyFromTheList(t *testing.T) {
 
 // The source editor stays open below the new one. Nothing can be copied until the source has loaded.
 func TestCopyThisMeeting(t *testing.T) {
-	meetingSuite.Run(t, desktest.PublishedView(), func(b harness) {
+	meetingSuite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
 		b.TapCard(i18n.T("desk.copy_this"))
-		b.Press(i18n.T("desk.create"))
-		b.WantCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|false", "open new")
+		b.PressButton(i18n.T("desk.create"))
+		b.AssertCalls("open m", "copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|false", "open new")
 		b.UI.Back()
-		if b.UI.editor != b.UI.rootEditor {
+		if b.UI.topEditor != b.UI.rootEditor {
 			t.Error("the source editor is not active after going back")
 		}
-		b.Fake.Calls = nil
+		b.Fake.RecordedCalls = nil
 		b.TapCard(i18n.T("desk.copy_this"))
 		b.Fake.View.Exists = false
 		b.Host.Stack.Refresh()
-		b.Press(i18n.T("desk.create"))
-		b.WantCalls("open m")
+		b.PressButton(i18n.T("desk.create"))
+		b.AssertCalls("open m")
 	})
 }
 
-// The editor of a copy lies over the list and over the source's editor. It must not count them as pages that cover it.
+// The editor of a copied meeting opens on top of the meeting list or the original's editor. It must not mistake those
+// lower pages for pages that hide it.
 func TestEditorOverAnotherEditor(t *testing.T) {
 	run := func(name string, check func(*testing.T, harness)) {
 		t.Run(name, func(t *testing.T) {
-			homeSuite.Run(t, desktest.PublishedView(), func(b harness) {
+			homeSuite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
 				b.TapCard("Phiên họp thường kỳ tháng 11")
 				b.TapCard(i18n.T("desk.copy_this"))
-				b.Press(i18n.T("desk.create"))
-				b.Fake.View, b.Fake.Calls = desktest.DraftView(), nil
+				b.PressButton(i18n.T("desk.create"))
+				b.Fake.View, b.Fake.RecordedCalls = desktest.DraftMeetingView(), nil
 				b.UI.Refresh()
 				check(t, b)
 			})
@@ -71,8 +72,8 @@ func TestEditorOverAnotherEditor(t *testing.T) {
 	}
 	run("undo", func(t *testing.T, b harness) {
 		undone := 0
-		b.UI.editor.Meeting.RecordStep(meetingedit.Step{Undo: func() error { undone++; return nil }})
-		b.UI.rules.Open()
+		b.UI.topEditor.Meeting.RecordUndoStep(meetingedit.UndoStep{Undo: func() error { undone++; return nil }})
+		b.UI.rulesPages.Open()
 		if b.UI.Undo(); undone != 0 {
 			t.Fatal("the shortcut reached a covered editor")
 		}
@@ -83,77 +84,78 @@ func TestEditorOverAnotherEditor(t *testing.T) {
 	})
 	run("missing documents", func(t *testing.T, b harness) {
 		b.TapCard(i18n.N("desk.lacking", 3))
-		if depth, item := b.Host.Stack.Depth(), b.UI.editor.Meeting.Selected; depth != 2 || item != "i4" {
+		if depth, item := b.Host.Stack.Depth(), b.UI.topEditor.Meeting.SelectedItemID; depth != 2 || item != "i4" {
 			t.Errorf("%d pages with item %s selected, want 2 pages and item i4", depth, item)
 		}
 	})
 }
 
-// If nothing was copied, the form stays open. A partial copy is opened and shows the refusal.
-func TestRefusedCopy(t *testing.T) {
-	meetingSuite.Run(t, desktest.PublishedView(), func(b harness) {
+// If the server refuses the whole copy, the form stays open. If it copies only a part, the new meeting opens and shows
+// the error.
+func TestRefusedMeetingCopy(t *testing.T) {
+	meetingSuite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
 		b.TapCard(i18n.T("desk.copy_this"))
 		b.Fake.Err = device.NewError("too_many")
-		b.Press(i18n.T("desk.create"))
-		if b.UI.editor.Meeting.ID != "new" || b.UI.editor.Meeting.RefusalCode != "too_many" {
-			t.Errorf("editor of %s shows refusal %q", b.UI.editor.Meeting.ID, b.UI.editor.Meeting.RefusalCode)
+		b.PressButton(i18n.T("desk.create"))
+		if b.UI.topEditor.Meeting.ID != "new" || b.UI.topEditor.Meeting.RefusalCode != "too_many" {
+			t.Errorf("editor of %s shows refusal %q", b.UI.topEditor.Meeting.ID, b.UI.topEditor.Meeting.RefusalCode)
 		}
 	})
 }
 
 func TestRoomNameAutosaveAndUndo(t *testing.T) {
-	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
-		b.UI.room.OpenRoster()
-		b.Press(i18n.T("desk.name_room"))
-		b.Field(0).SetText("")
+	homeSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.roomAdminPages.OpenRoster()
+		b.PressButton(i18n.T("desk.name_room"))
+		b.TextFieldAt(0).SetText("")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.Field(0).SetText("Phòng họp B")
+		b.TextFieldAt(0).SetText("Phòng họp B")
 		b.UI.Close()
-		b.WantCalls("name room Phòng họp B")
+		b.AssertCalls("name room Phòng họp B")
 	})
-	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
+	homeSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		was := b.Fake.Roster.RoomName
-		b.UI.room.OpenRoster()
-		b.Press(i18n.T("desk.name_room"))
-		b.Field(0).SetText("Phòng họp B")
-		b.Press(i18n.T("common.done"))
+		b.UI.roomAdminPages.OpenRoster()
+		b.PressButton(i18n.T("desk.name_room"))
+		b.TextFieldAt(0).SetText("Phòng họp B")
+		b.PressButton(i18n.T("common.done"))
 		b.Fake.PendingCallbacks[0](nil)
 		b.UI.Undo()
 		b.Fake.PendingCallbacks[1](nil)
-		b.WantCalls("name room Phòng họp B", "name room "+was)
+		b.AssertCalls("name room Phòng họp B", "name room "+was)
 	})
 }
 
 func TestNewMeetingByKeyboard(t *testing.T) {
 	uitest.RequireDesktop(t)
-	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Press(i18n.T("desk.new_meeting"))
-		if b.Canvas.Focused() != b.Field(0).Focusable() {
+	homeSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.PressButton(i18n.T("desk.new_meeting"))
+		if b.Canvas.Focused() != b.TextFieldAt(0).Focusable() {
 			t.Fatal("the first field does not have the focus")
 		}
 		for i, text := range []string{"Giao ban tuần 49", "Giao ban", "Phòng họp B", "30-11-2026", "8h30", "", "11:00"} {
-			if b.Canvas.Focused() != b.Field(i).Focusable() {
+			if b.Canvas.Focused() != b.TextFieldAt(i).Focusable() {
 				t.Fatalf("Tab does not lead to field %d", i)
 			}
 			test.Type(b.Canvas.Focused(), text)
 			b.Canvas.(interface{ FocusNext() }).FocusNext()
 		}
-		b.Canvas.Focus(b.Field(0).Focusable())
+		b.Canvas.Focus(b.TextFieldAt(0).Focusable())
 		b.Canvas.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
-		b.WantCalls("create Giao ban tuần 49 08:30 - 11:00 · Thứ Hai, 30/11/2026", "open new")
-		if b.UI.editor == nil || b.Host.Stack.Depth() != 1 {
+		b.AssertCalls("create Giao ban tuần 49 08:30 - 11:00 · Thứ Hai, 30/11/2026", "open new")
+		if b.UI.topEditor == nil || b.Host.Stack.Depth() != 1 {
 			t.Errorf("the new meeting's editor is not open: %d pages", b.Host.Stack.Depth())
 		}
 	})
 }
 
 func TestResponseAfterCloseIsIgnored(t *testing.T) {
-	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Press(i18n.T("desk.roster"))
-		b.Press(i18n.T("desk.name_room"))
-		b.Field(0).SetText("Phòng họp B")
-		b.Press(i18n.T("common.done"))
-		b.WantCalls("name room Phòng họp B")
+	homeSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.PressButton(i18n.T("desk.roster"))
+		b.PressButton(i18n.T("desk.name_room"))
+		b.TextFieldAt(0).SetText("Phòng họp B")
+		b.PressButton(i18n.T("common.done"))
+		b.AssertCalls("name room Phòng họp B")
 		b.UI.Close()
 		b.Fake.PendingCallbacks[0](nil)
 		if b.Host.Stack.Depth() != 2 {
@@ -163,7 +165,7 @@ func TestResponseAfterCloseIsIgnored(t *testing.T) {
 }
 
 func TestOnlyOwnMeetingsAreListed(t *testing.T) {
-	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
+	homeSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		if b.ShowsText("Không phải thư ký ở đây") {
 			t.Error("a meeting is listed that this person does not prepare")
 		}
@@ -172,19 +174,19 @@ func TestOnlyOwnMeetingsAreListed(t *testing.T) {
 			t.Error("no way back to the list")
 		}
 		b.UI.DropFiles([]fyne.URI{storage.NewFileURI("/tmp/1.pdf")}) // no meeting is open any more
-		b.WantCalls("open n", "leave n")
+		b.AssertCalls("open n", "leave n")
 	})
 }
 
 func TestConnectionStateIsShown(t *testing.T) {
-	offline := desktest.DraftView()
+	offline := desktest.DraftMeetingView()
 	offline.Status.ConnState = session.Offline
 	meetingSuite.Run(t, offline, func(b harness) {
 		if !b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("no offline banner in the editor")
 		}
 	})
-	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
+	homeSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		if b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("offline banner while connected")
 		}
@@ -194,7 +196,7 @@ func TestConnectionStateIsShown(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("no offline banner on the meeting list")
 		}
-		b.Press(i18n.T("desk.roster"))
+		b.PressButton(i18n.T("desk.roster"))
 		if !b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("no offline banner on the roster")
 		}
@@ -214,9 +216,9 @@ func showRecoverySheetAlert(b harness) {
 }
 
 func TestHomeOpensRoomPages(t *testing.T) {
-	homeSuite.Run(t, desktest.DraftView(), func(b harness) {
+	homeSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		for button, text := range map[string]string{"desk.roster": "desk.by_name", "lists.title": "lists.help", "rules.title": "rules.help"} {
-			b.Press(i18n.T(button))
+			b.PressButton(i18n.T(button))
 			if !b.ShowsText(i18n.T(text)) || !b.UI.Back() {
 				t.Errorf("%s does not open its page", button)
 			}
@@ -225,16 +227,16 @@ func TestHomeOpensRoomPages(t *testing.T) {
 }
 
 // The shortcuts and dropped files reach the editor. The shortcuts are ignored while a form covers it.
-func TestShortcutsAndDropsReachEditor(t *testing.T) {
-	meetingSuite.Run(t, desktest.DraftView(), func(b harness) {
+func TestShortcutsAndDroppedFilesReachEditor(t *testing.T) {
+	meetingSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapIconButton(i18n.T("desk.down"))
-		b.Press(i18n.T("desk.add_item"))
+		b.PressButton(i18n.T("desk.add_item"))
 		b.UI.Undo()
-		b.WantCalls(`move i1 before "i3"`)
+		b.AssertCalls(`move i1 before "i3"`)
 		b.UI.Back()
 		b.UI.Undo()
 		b.UI.Redo()
 		b.UI.DropFiles([]fyne.URI{storage.NewFileURI("/tmp/a.pdf")})
-		b.WantCalls(`move i1 before "i3"`, `move i1 before "i2"`, `move i1 before "i3"`, "attach a.pdf to i1")
+		b.AssertCalls(`move i1 before "i3"`, `move i1 before "i2"`, `move i1 before "i3"`, "attach a.pdf to i1")
 	})
 }

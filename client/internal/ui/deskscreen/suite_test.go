@@ -24,7 +24,7 @@ func newSuite(meetingID string) desktest.Suite[*Screen] {
 				Documents:    documents.Services{MeetingAdmin: f, Reader: f, RoomAdmin: f},
 				Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
 				Invitations:  invitations.Services{Agenda: f, RollCall: f, RoomAdmin: f}}},
-			meetingID, desktest.TwoFiles, Callbacks{})
+			meetingID, desktest.DialogWithTwoFiles, Callbacks{})
 		return s, s.host
 	}
 }

@@ -16,24 +16,25 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Section is content that one area contributes to a screen of another.
+// Section is content that one screen package supplies for a screen of another package.
 type Section struct {
-	// Model is the data that the section shows. The host includes it in its own model.
+	// Model is the data that the section shows. The enclosing screen includes it in its own model.
 	Model any
 	// Draw builds the objects, which may be none.
 	Draw func() []fyne.CanvasObject
 }
 
-// FloorControls are the user's controls for requesting the floor in one meeting.
+// FloorControls are the controls with which the user asks to speak in one meeting.
 type FloorControls interface {
 	// Model loads and returns the visible state. The other methods use what it last loaded.
 	Model() any
-	// HasButton reports whether the user is in the queue or may request the floor.
-	HasButton() bool
-	// Button and ToolbarButton request the floor or show the queue position. They are nil if no request is possible.
+	// HasRequestToSpeakButton reports whether the user is in the speaker queue or may ask to speak.
+	HasRequestToSpeakButton() bool
+	// Button and ToolbarButton return a button that asks to speak or shows the user's queue position. They return nil
+	// if the user cannot ask.
 	Button() fyne.CanvasObject
 	ToolbarButton() *widget.IconButton
-	// Banner shows that the user has the floor. It is nil otherwise.
+	// Banner returns a banner that says it is the user's turn to speak, or nil at other times.
 	Banner() fyne.CanvasObject
 }
 

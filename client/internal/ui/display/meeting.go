@@ -14,9 +14,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// QuantizeProgress rounds download progress to quarters, because redrawing for every page would cost more than loading
-// the page.
-func QuantizeProgress(docs []agenda.DocumentRow) []agenda.DocumentRow {
+// RoundDownloadProgress rounds download progress to quarters, because redrawing for every page would cost more than
+// loading the page.
+func RoundDownloadProgress(docs []agenda.DocumentRow) []agenda.DocumentRow {
 	out := make([]agenda.DocumentRow, len(docs))
 	copy(out, docs)
 	for i := range out {
@@ -46,9 +46,9 @@ func ConnectionChip(status agenda.Status) fyne.CanvasObject {
 	return nil
 }
 
-// ProgressChips returns a chip if the document has a newer version than the one read or, with markUnopened set, if it
-// was never opened.
-func ProgressChips(d agenda.DocumentRow, markUnopened bool) []*widget.Chip {
+// ReadingStatusChips returns a chip if the document has a newer version than the one read or, with markUnopened set,
+// if it was never opened.
+func ReadingStatusChips(d agenda.DocumentRow, markUnopened bool) []*widget.Chip {
 	switch {
 	case d.HasUnreadVersion():
 		return []*widget.Chip{widget.NewChip(i18n.T("toread.version"), widget.ChipNotice).WithIcon(icons.RefreshCw)}
@@ -58,8 +58,8 @@ func ProgressChips(d agenda.DocumentRow, markUnopened bool) []*widget.Chip {
 	return nil
 }
 
-// ReplyLabel returns the label and icon of a reply to an invitation.
-func ReplyLabel(r meeting.RSVPReply) (label string, icon icons.Name) {
+// InvitationReplyLabel returns the label and icon of a reply to an invitation.
+func InvitationReplyLabel(r meeting.RSVPReply) (label string, icon icons.Name) {
 	switch r {
 	case meeting.Coming:
 		return i18n.T("answer.coming"), icons.Check
@@ -81,7 +81,7 @@ func SeatState(s rollcall.SeatRow) chart.SeatState {
 	case s.Presence == attendance.Present:
 		return chart.SeatPresent
 	case s.Presence == "":
-		return chart.SeatExpected
+		return chart.SeatAwaitingOccupant
 	}
 	return chart.SeatAbsent
 }

@@ -14,13 +14,13 @@ func FormatSchedule(starts, ends time.Time) string {
 	}
 	starts, ends = starts.Local(), ends.Local()
 	if ends.IsZero() || starts.Format(time.DateOnly) != ends.Format(time.DateOnly) {
-		return JoinWithDots(i18n.Date(starts), i18n.Clock(starts))
+		return JoinWithDots(i18n.FormatDate(starts), i18n.FormatTimeOfDay(starts))
 	}
-	return i18n.T("meetings.when", i18n.Date(starts), i18n.Clock(starts), i18n.Clock(ends))
+	return i18n.T("meetings.when", i18n.FormatDate(starts), i18n.FormatTimeOfDay(starts), i18n.FormatTimeOfDay(ends))
 }
 
-// PreviewText truncates text to maxPreviewRunes, ending with an ellipsis.
-func PreviewText(text string) string {
+// TruncateForPreview truncates text to maxPreviewRunes, ending with an ellipsis.
+func TruncateForPreview(text string) string {
 	if r := []rune(text); len(r) > maxPreviewRunes {
 		return string(r[:maxPreviewRunes-1]) + "…"
 	}
@@ -29,7 +29,7 @@ func PreviewText(text string) string {
 
 // FormatDateTime formats a time and its date in the local zone.
 func FormatDateTime(t time.Time) string {
-	return i18n.Clock(t.Local()) + ", " + i18n.ShortDate(t.Local())
+	return i18n.FormatTimeOfDay(t.Local()) + ", " + i18n.FormatShortDate(t.Local())
 }
 
 // maxPreviewRunes limits the length of a vote question or conclusion on the agenda. The detail screen shows the full
@@ -82,5 +82,5 @@ func FormatDueDate(dueDate string) string {
 	if err != nil {
 		return dueDate
 	}
-	return i18n.Date(day)
+	return i18n.FormatDate(day)
 }

@@ -15,8 +15,8 @@ import (
 // uploadProgressSteps is the number of steps in which upload progress is shown.
 const uploadProgressSteps = 5
 
-// QuantizeUpload rounds upload progress to steps, so that the screen is not redrawn for every byte.
-func QuantizeUpload(u *admin.Upload) {
+// RoundUploadProgress rounds upload progress to steps, so that the screen is not redrawn for every byte.
+func RoundUploadProgress(u *admin.Upload) {
 	u.SentBytes = (int64(completedUploadSteps(*u))*max(u.TotalBytes, 0) + uploadProgressSteps - 1) / uploadProgressSteps
 }
 

@@ -28,38 +28,39 @@ type Service interface {
 const (
 	// hitsPageSize is how many hits are listed initially, and how many the "show more" button adds.
 	hitsPageSize = 40
-	// maxScansListed limits how many scanned documents without text are named.
-	maxScansListed = 6
+	// maxListedScannedDocuments limits the list of scanned documents that could not be searched because they have no
+	// text.
+	maxListedScannedDocuments = 6
 )
 
 // Finder searches the documents of a meeting and lists the hits. The reader shows it as a panel and the agenda
 // as a screen; both share the same search.
 type Finder struct {
-	Field        *input.TextField
-	AllDocuments bool              // search all documents even if there is a current one
-	MaxListed    int               // number of hits listed
-	CurrentHit   int               // index of the current hit, or -1
-	View         reader.SearchView // the results that Model last loaded
+	QueryField         *input.TextField
+	SearchAllDocuments bool              // search all documents even if there is a current one
+	MaxListedHits      int               // number of hits listed
+	CurrentHitIndex    int               // index of the current hit, or -1
+	View               reader.SearchView // the results that Model last loaded
 
-	shell       *shell.Shell
-	service     Service
-	meetingID   string
-	currentHash func() string
-	openHit     func(index int, hit reader.SearchHit)
-	timer       *time.Timer
+	shell               *shell.Shell
+	service             Service
+	meetingID           string
+	currentDocumentHash func() string
+	openHit             func(index int, hit reader.SearchHit)
+	debounceTimer       *time.Timer
 }
 
 // New returns a Finder for a meeting, continuing its last search. hash returns the hash of the current document,
 // or "" if there is none. open shows a hit and receives its index among all hits.
 func New(s *shell.Shell, service Service, meetingID string, hash func() string, open func(int, reader.SearchHit)) *Finder {
-	f := &Finder{shell: s, service: service, meetingID: meetingID, currentHash: hash, openHit: open, MaxListed: hitsPageSize, CurrentHit: -1}
-	f.Field = input.NewTextField("", i18n.T("search.hint"))
+	f := &Finder{shell: s, service: service, meetingID: meetingID, currentDocumentHash: hash, openHit: open, MaxListedHits: hitsPageSize, CurrentHitIndex: -1}
+	f.QueryField = input.NewTextField("", i18n.T("search.hint"))
 	f.Model()
-	f.AllDocuments = f.View.Scope.Hash == ""
-	f.Field.SetText(f.View.Phrase)
-	f.Field.OnChanged = func(string) { f.debounceSearch() }
-	f.Field.OnSubmitted = func(string) { f.Search() }
-	f.Field.OnCancelled = func() {
+	f.SearchAllDocuments = f.View.Scope.Hash == ""
+	f.QueryField.SetText(f.View.Phrase)
+	f.QueryField.OnChanged = func(string) { f.debounceSearch() }
+	f.QueryField.OnSubmitted = func(string) { f.Search() }
+	f.QueryField.OnCancelled = func() {
 		s.Window.Canvas().Unfocus()
 		s.GoBack()
 	}
@@ -69,84 +70,84 @@ func New(s *shell.Shell, service Service, meetingID string, hash func() string, 
 // Model loads and returns the results so far.
 func (f *Finder) Model() reader.SearchView {
 	f.View = f.service.SearchResults(f.meetingID)
-	if f.CurrentHit >= f.View.HitCount {
-		f.CurrentHit = -1
+	if f.CurrentHitIndex >= f.View.HitCount {
+		f.CurrentHitIndex = -1
 	}
 	return f.View
 }
 
 // Close cancels a search that is waiting for typing to pause.
 func (f *Finder) Close() {
-	if f.timer != nil {
-		f.timer.Stop()
+	if f.debounceTimer != nil {
+		f.debounceTimer.Stop()
 	}
 }
 
 // debounceSearch runs the search once typing has paused.
 func (f *Finder) debounceSearch() {
 	f.Close()
-	f.timer = time.AfterFunc(display.SearchDebounce, func() { mainthread.Do(f.Search) })
+	f.debounceTimer = time.AfterFunc(display.SearchDebounce, func() { mainthread.Do(f.Search) })
 }
 
 func (f *Finder) scope() reader.SearchScope {
-	if f.AllDocuments {
+	if f.SearchAllDocuments {
 		return reader.SearchScope{}
 	}
-	return reader.SearchScope{Hash: f.currentHash()}
+	return reader.SearchScope{Hash: f.currentDocumentHash()}
 }
 
 // Search runs the search unless the query and scope are unchanged and the last search succeeded.
 func (f *Finder) Search() {
 	f.Close()
 	in := f.scope()
-	if f.Field.Text() == f.View.Phrase && in == f.View.Scope && f.View.ErrorCode == "" {
+	if f.QueryField.Text() == f.View.Phrase && in == f.View.Scope && f.View.ErrorCode == "" {
 		return
 	}
-	f.MaxListed, f.CurrentHit = hitsPageSize, -1
-	if f.service.Search(f.meetingID, in, f.Field.Text()) != nil {
-		f.Field.SetError(i18n.T("search.invalid"))
+	f.MaxListedHits, f.CurrentHitIndex = hitsPageSize, -1
+	if f.service.Search(f.meetingID, in, f.QueryField.Text()) != nil {
+		f.QueryField.SetError(i18n.T("search.invalid"))
 	}
 	f.shell.Update()
 }
 
 // Reset clears the search.
 func (f *Finder) Reset() {
-	f.Field.SetText("")
+	f.QueryField.SetText("")
 	f.Close()
-	f.CurrentHit = -1
+	f.CurrentHitIndex = -1
 	_ = f.service.Search(f.meetingID, reader.SearchScope{}, "") // ending a search cannot fail
 	f.shell.Update()
 }
 
 // Focus moves the keyboard focus to the search field.
-func (f *Finder) Focus() { f.shell.Window.Canvas().Focus(f.Field.Focusable()) }
+func (f *Finder) Focus() { f.shell.Window.Canvas().Focus(f.QueryField.Focusable()) }
 
-// StepToHit moves to the next or previous hit, wrapping around.
-func (f *Finder) StepToHit(delta int) {
+// GoToAdjacentHit moves to the next or previous hit, wrapping around.
+func (f *Finder) GoToAdjacentHit(delta int) {
 	hits := f.View.Hits()
 	if len(hits) == 0 {
 		return
 	}
 	n := len(hits)
-	if f.CurrentHit < 0 && delta < 0 {
-		f.CurrentHit = 0
+	if f.CurrentHitIndex < 0 && delta < 0 {
+		f.CurrentHitIndex = 0
 	}
-	f.selectHit(((f.CurrentHit+delta)%n+n)%n, hits)
+	f.selectHit(((f.CurrentHitIndex+delta)%n+n)%n, hits)
 }
 
 func (f *Finder) selectHit(index int, hits []reader.SearchHit) {
-	f.CurrentHit = index
+	f.CurrentHitIndex = index
 	f.shell.Window.Canvas().Unfocus() // keys now go to the page
 	f.openHit(index, hits[index])
 }
 
 // Draw returns the search field, the scope choice and the results.
 func (f *Finder) Draw() []fyne.CanvasObject {
-	out := []fyne.CanvasObject{f.Field}
-	if f.currentHash() != "" {
-		at := map[bool]int{false: 0, true: 1}[f.AllDocuments]
+	out := []fyne.CanvasObject{f.QueryField}
+	if f.currentDocumentHash() != "" {
+		at := map[bool]int{false: 0, true: 1}[f.SearchAllDocuments]
 		out = append(out, input.NewChoice([]string{i18n.T("search.here"), i18n.T("search.all")}, at, func(i int) {
-			f.AllDocuments = i == 1
+			f.SearchAllDocuments = i == 1
 			f.Search()
 		}))
 	}
@@ -162,25 +163,25 @@ func (f *Finder) Results() []fyne.CanvasObject {
 	out := f.statusMessages()
 	hits, index := v.Hits(), 0
 	for _, g := range v.Groups {
-		if index >= f.MaxListed {
+		if index >= f.MaxListedHits {
 			break
 		}
 		out = append(out, widget.Inset(0, 4, widget.Column(2, widget.NewText(display.JoinWithDots(i18n.T("agenda.item", g.ItemNumber), g.Title), widget.StyleStrong),
 			widget.NewText(i18n.N("search.hits", len(g.Hits)), widget.StyleSecondary))))
 		var rows []fyne.CanvasObject
 		for _, h := range g.Hits {
-			if index >= f.MaxListed {
+			if index >= f.MaxListedHits {
 				break
 			}
 			n := index
 			index++
-			rows = append(rows, widget.NewExcerpt(strconv.Itoa(h.Position.Place.Page), h.Before, h.Match, h.After, n == f.CurrentHit, func() { f.selectHit(n, hits) }))
+			rows = append(rows, widget.NewExcerpt(strconv.Itoa(h.Position.Place.Page), h.Before, h.Match, h.After, n == f.CurrentHitIndex, func() { f.selectHit(n, hits) }))
 		}
 		out = append(out, widget.Column(0, rows...))
 	}
 	if index < v.HitCount {
 		out = append(out, widget.NewButton(i18n.T("search.more", v.HitCount-index), widget.Outlined, func() {
-			f.MaxListed += hitsPageSize
+			f.MaxListedHits += hitsPageSize
 			f.shell.Redraw()
 		}))
 	}
@@ -221,7 +222,7 @@ func (f *Finder) statusMessages() []fyne.CanvasObject {
 		say(i18n.N("search.unread", v.UnindexedPages))
 	}
 	for i, s := range v.Unsearchable {
-		if i == maxScansListed {
+		if i == maxListedScannedDocuments {
 			say(i18n.N("search.more_scans", len(v.Unsearchable)-i))
 			break
 		}
@@ -229,7 +230,7 @@ func (f *Finder) statusMessages() []fyne.CanvasObject {
 		if !s.FullyScanned {
 			text = i18n.N("search.scanned_pages", s.ScannedPages, s.Title)
 		}
-		out = append(out, widget.Row(8, 1, widget.NewIcon(icons.ScanText, theme.Notice, 24), widget.NewText(text, widget.StyleSecondary)))
+		out = append(out, widget.Row(8, 1, widget.NewIcon(icons.ScanText, theme.NoticeColor, 24), widget.NewText(text, widget.StyleSecondary)))
 	}
 	return out
 }
@@ -239,8 +240,8 @@ func (f *Finder) NavigationBar(narrow bool) fyne.CanvasObject {
 	if f.View.HitCount == 0 {
 		return nil
 	}
-	text := i18n.T("search.at", f.CurrentHit+1, f.View.HitCount)
-	if f.CurrentHit < 0 {
+	text := i18n.T("search.at", f.CurrentHitIndex+1, f.View.HitCount)
+	if f.CurrentHitIndex < 0 {
 		text = i18n.N("search.hits", f.View.HitCount)
 	}
 	if !narrow {
@@ -253,7 +254,7 @@ func (f *Finder) NavigationBar(narrow bool) fyne.CanvasObject {
 		return i18n.T(key)
 	}
 	return widget.Row(4, 1,
-		widget.NewIconButton(icons.ArrowUp, word("search.previous"), func() { f.StepToHit(-1) }).WithLabelBeside(), widget.NewText(text, widget.StyleStrong.Centered()),
-		widget.NewIconButton(icons.ArrowDown, word("search.next"), func() { f.StepToHit(1) }).WithLabelBeside(),
+		widget.NewIconButton(icons.ArrowUp, word("search.previous"), func() { f.GoToAdjacentHit(-1) }).WithLabelBeside(), widget.NewText(text, widget.StyleStrong.Centered()),
+		widget.NewIconButton(icons.ArrowDown, word("search.next"), func() { f.GoToAdjacentHit(1) }).WithLabelBeside(),
 		widget.NewIconButton(icons.X, word("search.end"), f.Reset).WithLabelBeside())
 }

@@ -21,77 +21,77 @@ type FileBrowser interface {
 	// default.
 	Roots() []Folder
 	// List returns the contents of a folder. It may block and may be called on any goroutine.
-	List(folder string) (Listing, error)
+	List(folder string) (FolderListing, error)
 }
 
 // Folder is a directory with its display name.
 type Folder struct{ Name, Path string }
 
-// Listing holds the subfolders and supported files of a folder, each sorted by name. Parent is "" for a root folder.
-// Truncated is set if the folder has more entries than are listed.
-type Listing struct {
+// FolderListing holds the subfolders and supported files of a folder, each sorted by name. Parent is "" for a root
+// folder. Truncated is set if the folder has more entries than are listed.
+type FolderListing struct {
 	Path, Parent string
 	Folders      []Folder
 	Files        []FileEntry
 	Truncated    bool
 }
 
-// FileEntry is a supported file in a Listing.
+// FileEntry is a supported file in a FolderListing.
 type FileEntry struct {
 	File     admin.File
 	Modified time.Time // time of the last change
 }
 
-// browsePage is the built-in file chooser.
-type browsePage struct {
+// fileBrowserPage is the built-in file chooser.
+type fileBrowserPage struct {
 	picker      *Picker
 	source      FileBrowser
 	multiSelect bool
 	selectAll   bool // select all files when a folder is opened
 	onChosen    func([]admin.File)
 
-	listing    Listing
-	loading    bool
-	loadFailed bool
-	selected   map[int]bool // by index in listing.Files
-	openSeq    int          // incremented for each folder opened
-	list       *sortable.List
-	addButton  *widget.Button
+	listing             FolderListing
+	loading             bool
+	loadFailed          bool
+	selectedFileIndexes map[int]bool // by index in listing.Files
+	folderRequestSeq    int          // incremented for each folder opened
+	list                *sortable.List
+	addButton           *widget.Button
 }
 
-func (fp *Picker) browse(x *browsePage) {
+func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
 	x.picker = fp
 	x.list = sortable.NewList(fp.host.Lifecycle, nil)
 	x.list.OnTap = x.onTap
-	x.addButton = widget.NewButton(i18n.T("desk.add_documents"), widget.Filled, x.confirm).WithIcon(icons.Check)
+	x.addButton = widget.NewButton(i18n.T("desk.add_documents"), widget.Filled, x.confirmSelection).WithIcon(icons.Check)
 	folder := fp.LastFolder
 	if places := x.source.Roots(); folder == "" && len(places) > 0 {
 		folder = places[0].Path
 	}
 	x.loading = true
 	fp.host.Push(func() (any, bool) {
-		return []any{x.openSeq, x.loading, x.loadFailed, pane.CurrentDisplaySettings()}, true
+		return []any{x.folderRequestSeq, x.loading, x.loadFailed, pane.CurrentDisplaySettings()}, true
 	}, x.build)
-	x.open(folder)
+	x.openFolder(folder)
 }
 
-// open lists a folder in the background. Taps on the old listing are ignored until it is done.
-func (x *browsePage) open(folder string) {
+// openFolder lists a folder in the background. Taps on the old listing are ignored until it is done.
+func (x *fileBrowserPage) openFolder(folder string) {
 	x.loading, x.loadFailed = true, false
-	x.openSeq++
-	seq := x.openSeq
+	x.folderRequestSeq++
+	seq := x.folderRequestSeq
 	go func() {
 		l, err := x.source.List(folder)
 		x.picker.host.Lifecycle.Post(func() {
-			if x.openSeq != seq {
+			if x.folderRequestSeq != seq {
 				return // another folder was opened meanwhile
 			}
 			x.loading, x.loadFailed = false, err != nil
 			if err == nil {
-				x.listing, x.selected = l, map[int]bool{}
+				x.listing, x.selectedFileIndexes = l, map[int]bool{}
 				x.picker.LastFolder = l.Path
 				for n := range l.Files {
-					x.selected[n] = x.selectAll
+					x.selectedFileIndexes[n] = x.selectAll
 				}
 			}
 			x.refresh()
@@ -103,10 +103,10 @@ func (x *browsePage) open(folder string) {
 	}()
 }
 
-func (x *browsePage) build() fyne.CanvasObject {
+func (x *fileBrowserPage) build() fyne.CanvasObject {
 	var places []fyne.CanvasObject
 	for _, p := range x.source.Roots() {
-		places = append(places, widget.NewButton(p.Name, widget.Outlined, func() { x.open(p.Path) }).WithIcon(icons.FolderOpen))
+		places = append(places, widget.NewButton(p.Name, widget.Outlined, func() { x.openFolder(p.Path) }).WithIcon(icons.FolderOpen))
 	}
 	objects := []fyne.CanvasObject{widget.Flow(8, places...)}
 	switch {
@@ -127,13 +127,13 @@ func (x *browsePage) build() fyne.CanvasObject {
 	fp := x.picker
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.cancel"), widget.Outlined, fp.host.Back)}
 	if x.multiSelect {
-		buttons = append(buttons, widget.NewButton(i18n.T("files.all"), widget.Outlined, x.toggleAll), x.addButton)
+		buttons = append(buttons, widget.NewButton(i18n.T("files.all"), widget.Outlined, x.toggleSelectAll), x.addButton)
 	}
 	return pane.FormLayout(i18n.T("files.choose"), fp.host.Back, widget.Flow(theme.Gap, buttons...), objects...)
 }
 
 // refresh updates the rows and the add button.
-func (x *browsePage) refresh() {
+func (x *fileBrowserPage) refresh() {
 	var rows []sortable.Row
 	row := func(id string, card widget.CardData) {
 		card.Compact = true
@@ -146,8 +146,8 @@ func (x *browsePage) refresh() {
 		row("d"+strconv.Itoa(n), widget.CardData{Badge: widget.Badge{Icon: icons.FolderOpen}, Title: p.Name, ShowChevron: true})
 	}
 	for n, f := range x.listing.Files {
-		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: i18n.JoinDots(i18n.Bytes(f.File.Size), i18n.ShortDate(f.Modified)), Selected: x.selected[n]}
-		if x.selected[n] {
+		card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: f.File.Name, Subtitle: i18n.JoinWithDots(i18n.FormatFileSize(f.File.Size), i18n.FormatShortDate(f.Modified)), Selected: x.selectedFileIndexes[n]}
+		if x.selectedFileIndexes[n] {
 			card.Badge = widget.Badge{Done: true}
 		}
 		row("f"+strconv.Itoa(n), card)
@@ -158,45 +158,45 @@ func (x *browsePage) refresh() {
 	x.addButton.SetEnabled(count > 0)
 }
 
-func (x *browsePage) onTap(id string) {
+func (x *fileBrowserPage) onTap(id string) {
 	n, err := strconv.Atoi(id[1:])
 	switch {
 	case x.loading:
 	case id == "up":
-		x.open(x.listing.Parent)
+		x.openFolder(x.listing.Parent)
 	case err != nil:
 	case id[0] == 'd' && n < len(x.listing.Folders):
-		x.open(x.listing.Folders[n].Path)
+		x.openFolder(x.listing.Folders[n].Path)
 	case id[0] == 'f' && n < len(x.listing.Files):
-		x.selected[n] = !x.selected[n]
+		x.selectedFileIndexes[n] = !x.selectedFileIndexes[n]
 		if !x.multiSelect {
-			x.confirm()
+			x.confirmSelection()
 			return
 		}
 		x.refresh()
 	}
 }
 
-// toggleAll selects all files of the folder, or none if all are already selected.
-func (x *browsePage) toggleAll() {
+// toggleSelectAll selects all files of the folder, or none if all are already selected.
+func (x *fileBrowserPage) toggleSelectAll() {
 	on := len(x.selectedFiles()) < len(x.listing.Files)
 	for n := range x.listing.Files {
-		x.selected[n] = on
+		x.selectedFileIndexes[n] = on
 	}
 	x.refresh()
 }
 
-func (x *browsePage) selectedFiles() []admin.File {
+func (x *fileBrowserPage) selectedFiles() []admin.File {
 	var out []admin.File
 	for n, f := range x.listing.Files {
-		if x.selected[n] {
+		if x.selectedFileIndexes[n] {
 			out = append(out, f.File)
 		}
 	}
 	return out
 }
 
-func (x *browsePage) confirm() {
+func (x *fileBrowserPage) confirmSelection() {
 	files := x.selectedFiles()
 	x.picker.host.Back()
 	x.onChosen(files)

@@ -12,11 +12,11 @@ import (
 func TestScreenshots(t *testing.T) {
 	suite := desktest.Suite[*filepicker.Picker](func(f *desktest.Fake) (*filepicker.Picker, *pane.Host) {
 		host := desktest.NewHost(f)
-		return filepicker.New(host, desktest.FilesWithBrowser{}), host
+		return filepicker.New(host, desktest.FakeFileDialogWithBrowser{}), host
 	})
 	show := func(b desktest.Harness[*filepicker.Picker]) {
 		b.UI.ShowFolder("/tai/lieu", map[int]bool{0: true, 2: true})
 	}
-	suite.Screenshot(t, "browse", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, show)
-	suite.Screenshot(t, "browse-phone-en", desktest.DraftFake, desktest.Phone, i18n.English, desktest.Light, show)
+	suite.Screenshot(t, "browse", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, show)
+	suite.Screenshot(t, "browse-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, show)
 }

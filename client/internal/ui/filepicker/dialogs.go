@@ -33,8 +33,8 @@ func (d Dialogs) PickFolder(onChosen func([]admin.File)) {
 		}
 		var files []admin.File
 		for _, u := range uris {
-			if IsSupported(u.Name()) {
-				files = append(files, FromURI(u))
+			if IsSupportedFileType(u.Name()) {
+				files = append(files, FileFromURI(u))
 			}
 		}
 		onChosen(files)
@@ -43,7 +43,7 @@ func (d Dialogs) PickFolder(onChosen func([]admin.File)) {
 	open.Show()
 }
 
-// FromURI returns the file that a URI refers to. Its size is -1 if unknown.
-func FromURI(u fyne.URI) admin.File {
+// FileFromURI returns the file that a URI refers to. Its size is -1 if unknown.
+func FileFromURI(u fyne.URI) admin.File {
 	return admin.File{Name: u.Name(), Size: fileSize(u), Open: func() (io.ReadCloser, error) { return storage.Reader(u) }}
 }

@@ -20,7 +20,7 @@ func (d Dialogs) Pick(onChosen func([]admin.File)) {
 		}
 		uri := r.URI()
 		_ = r.Close() // the file is reopened for each upload attempt
-		onChosen([]admin.File{FromURI(uri)})
+		onChosen([]admin.File{FileFromURI(uri)})
 	}, d.Window)
 	open.SetFilter(supportedFileFilter{})
 	open.Resize(d.Window.Canvas().Size())
@@ -30,7 +30,7 @@ func (d Dialogs) Pick(onChosen func([]admin.File)) {
 // supportedFileFilter limits the file dialog to supported files.
 type supportedFileFilter struct{}
 
-func (supportedFileFilter) Matches(u fyne.URI) bool { return IsSupported(u.Name()) }
+func (supportedFileFilter) Matches(u fyne.URI) bool { return IsSupportedFileType(u.Name()) }
 
 // fileSize returns the size of a local file in bytes, or -1 if u is not a local file.
 func fileSize(u fyne.URI) int64 {

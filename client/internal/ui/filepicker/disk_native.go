@@ -18,8 +18,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// maxListEntries limits the number of entries listed for a folder.
-const maxListEntries = 5000
+// maxFolderEntries limits the number of entries listed for a folder.
+const maxFolderEntries = 5000
 
 // Browser implements Files. Desktops use the built-in file chooser; on mobile devices it returns nil.
 func (Dialogs) Browser() FileBrowser {
@@ -77,8 +77,8 @@ func driveMountPoints(user string) []string {
 	return out
 }
 
-func (d diskBrowser) List(folder string) (Listing, error) {
-	l := Listing{Path: folder}
+func (d diskBrowser) List(folder string) (FolderListing, error) {
+	l := FolderListing{Path: folder}
 	if parent := filepath.Dir(folder); parent != folder {
 		l.Parent = parent
 	}
@@ -87,7 +87,7 @@ func (d diskBrowser) List(folder string) (Listing, error) {
 		return l, err
 	}
 	for _, e := range entries {
-		if len(l.Folders)+len(l.Files) >= maxListEntries {
+		if len(l.Folders)+len(l.Files) >= maxFolderEntries {
 			l.Truncated = true
 			break
 		}
@@ -97,7 +97,7 @@ func (d diskBrowser) List(folder string) (Listing, error) {
 		case err != nil || strings.HasPrefix(e.Name(), "."):
 		case info.IsDir():
 			l.Folders = append(l.Folders, Folder{e.Name(), path})
-		case info.Mode().IsRegular() && IsSupported(e.Name()):
+		case info.Mode().IsRegular() && IsSupportedFileType(e.Name()):
 			l.Files = append(l.Files, FileEntry{admin.File{Name: e.Name(), Size: info.Size(), Open: func() (io.ReadCloser, error) { return os.Open(path) }}, info.ModTime()})
 		}
 	}

@@ -8,7 +8,7 @@ import (
 
 // ShowFolder shows the built-in chooser with the given files of a folder selected, without listing it in the background.
 func (fp *Picker) ShowFolder(folder string, selected map[int]bool) {
-	x := &browsePage{picker: fp, source: fp.Files.Browser(), multiSelect: true, selected: selected}
+	x := &fileBrowserPage{picker: fp, source: fp.Files.Browser(), multiSelect: true, selectedFileIndexes: selected}
 	x.list = sortable.NewList(fp.host.Lifecycle, nil)
 	x.addButton = widget.NewButton("", widget.Filled, nil).WithIcon(icons.Check)
 	x.listing, _ = x.source.List(folder)

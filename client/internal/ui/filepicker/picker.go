@@ -25,14 +25,16 @@ type Picker struct {
 // New creates a picker that opens its pages on host.
 func New(host *pane.Host, files Files) *Picker { return &Picker{Files: files, host: host} }
 
-// CanDrop reports whether files can be dropped on the window.
-func CanDrop() bool { return !fyne.CurrentDevice().IsMobile() && !fyne.CurrentDevice().IsBrowser() }
+// SupportsFileDrop reports whether files can be dropped on the window.
+func SupportsFileDrop() bool {
+	return !fyne.CurrentDevice().IsMobile() && !fyne.CurrentDevice().IsBrowser()
+}
 
 // PickFiles lets the user choose files. onChosen is called with the selection, which may be empty, unless the user
 // leaves the page.
 func (fp *Picker) PickFiles(multiple bool, onChosen func([]admin.File)) {
 	if b := fp.Files.Browser(); b != nil {
-		fp.browse(&browsePage{source: b, multiSelect: multiple, onChosen: onChosen})
+		fp.openFileBrowser(&fileBrowserPage{source: b, multiSelect: multiple, onChosen: onChosen})
 		return
 	}
 	fp.Files.Pick(onChosen)
@@ -41,7 +43,7 @@ func (fp *Picker) PickFiles(multiple bool, onChosen func([]admin.File)) {
 // PickFolder is like PickFiles, but selects all files of a folder.
 func (fp *Picker) PickFolder(onChosen func([]admin.File)) {
 	if b := fp.Files.Browser(); b != nil {
-		fp.browse(&browsePage{source: b, multiSelect: true, selectAll: true, onChosen: onChosen})
+		fp.openFileBrowser(&fileBrowserPage{source: b, multiSelect: true, selectAll: true, onChosen: onChosen})
 		return
 	}
 	fp.Files.PickFolder(onChosen)
@@ -51,8 +53,8 @@ func (fp *Picker) PickFolder(onChosen func([]admin.File)) {
 // how many files were left out.
 const MaxFiles = 1000
 
-// IsSupported reports whether name is a PDF, a file that the server can convert to PDF, or a ZIP archive.
-func IsSupported(name string) bool {
+// IsSupportedFileType reports whether name is a PDF, a file that the server can convert to PDF, or a ZIP archive.
+func IsSupportedFileType(name string) bool {
 	return admin.IsZip(name) || strings.EqualFold(filepath.Ext(name), ".pdf") || admin.IsConvertible(name)
 }
 
@@ -76,7 +78,7 @@ func (fp *Picker) UnpackArchives(files []admin.File, rejected []string, done fun
 				problem = f.Name + ": " + i18n.ErrorMessage(err)
 			}
 			for _, one := range inside {
-				if IsSupported(one.Name) && !admin.IsZip(one.Name) {
+				if IsSupportedFileType(one.Name) && !admin.IsZip(one.Name) {
 					out = append(out, one)
 				} else {
 					rejected = append(rejected, one.Name)

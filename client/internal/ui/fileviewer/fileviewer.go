@@ -27,12 +27,11 @@ type fileViewer struct {
 	err      error
 }
 
-// Open shows a file under the given name. load is called on every update until it returns a document or a refusal
-// code.
+// Open shows a file under the given name. load is called on every update until it returns a document or an error.
 func Open(s *shell.Shell, name string, load func() (display.Document, error)) {
 	v := &fileViewer{shell: s, fileName: name, load: load, scroll: pane.NewScroll(), pageView: pageview.NewPageView()}
 	v.pageView.SetColorMode(s.Preferences().Paper)
-	v.pageView.OnTurn = v.turnTo
+	v.pageView.OnPageTurn = v.goToPage
 	s.Push(v)
 }
 
@@ -42,7 +41,7 @@ func (v *fileViewer) Model() any {
 			v.pageView.SetSource(v.doc, 1)
 		}
 	}
-	return []any{v.doc != nil, device.ErrorCode(v.err), v.pageView.Page(), i18n.Current()}
+	return []any{v.doc != nil, device.ErrorCode(v.err), v.pageView.Page(), i18n.CurrentLanguage()}
 }
 
 func (v *fileViewer) Title() string { return v.fileName }
@@ -59,15 +58,15 @@ func (v *fileViewer) Draw() fyne.CanvasObject {
 		return widget.Frame(top, v.pageView, nil)
 	}
 	page, pages := v.pageView.Page(), v.doc.Pages()
-	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { v.turnTo(page - 1) })
+	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { v.goToPage(page - 1) })
 	back.SetEnabled(page > 1)
-	on := widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { v.turnTo(page + 1) })
+	on := widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { v.goToPage(page + 1) })
 	on.SetEnabled(page < pages)
 	foot := widget.Row(theme.Gap, 1, back, widget.NewText(i18n.T("approving.page", page, pages), widget.StyleStrong.Centered()), on)
 	return widget.Frame(top, v.pageView, widget.Column(0, widget.Divider(), widget.Inset(12, 4, foot)))
 }
 
-func (v *fileViewer) turnTo(page int) {
+func (v *fileViewer) goToPage(page int) {
 	if v.doc != nil && page >= 1 && page <= v.doc.Pages() {
 		v.pageView.SetPage(page)
 		v.shell.Redraw()
@@ -77,9 +76,9 @@ func (v *fileViewer) turnTo(page int) {
 func (v *fileViewer) TypedKey(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyRight, fyne.KeyPageDown:
-		v.turnTo(v.pageView.Page() + 1)
+		v.goToPage(v.pageView.Page() + 1)
 	case fyne.KeyLeft, fyne.KeyPageUp:
-		v.turnTo(v.pageView.Page() - 1)
+		v.goToPage(v.pageView.Page() - 1)
 	}
 }
 

@@ -12,23 +12,23 @@ import (
 func TestSubmittedFileCanBeRead(t *testing.T) {
 	f := screentest.FakeWithSubmissions()
 	f.Doc = &screentest.FakeDocument{PageCount: 3}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Phone)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
 	if !s.TapIcon(i18n.T("handin.read")) {
 		t.Fatal("the submitted file has no read button")
 	}
 	v := s.Top().(*fileViewer)
 	s.TapIcon(i18n.T("reader.next"))
-	if v.fileName != "Đề án.docx" || v.pageView.Page() != 2 || !s.Shows(i18n.T("approving.page", 2, 3)) {
+	if v.fileName != "Đề án.docx" || v.pageView.Page() != 2 || !s.ShowsText(i18n.T("approving.page", 2, 3)) {
 		t.Errorf("%s, page %d", v.fileName, v.pageView.Page())
 	}
-	v.turnTo(4)
+	v.goToPage(4)
 	if v.pageView.Page() != 2 {
 		t.Error("the viewer turned past the last page")
 	}
 	s.Pop()
 	f.Doc, f.DocErr = nil, device.NewError("not_found")
 	s.TapIcon(i18n.T("handin.read"))
-	if !s.Shows(i18n.Refusal("not_found")) {
+	if !s.ShowsText(i18n.Refusal("not_found")) {
 		t.Error("the load error is not shown")
 	}
 }

@@ -41,25 +41,26 @@ func (c *Section) openQueueEntry(person meeting.PersonID) {
 		objects := []fyne.CanvasObject{widget.NewText(w.Name, widget.StyleHeading), widget.NewText(joinLines(w.Position, speakingSummary(w.SpeakingStats)), widget.StyleSecondary)}
 		if c.view.CanGiveFloor {
 			objects = append(objects,
-				widget.NewButton(i18n.T("floor.invite_short"), widget.Filled, func() { c.closePagesWithResult(c.actions.GiveFloor(c.meetingID, person, false)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand),
-				widget.NewButton(i18n.T("floor.invite_present"), widget.Outlined, func() { c.closePagesWithResult(c.actions.GiveFloor(c.meetingID, person, true)) }).WithIcon(icons.Presentation))
+				widget.NewButton(i18n.T("floor.invite_short"), widget.Filled, func() { c.closePagesAndShowResult(c.actions.GiveFloor(c.meetingID, person, false)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand),
+				widget.NewButton(i18n.T("floor.invite_present"), widget.Outlined, func() { c.closePagesAndShowResult(c.actions.GiveFloor(c.meetingID, person, true)) }).WithIcon(icons.Presentation))
 			if at > 0 {
 				first := c.view.Queue[0].ID
-				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.Outlined, func() { c.closePagesWithResult(c.actions.MoveInQueue(c.meetingID, person, first)) }).WithIcon(icons.ArrowUp))
+				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.Outlined, func() { c.closePagesAndShowResult(c.actions.MoveInQueue(c.meetingID, person, first)) }).WithIcon(icons.ArrowUp))
 			}
 		}
-		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesWithResult(c.actions.WithdrawFloorRequest(c.meetingID, person)) }).WithIcon(icons.X))
+		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesAndShowResult(c.actions.WithdrawFloorRequest(c.meetingID, person)) }).WithIcon(icons.X))
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil, objects...)
 	})
 }
 
-// openAddSpeaker opens a page for adding a person who raised a hand to the queue.
+// openAddSpeaker opens a page on which the chair adds a person to the speaker queue, for example someone who raised a
+// hand.
 func (c *Section) openAddSpeaker() {
 	c.pushPage(func() (any, bool) { return c.actions.FloorCandidates(c.meetingID), c.view.Item != "" }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
 		for _, p := range c.actions.FloorCandidates(c.meetingID) {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Compact: true},
-				func() { c.closePagesWithResult(c.actions.RequestFloor(c.meetingID, p.ID, floor.NewPoint)) }))
+				func() { c.closePagesAndShowResult(c.actions.RequestFloor(c.meetingID, p.ID, floor.NewPoint)) }))
 		}
 		return pane.FormLayout(i18n.T("floor.enter"), c.closeTopPage, nil, objects...)
 	})
@@ -67,33 +68,33 @@ func (c *Section) openAddSpeaker() {
 
 // The queue orders and speaking time limits offered on the options page.
 var (
-	queueOrders = []floor.Sorting{floor.ByArrival, floor.ByPrecedence, floor.ByLeastSpoken}
-	timeLimits  = []time.Duration{0, 3 * time.Minute, 5 * time.Minute, 7 * time.Minute, 10 * time.Minute}
+	queueSortOrders  = []floor.Sorting{floor.ByArrival, floor.ByPrecedence, floor.ByLeastSpoken}
+	speechTimeLimits = []time.Duration{0, 3 * time.Minute, 5 * time.Minute, 7 * time.Minute, 10 * time.Minute}
 )
 
-// openOptions opens the page that sets the time limit, the queue order, and whether requests and questions are
+// openQueueOptions opens the page that sets the time limit, the queue order, and whether requests and questions are
 // accepted.
-func (c *Section) openOptions() {
+func (c *Section) openQueueOptions() {
 	c.pushPage(func() (any, bool) {
 		return []any{c.view.SortOrder, c.view.TimeLimit, c.view.QueueClosed, c.questionsView.Enabled}, c.view.CanGiveFloor
 	}, func() fyne.CanvasObject {
 		v := c.view
 		orders := []string{i18n.T("floor.by_turn"), i18n.T("floor.by_precedence"), i18n.T("floor.by_least")}
-		each := make([]string, len(timeLimits))
-		for i, l := range timeLimits {
+		each := make([]string, len(speechTimeLimits))
+		for i, l := range speechTimeLimits {
 			each[i] = i18n.T("agenda.minutes", int(l/time.Minute))
 		}
 		each[0] = i18n.T("floor.no_limit")
 		list := input.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[v.QueueClosed],
-			func(i int) { c.handleResult(c.actions.CloseFloor(c.meetingID, i == 1)) })
+			func(i int) { c.showCommandResult(c.actions.CloseFloor(c.meetingID, i == 1)) })
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil,
 			widget.NewText(i18n.T("floor.each"), widget.StyleStrong),
-			input.NewChoice(each, slices.Index(timeLimits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.meetingID, timeLimits[i]); c.handleResult(nil) }),
+			input.NewChoice(each, slices.Index(speechTimeLimits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.meetingID, speechTimeLimits[i]); c.showCommandResult(nil) }),
 			widget.NewText(i18n.T("floor.order"), widget.StyleStrong),
-			input.NewChoice(orders, slices.Index(queueOrders, v.SortOrder), func(i int) { c.handleResult(c.actions.SortQueue(c.meetingID, queueOrders[i])) }),
+			input.NewChoice(orders, slices.Index(queueSortOrders, v.SortOrder), func(i int) { c.showCommandResult(c.actions.SortQueue(c.meetingID, queueSortOrders[i])) }),
 			widget.NewText(i18n.T("floor.list"), widget.StyleStrong), list,
 			widget.NewText(i18n.T("question.title"), widget.StyleStrong),
 			input.NewChoice([]string{i18n.T("question.off"), i18n.T("question.on")}, map[bool]int{true: 1}[c.questionsView.Enabled],
-				func(i int) { c.handleResult(c.actions.SetQuestionsEnabled(c.meetingID, i == 1)) }))
+				func(i int) { c.showCommandResult(c.actions.SetQuestionsEnabled(c.meetingID, i == 1)) }))
 	})
 }

@@ -65,11 +65,11 @@ func (c *Section) openQuestion(id floor.QuestionID) {
 		if q.BeingAnswered {
 			settle = widget.Filled
 		} else if q.CanCall {
-			objects = append(objects, widget.NewButton(i18n.T("question.call", q.Addressee.Name), widget.Filled, func() { c.closePagesWithResult(c.actions.CallQuestion(c.meetingID, id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand))
+			objects = append(objects, widget.NewButton(i18n.T("question.call", q.Addressee.Name), widget.Filled, func() { c.closePagesAndShowResult(c.actions.CallQuestion(c.meetingID, id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand))
 		}
 		objects = append(objects,
-			widget.NewButton(i18n.T("question.settle"), settle, func() { c.closePagesWithResult(c.actions.MarkQuestionAnswered(c.meetingID, id)) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesWithResult(c.actions.WithdrawQuestion(c.meetingID, id)) }).WithIcon(icons.X))
+			widget.NewButton(i18n.T("question.settle"), settle, func() { c.closePagesAndShowResult(c.actions.MarkQuestionAnswered(c.meetingID, id)) }).WithIcon(icons.Check),
+			widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesAndShowResult(c.actions.WithdrawQuestion(c.meetingID, id)) }).WithIcon(icons.X))
 		return pane.FormLayout(i18n.T("question.title"), c.closeTopPage, nil, objects...)
 	})
 }

@@ -34,8 +34,8 @@ type Actions interface {
 	QuestionActions
 }
 
-// speechExtension is the extra time that one tap gives the speaker.
-const speechExtension = 2 * time.Minute
+// speechTimeExtension is the extra time that one tap gives the speaker.
+const speechTimeExtension = 2 * time.Minute
 
 // collapsedQueueLength is how many waiting speakers are listed until the list is expanded.
 const collapsedQueueLength = 5
@@ -50,14 +50,14 @@ type Section struct {
 	questionsView speakers.QuestionsView
 	lastErr       error
 	queueExpanded bool // list the whole queue
-	// speakerClockChip is updated in place, because rebuilding the section every second would cancel a tap in
+	// speakerTimerChip is updated in place, because rebuilding the section every second would cancel a tap in
 	// progress.
-	speakerClockChip *widget.Chip
+	speakerTimerChip *widget.Chip
 }
 
 // NewSection creates the speaker queue section for a meeting.
 func NewSection(actions Actions, meetingID string) *Section {
-	return &Section{actions: actions, meetingID: meetingID, component: pane.NewComponent(), speakerClockChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
+	return &Section{actions: actions, meetingID: meetingID, component: pane.NewComponent(), speakerTimerChip: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)}
 }
 
 // Attach sets the stack on which the section opens its pages.
@@ -72,8 +72,8 @@ func (c *Section) Close() {}
 // Refresh updates the section from the controller and reports whether anything was rebuilt.
 func (c *Section) Refresh() bool {
 	c.view, c.questionsView = c.actions.Floor(c.meetingID), c.actions.Questions(c.meetingID)
-	c.speakerClockChip.Set(speakerClock(c.view.Speaker))
-	return c.component.Show([]any{withoutSpeakerTimes(c.view), c.questionsView, device.ErrorCode(c.lastErr), c.queueExpanded}, c.build)
+	c.speakerTimerChip.Set(speakerTimerText(c.view.Speaker))
+	return c.component.RebuildIfChanged([]any{withoutSpeakerTimes(c.view), c.questionsView, device.ErrorCode(c.lastErr), c.queueExpanded}, c.build)
 }
 
 func withoutSpeakerTimes(v speakers.FloorView) speakers.FloorView {
@@ -81,29 +81,29 @@ func withoutSpeakerTimes(v speakers.FloorView) speakers.FloorView {
 	return v
 }
 
-// speakerClock returns the text and style of the speaker's clock.
-func speakerClock(s speakers.Speaker) (string, widget.ChipKind) {
+// speakerTimerText returns the text and style of the speaker's clock.
+func speakerTimerText(s speakers.Speaker) (string, widget.ChipKind) {
 	switch {
 	case !s.HasTimeLimit:
-		return i18n.Duration(s.Elapsed), widget.ChipNeutral
+		return i18n.FormatDuration(s.Elapsed), widget.ChipNeutral
 	case s.Remaining < 0:
-		return i18n.T("floor.over", i18n.Duration(-s.Remaining)), widget.ChipNotice
+		return i18n.T("floor.over", i18n.FormatDuration(-s.Remaining)), widget.ChipNotice
 	case s.InLastMinute():
-		return i18n.T("floor.left", i18n.Duration(s.Remaining)), widget.ChipNotice
+		return i18n.T("floor.left", i18n.FormatDuration(s.Remaining)), widget.ChipNotice
 	}
-	return i18n.T("floor.left", i18n.Duration(s.Remaining)), widget.ChipNeutral
+	return i18n.T("floor.left", i18n.FormatDuration(s.Remaining)), widget.ChipNeutral
 }
 
-func (c *Section) handleResult(err error) {
+func (c *Section) showCommandResult(err error) {
 	c.lastErr = err
 	c.Refresh()
 	c.stack.Refresh()
 }
 
-// closePagesWithResult closes all pages and shows the result of a command in the section.
-func (c *Section) closePagesWithResult(err error) {
+// closePagesAndShowResult closes all pages and shows the result of a command in the section.
+func (c *Section) closePagesAndShowResult(err error) {
 	c.stack.Clear()
-	c.handleResult(err)
+	c.showCommandResult(err)
 }
 
 func (c *Section) build() fyne.CanvasObject {
@@ -113,12 +113,12 @@ func (c *Section) build() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.QueueLength), widget.StyleStrong.Colored(theme.Secondary))}
 	if c.lastErr != nil {
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.handleResult(nil) }))
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.showCommandResult(nil) }))
 	}
 	objects = append(objects, c.buildSpeaker()...)
 	objects = append(objects, c.buildQueue()...)
 	enter := widget.NewButton(i18n.T("floor.enter"), widget.Outlined, c.openAddSpeaker).WithIcon(icons.Plus)
-	more := widget.NewButton(i18n.T("floor.options"), widget.Plain, c.openOptions).WithIcon(icons.Ellipsis)
+	more := widget.NewButton(i18n.T("floor.options"), widget.Plain, c.openQueueOptions).WithIcon(icons.Ellipsis)
 	if !v.CanGiveFloor {
 		more.Hide()
 	}
@@ -133,19 +133,19 @@ func (c *Section) buildSpeaker() []fyne.CanvasObject {
 		return nil
 	}
 	out := []fyne.CanvasObject{
-		widget.Row(8, 0, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.Accent)), c.speakerClockChip),
+		widget.Row(8, 0, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.Accent)), c.speakerTimerChip),
 		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.Position, widget.StyleSecondary))}
 	if c.view.CanGiveFloor {
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.Outlined, func() { c.handleResult(c.actions.EndFloor(c.meetingID, s.ID)) })}
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.Outlined, func() { c.showCommandResult(c.actions.EndFloor(c.meetingID, s.ID)) })}
 		if s.HasTimeLimit {
-			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechExtension/time.Minute)), widget.Outlined, func() { c.handleResult(c.actions.ExtendFloor(c.meetingID, speechExtension)) }))
+			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechTimeExtension/time.Minute)), widget.Outlined, func() { c.showCommandResult(c.actions.ExtendFloor(c.meetingID, speechTimeExtension)) }))
 		}
 		out = append(out, widget.Flow(8, buttons...))
 	}
 	return append(out, widget.Divider())
 }
 
-// buildQueue shows a button that gives the floor to the next speaker, followed by the queue.
+// buildQueue shows a button that lets the next person speak, followed by the speaker queue.
 func (c *Section) buildQueue() []fyne.CanvasObject {
 	v := c.view
 	var out []fyne.CanvasObject
@@ -156,8 +156,8 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 		return append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
 	}
 	if next := v.Queue[0]; v.CanGiveFloor {
-		out = append(out, widget.NewButton(i18n.T("floor.invite", next.Name), widget.Outlined, func() { c.handleResult(c.actions.GiveFloor(c.meetingID, next.ID, false)) }).
-			WithHeight(widget.HeightLarge).WithIcon(icons.Hand).WithPressGuard())
+		out = append(out, widget.NewButton(i18n.T("floor.invite", next.Name), widget.Outlined, func() { c.showCommandResult(c.actions.GiveFloor(c.meetingID, next.ID, false)) }).
+			WithHeight(widget.HeightLarge).WithIcon(icons.Hand).WithDoubleTapGuard())
 	}
 	rows := v.Queue
 	if !c.queueExpanded && len(rows) > collapsedQueueLength+1 {
@@ -173,7 +173,7 @@ func (c *Section) buildQueue() []fyne.CanvasObject {
 }
 
 func queueCardData(index int, entry speakers.QueueEntry) widget.CardData {
-	data := widget.CardData{Badge: widget.Badge{Text: i18n.Number(index + 1)}, Title: entry.Name, Subtitle: joinLines(entry.Position, speakingSummary(entry.SpeakingStats)), ShowChevron: true, Compact: true}
+	data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(index + 1)}, Title: entry.Name, Subtitle: joinLines(entry.Position, speakingSummary(entry.SpeakingStats)), ShowChevron: true, Compact: true}
 	if entry.Kind != floor.NewPoint {
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("floor.kind."+string(entry.Kind)), widget.ChipAccent)}
 	}

@@ -21,60 +21,64 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// fakeActions is a fake controller. It returns fixed views, records commands and answers with a preset error.
-type fakeActions struct {
-	view      speakers.FloorView
-	questions speakers.QuestionsView
-	commands  []string
-	err       error
+// fakeSpeakerActions is a fake controller. It returns fixed views, records commands and answers with a preset error.
+type fakeSpeakerActions struct {
+	view             speakers.FloorView
+	questions        speakers.QuestionsView
+	recordedCommands []string
+	err              error
 }
 
 var _ Actions = (*speakers.Service)(nil)
 
-func (f *fakeActions) record(format string, args ...any) error {
-	f.commands = append(f.commands, fmt.Sprintf(format, args...))
+func (f *fakeSpeakerActions) record(format string, args ...any) error {
+	f.recordedCommands = append(f.recordedCommands, fmt.Sprintf(format, args...))
 	return f.err
 }
 
-func (f *fakeActions) Floor(string) speakers.FloorView { return f.view }
-func (f *fakeActions) FloorCandidates(string) []device.PersonRow {
+func (f *fakeSpeakerActions) Floor(string) speakers.FloorView { return f.view }
+func (f *fakeSpeakerActions) FloorCandidates(string) []device.PersonRow {
 	return []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}, {ID: "huong", Name: "Vũ Thị Hương", Position: "Giám đốc Sở Nội vụ"}}
 }
-func (f *fakeActions) RequestFloor(_ string, person meeting.PersonID, kind floor.Kind) error {
+func (f *fakeSpeakerActions) RequestFloor(_ string, person meeting.PersonID, kind floor.Kind) error {
 	return f.record("ask %s %s", person, kind)
 }
-func (f *fakeActions) WithdrawFloorRequest(_ string, person meeting.PersonID) error {
+func (f *fakeSpeakerActions) WithdrawFloorRequest(_ string, person meeting.PersonID) error {
 	return f.record("drop %s", person)
 }
-func (f *fakeActions) GiveFloor(_ string, person meeting.PersonID, asPresenter bool) error {
+func (f *fakeSpeakerActions) GiveFloor(_ string, person meeting.PersonID, asPresenter bool) error {
 	return f.record("give %s %t", person, asPresenter)
 }
-func (f *fakeActions) ExtendFloor(_ string, extra time.Duration) error {
+func (f *fakeSpeakerActions) ExtendFloor(_ string, extra time.Duration) error {
 	return f.record("extend %s", extra)
 }
-func (f *fakeActions) EndFloor(_ string, person meeting.PersonID) error {
+func (f *fakeSpeakerActions) EndFloor(_ string, person meeting.PersonID) error {
 	return f.record("end %s", person)
 }
-func (f *fakeActions) MoveInQueue(_ string, person, before meeting.PersonID) error {
+func (f *fakeSpeakerActions) MoveInQueue(_ string, person, before meeting.PersonID) error {
 	return f.record("move %s before %s", person, before)
 }
-func (f *fakeActions) SortQueue(_ string, order floor.Sorting) error {
+func (f *fakeSpeakerActions) SortQueue(_ string, order floor.Sorting) error {
 	return f.record("sort %s", order)
 }
-func (f *fakeActions) CloseFloor(_ string, enabled bool) error          { return f.record("close %t", enabled) }
-func (f *fakeActions) SetSpeechTimeLimit(_ string, limit time.Duration) { f.record("each %s", limit) }
+func (f *fakeSpeakerActions) CloseFloor(_ string, enabled bool) error {
+	return f.record("close %t", enabled)
+}
+func (f *fakeSpeakerActions) SetSpeechTimeLimit(_ string, limit time.Duration) {
+	f.record("each %s", limit)
+}
 
-func (f *fakeActions) Questions(string) speakers.QuestionsView { return f.questions }
-func (f *fakeActions) WithdrawQuestion(_ string, q floor.QuestionID) error {
+func (f *fakeSpeakerActions) Questions(string) speakers.QuestionsView { return f.questions }
+func (f *fakeSpeakerActions) WithdrawQuestion(_ string, q floor.QuestionID) error {
 	return f.record("withdraw %s", q)
 }
-func (f *fakeActions) CallQuestion(_ string, q floor.QuestionID) error {
+func (f *fakeSpeakerActions) CallQuestion(_ string, q floor.QuestionID) error {
 	return f.record("call %s", q)
 }
-func (f *fakeActions) MarkQuestionAnswered(_ string, q floor.QuestionID) error {
+func (f *fakeSpeakerActions) MarkQuestionAnswered(_ string, q floor.QuestionID) error {
 	return f.record("settle %s", q)
 }
-func (f *fakeActions) SetQuestionsEnabled(_ string, enabled bool) error {
+func (f *fakeSpeakerActions) SetQuestionsEnabled(_ string, enabled bool) error {
 	return f.record("questions %t", enabled)
 }
 
@@ -99,8 +103,8 @@ func discussionView() speakers.FloorView {
 		}}
 }
 
-// oneWaitingView returns a view with no speaker and one person waiting.
-func oneWaitingView() speakers.FloorView {
+// viewWithOneQueuedSpeaker returns a view with no speaker and one person waiting.
+func viewWithOneQueuedSpeaker() speakers.FloorView {
 	v := discussionView()
 	v.Speaker, v.Queue, v.QueueLength = speakers.Speaker{}, v.Queue[1:2], 1
 	return v
@@ -122,7 +126,7 @@ func emptyQueueView() speakers.FloorView {
 	return speakers.FloorView{Item: "i2", CanGiveFloor: true, CanAddSpeakers: true}
 }
 
-func showSection(t *testing.T, r *fakeActions, o theme.Options, size fyne.Size) (*Section, fyne.Canvas) {
+func showSection(t *testing.T, r *fakeSpeakerActions, o theme.Options, size fyne.Size) (*Section, fyne.Canvas) {
 	t.Helper()
 	uitest.App(o)
 	c := NewSection(r, "m")
@@ -152,14 +156,14 @@ func TestScreenshots(t *testing.T) {
 		{"speaking-en-dark", discussionView, column, i18n.English, theme.Options{Mode: theme.Dark}, nil},
 		{"crowded", longQueueView, column, i18n.Vietnamese, light, nil},
 		{"quiet", emptyQueueView, column, i18n.Vietnamese, light, nil},
-		{"asked", oneWaitingView, column, i18n.Vietnamese, light, nil},
-		{"question", oneWaitingView, tablet, i18n.Vietnamese, light, func(c *Section) { c.openQuestion("q1") }},
+		{"asked", viewWithOneQueuedSpeaker, column, i18n.Vietnamese, light, nil},
+		{"question", viewWithOneQueuedSpeaker, tablet, i18n.Vietnamese, light, func(c *Section) { c.openQuestion("q1") }},
 		{"one", discussionView, tablet, i18n.Vietnamese, light, func(c *Section) { c.openQueueEntry("anh") }},
 		{"enter", discussionView, tablet, i18n.Vietnamese, light, (*Section).openAddSpeaker},
-		{"options", discussionView, tablet, i18n.Vietnamese, light, (*Section).openOptions},
+		{"options", discussionView, tablet, i18n.Vietnamese, light, (*Section).openQueueOptions},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			r := &fakeActions{view: p.view()}
+			r := &fakeSpeakerActions{view: p.view()}
 			if r.view.Speaker.ID == "" && r.view.QueueLength == 1 {
 				r.questions = pendingQuestionView()
 			}
@@ -193,10 +197,10 @@ func visibleButtons(o fyne.CanvasObject) (out []*widget.Button) {
 	return out
 }
 
-// pressButton waits until a guarded button accepts taps, and taps it.
+// pressButton waits until the button's double-tap protection has ended, and then taps the button.
 func pressButton(t *testing.T, c fyne.Canvas, label string) {
 	t.Helper()
-	time.Sleep(2 * widget.PressGuardDelay) // advances synctest's fake clock
+	time.Sleep(2 * widget.DoubleTapGuardDelay) // advances synctest's fake clock
 	for _, b := range visibleButtons(c.Content()) {
 		if b.Label() == label {
 			test.Tap(b)
@@ -206,39 +210,39 @@ func pressButton(t *testing.T, c fyne.Canvas, label string) {
 	t.Fatalf("no button says %q", label)
 }
 
-func TestOneTapGivesTheFloor(t *testing.T) {
+func TestOneTapLetsNextPersonSpeak(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r := &fakeActions{view: discussionView()}
+		r := &fakeSpeakerActions{view: discussionView()}
 		_, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
 		pressButton(t, on, i18n.T("floor.invite", "Nguyễn Quốc Bảo"))
 		pressButton(t, on, i18n.T("floor.extend", 2))
 		pressButton(t, on, i18n.T("floor.end"))
-		if want := []string{"give bao false", "extend 2m0s", "end ha"}; !slices.Equal(r.commands, want) {
-			t.Errorf("asked %q, want %q", r.commands, want)
+		if want := []string{"give bao false", "extend 2m0s", "end ha"}; !slices.Equal(r.recordedCommands, want) {
+			t.Errorf("asked %q, want %q", r.recordedCommands, want)
 		}
 	})
 }
 
 // Rebuilding the section on every clock tick would cancel a tap in progress.
 func TestClockTickDoesNotRebuild(t *testing.T) {
-	r := &fakeActions{view: discussionView()}
+	r := &fakeSpeakerActions{view: discussionView()}
 	c, _ := showSection(t, r, theme.Options{}, fyne.NewSize(360, 800))
 	r.view.Speaker.Elapsed, r.view.Speaker.Remaining = r.view.Speaker.Elapsed+time.Second, r.view.Speaker.Remaining-time.Second
 	if c.Refresh() {
 		t.Error("a second built the list anew")
 	}
-	if text, kind := speakerClock(r.view.Speaker); text != i18n.T("floor.left", "3:19") || kind != widget.ChipNeutral {
+	if text, kind := speakerTimerText(r.view.Speaker); text != i18n.T("floor.left", "3:19") || kind != widget.ChipNeutral {
 		t.Errorf("the clock says %q", text)
 	}
 	r.view.Speaker.Remaining = 59 * time.Second
-	if _, kind := speakerClock(r.view.Speaker); kind != widget.ChipNotice {
+	if _, kind := speakerTimerText(r.view.Speaker); kind != widget.ChipNotice {
 		t.Error("the last minute is not told")
 	}
 }
 
 func TestChairCallsQuestionAndMarksItAnswered(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r := &fakeActions{view: oneWaitingView(), questions: pendingQuestionView()}
+		r := &fakeSpeakerActions{view: viewWithOneQueuedSpeaker(), questions: pendingQuestionView()}
 		c, on := showSection(t, r, theme.Options{}, fyne.NewSize(1280, 1600))
 		c.openQuestion("q1")
 		pressButton(t, on, i18n.T("question.call", "Lê Thu Hà"))
@@ -246,8 +250,8 @@ func TestChairCallsQuestionAndMarksItAnswered(t *testing.T) {
 		c.Refresh()
 		c.openQuestion("q1")
 		pressButton(t, on, i18n.T("question.settle"))
-		if want := []string{"call q1", "settle q1"}; !slices.Equal(r.commands, want) {
-			t.Errorf("asked %q, want %q", r.commands, want)
+		if want := []string{"call q1", "settle q1"}; !slices.Equal(r.recordedCommands, want) {
+			t.Errorf("asked %q, want %q", r.recordedCommands, want)
 		}
 	})
 }

@@ -18,8 +18,8 @@ import (
 type paragraph struct {
 	fynewidget.BaseWidget
 	words [][]textRun // a word has several runs if its style changes, as before a comma
-	// runs caches the result of wrap for width and lineHeight.
-	runs              []textRun
+	// wrappedRuns caches the result of wrap for width and lineHeight.
+	wrappedRuns       []textRun
 	width, lineHeight float32
 }
 
@@ -37,7 +37,7 @@ func newParagraph(spans []guide.Span) *paragraph {
 	for _, s := range spans {
 		style := widget.Style{Bold: s.Bold}
 		if s.Code {
-			style.Color = theme.Notice
+			style.Color = theme.NoticeColor
 		}
 		for i, text := range strings.Split(s.Text, " ") {
 			if i > 0 {
@@ -56,9 +56,9 @@ func newParagraph(spans []guide.Span) *paragraph {
 func (p *paragraph) wrap(width float32) []textRun {
 	lineHeight := widget.StyleBody.Measure("Ặg").Height
 	if width == p.width && lineHeight == p.lineHeight {
-		return p.runs
+		return p.wrappedRuns
 	}
-	p.runs, p.width, p.lineHeight = nil, width, lineHeight
+	p.wrappedRuns, p.width, p.lineHeight = nil, width, lineHeight
 	var x, y float32
 	place := func(parts []textRun, space string) {
 		gap := widget.StyleBody.Measure(space).Width
@@ -66,15 +66,15 @@ func (p *paragraph) wrap(width float32) []textRun {
 			x, y, gap = 0, y+lineHeight, 0
 		}
 		for _, part := range parts {
-			if last := len(p.runs) - 1; x > 0 && p.runs[last].style == part.style {
-				p.runs[last].text += space + part.text
+			if last := len(p.wrappedRuns) - 1; x > 0 && p.wrappedRuns[last].style == part.style {
+				p.wrappedRuns[last].text += space + part.text
 			} else {
 				if x > 0 {
-					x = p.runs[last].x + p.runs[last].width() // kerning makes the sum of word widths inexact
+					x = p.wrappedRuns[last].x + p.wrappedRuns[last].width() // kerning makes the sum of word widths inexact
 				} else {
 					gap = 0
 				}
-				p.runs = append(p.runs, textRun{part.text, part.style, x + gap, y})
+				p.wrappedRuns = append(p.wrappedRuns, textRun{part.text, part.style, x + gap, y})
 			}
 			x, gap, space = x+gap+part.width(), 0, ""
 		}
@@ -92,7 +92,7 @@ func (p *paragraph) wrap(width float32) []textRun {
 			}
 		}
 	}
-	return p.runs
+	return p.wrappedRuns
 }
 
 func totalWidth(runs []textRun) (width float32) {

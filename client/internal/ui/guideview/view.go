@@ -17,23 +17,23 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// maxTextWidth keeps lines short enough to read, at 100 % scale.
+// maxTextWidth is the maximum width of the text at 100 % scale. Longer lines are hard to read.
 const maxTextWidth = 720
 
 // View is the scrolling text of one guide.
 type View struct {
 	fynewidget.BaseWidget
-	guideFile     string
-	scroll        *widget.Scroll
-	headings      map[string]fyne.CanvasObject // by anchor
-	pendingAnchor string                       // shown as soon as the view has a size
-	onOpen        func(guide.Link)
+	guideFile        string
+	scroll           *widget.Scroll
+	headingsByAnchor map[string]fyne.CanvasObject // by anchor
+	pendingAnchor    string                       // shown as soon as the view has a size
+	onOpen           func(guide.Link)
 }
 
 // New creates a View that starts at the given position. It follows links within the guide itself, and calls onOpen for
 // links to other guides.
 func New(link guide.Link, onOpen func(guide.Link)) *View {
-	v := &View{guideFile: link.File, headings: map[string]fyne.CanvasObject{}, pendingAnchor: link.Anchor, onOpen: onOpen}
+	v := &View{guideFile: link.File, headingsByAnchor: map[string]fyne.CanvasObject{}, pendingAnchor: link.Anchor, onOpen: onOpen}
 	g := guide.Find(link.File)
 	objects := []fyne.CanvasObject{widget.NewText(g.Title, widget.StyleHeading)}
 	for _, b := range g.Blocks {
@@ -52,8 +52,8 @@ func (v *View) buildBlock(b guide.Block) fyne.CanvasObject {
 		for _, s := range b.Text {
 			title.WriteString(s.Text)
 		}
-		v.headings[b.Anchor] = widget.Column(theme.Gap, widget.Divider(), widget.NewText(title.String(), widget.StyleHeading))
-		return v.headings[b.Anchor]
+		v.headingsByAnchor[b.Anchor] = widget.Column(theme.Gap, widget.Divider(), widget.NewText(title.String(), widget.StyleHeading))
+		return v.headingsByAnchor[b.Anchor]
 	case b.Marker != "":
 		return widget.HangingIndent(8, widget.NewText(b.Marker, widget.StyleStrong.Colored(theme.Accent)), v.buildText(b.Text))
 	case b.Cells != nil:
@@ -77,7 +77,7 @@ func (v *View) buildText(spans []guide.Span) fyne.CanvasObject {
 			if s.Link.File != v.guideFile {
 				button.SetIcon(icons.BookOpen)
 			}
-			button.OnFocus(func() { v.scroll.Reveal(button) })
+			button.OnFocus(func() { v.scroll.ScrollIntoView(button) })
 			buttons = append(buttons, button)
 		}
 	}
@@ -115,8 +115,8 @@ func (v *View) followLink(to guide.Link) {
 	if c := fyne.CurrentApp().Driver().CanvasForObject(v); c != nil {
 		c.Unfocus() // or the view would scroll back to the link when the window is activated again
 	}
-	// The column starts Gap below the top, so the heading appears with that margin.
-	v.scrollBy(v.headings[to.Anchor].Position().Y - v.scroll.Offset.Y)
+	// The text has a top margin of Gap, so the heading appears that far below the top edge.
+	v.scrollBy(v.headingsByAnchor[to.Anchor].Position().Y - v.scroll.Offset.Y)
 }
 
 func (v *View) scrollBy(dy float32) {

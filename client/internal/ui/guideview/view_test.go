@@ -15,9 +15,9 @@ import (
 )
 
 var (
-	phone  = fyne.NewSize(360, 720)
-	tablet = fyne.NewSize(1024, 768)
-	light  = theme.Options{Mode: theme.Light}
+	phoneSize  = fyne.NewSize(360, 720)
+	tabletSize = fyne.NewSize(1024, 768)
+	lightTheme = theme.Options{Mode: theme.Light}
 )
 
 func showGuide(t *testing.T, link guide.Link, o theme.Options, size fyne.Size, onOpen func(guide.Link)) (*View, fyne.Canvas) {
@@ -83,7 +83,7 @@ func tapButton(t *testing.T, c fyne.Canvas, label string) {
 
 func TestLinks(t *testing.T) {
 	var opened []guide.Link
-	_, c := showGuide(t, guide.Link{File: guide.Desk}, light, phone, func(to guide.Link) { opened = append(opened, to) })
+	_, c := showGuide(t, guide.Link{File: guide.Desk}, lightTheme, phoneSize, func(to guide.Link) { opened = append(opened, to) })
 	tapButton(t, c, "Hướng dẫn quản trị")
 	want := guide.Link{File: "quan-tri.md", Anchor: "cán-bộ-và-mã-pin"}
 	tapButton(t, c, "Biểu quyết")
@@ -93,18 +93,18 @@ func TestLinks(t *testing.T) {
 	if top := visibleLines(c)[:2]; !slices.Contains(top, "Chuẩn bị biểu quyết") {
 		t.Errorf("a link within the guide scrolled to %q", top)
 	}
-	_, c = showGuide(t, want, light, phone, nil)
+	_, c = showGuide(t, want, lightTheme, phoneSize, nil)
 	if top := visibleLines(c)[:2]; !slices.Contains(top, "Cán bộ và mã PIN") {
 		t.Errorf("the other guide starts at %q", top)
 	}
 }
 
 func TestKeysScroll(t *testing.T) {
-	v, _ := showGuide(t, guide.Link{File: guide.Chair}, light, phone, nil)
+	v, _ := showGuide(t, guide.Link{File: guide.Chair}, lightTheme, phoneSize, nil)
 	for _, step := range []struct {
 		key  fyne.KeyName
 		want float32
-	}{{fyne.KeyDown, 48}, {fyne.KeyA, 48}, {fyne.KeyEnd, v.scroll.Content.Size().Height - phone.Height}, {fyne.KeyHome, 0}, {fyne.KeyPageDown, 648}} {
+	}{{fyne.KeyDown, 48}, {fyne.KeyA, 48}, {fyne.KeyEnd, v.scroll.Content.Size().Height - phoneSize.Height}, {fyne.KeyHome, 0}, {fyne.KeyPageDown, 648}} {
 		v.HandleKey(&fyne.KeyEvent{Name: step.key})
 		if got := v.scroll.Offset.Y; max(got-step.want, step.want-got) > 0.5 {
 			t.Errorf("%s: offset %v, want %v", step.key, got, step.want)
@@ -119,10 +119,10 @@ func TestScreenshots(t *testing.T) {
 		options theme.Options
 		size    fyne.Size
 	}{
-		{"delegate-phone", guide.Link{File: guide.Delegate}, light, phone},
-		{"steps-phone-200", guide.Link{File: guide.Delegate, Anchor: "biểu-quyết"}, theme.Options{Mode: theme.Light, Scale: 2}, phone},
-		{"table-phone-dark", guide.Link{File: "quan-tri.md", Anchor: "cài-đặt"}, theme.Options{Mode: theme.Dark}, phone},
-		{"secretary-tablet", guide.Link{File: guide.Desk}, light, tablet},
+		{"delegate-phone", guide.Link{File: guide.Delegate}, lightTheme, phoneSize},
+		{"steps-phone-200", guide.Link{File: guide.Delegate, Anchor: "biểu-quyết"}, theme.Options{Mode: theme.Light, Scale: 2}, phoneSize},
+		{"table-phone-dark", guide.Link{File: "quan-tri.md", Anchor: "cài-đặt"}, theme.Options{Mode: theme.Dark}, phoneSize},
+		{"secretary-tablet", guide.Link{File: guide.Desk}, lightTheme, tabletSize},
 	} {
 		uitest.AssertScreenshot(t, s.name, i18n.Vietnamese, s.options, s.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			_, c := showGuide(t, s.at, o, size, nil)

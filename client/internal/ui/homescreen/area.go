@@ -22,14 +22,14 @@ type Area struct {
 	Services
 
 	// These callbacks lead to the screens of other packages. Package app sets them.
-	OpenAgenda           func(meetingID string)
-	OpenSearchHit        func(meetingID string, hit protocol.MeetingHit, phrase string)
-	OpenAllHits          func(meetingID, phrase string)
-	OpenToReadEntry      func(e agenda.ReadingListEntry)
-	OpenSecretaryConsole func(meetingID string) // nil if that console is not available
-	UserButton           func() fyne.CanvasObject
-	AnswerButtons        func(meetingID string, attendKind widget.ButtonKind, onAnswered func()) fyne.CanvasObject
-	TaskSection          func() display.Section
+	OpenAgenda                  func(meetingID string)
+	OpenSearchHit               func(meetingID string, hit protocol.MeetingHit, phrase string)
+	OpenAllSearchHits           func(meetingID, phrase string)
+	OpenReadingListEntry        func(e agenda.ReadingListEntry)
+	OpenSecretaryConsole        func(meetingID string) // nil if that console is not available
+	UserButton                  func() fyne.CanvasObject
+	BuildInvitationReplyButtons func(meetingID string, attendKind widget.ButtonKind, onAnswered func()) fyne.CanvasObject
+	TaskSection                 func() display.Section
 
 	openingMeetingID string // ID of the meeting being opened in another room
 }

@@ -24,55 +24,56 @@ import (
 type Page struct {
 	shell.BaseView
 	*Area
-	data          agenda.MeetingsView
-	toRead        agenda.ReadingListView
-	submissions   []admin.SubmissionDueRow
-	tasks         display.Section
-	takeoverCount int
-	scroll        *widget.Scroll
-	meetingSearch *meetingSearch
+	meetingsView           agenda.MeetingsView
+	readingList            agenda.ReadingListView
+	submissions            []admin.SubmissionDueRow
+	tasks                  display.Section
+	takeoverCandidateCount int
+	scroll                 *widget.Scroll
+	meetingSearch          *meetingSearch
 }
 
 // Model implements shell.View.
 func (v *Page) Model() any {
-	v.data, v.toRead, v.submissions = v.Agenda.Meetings(), v.Agenda.ReadingList(), v.submissionRows()
-	v.toRead.Updates, v.toRead.Priority = quantizeToRead(v.toRead.Updates), quantizeToRead(v.toRead.Priority)
-	v.tasks, v.takeoverCount = v.TaskSection(), len(v.Admin.TakeoverCandidates())
-	return meetingsModel{v.data, v.toRead, v.submissions, v.tasks.Model, v.takeoverCount, v.meetingSearch.snapshot()}
+	v.meetingsView, v.readingList, v.submissions = v.Agenda.Meetings(), v.Agenda.ReadingList(), v.requestedSubmissions()
+	v.readingList.Updates, v.readingList.Priority = roundReadingListProgress(v.readingList.Updates), roundReadingListProgress(v.readingList.Priority)
+	v.tasks, v.takeoverCandidateCount = v.TaskSection(), len(v.Admin.TakeoverCandidates())
+	return meetingsModel{v.meetingsView, v.readingList, v.submissions, v.tasks.Model, v.takeoverCandidateCount, v.meetingSearch.snapshot()}
 }
 
 type meetingsModel struct {
-	List          agenda.MeetingsView
-	ToRead        agenda.ReadingListView
-	Submissions   []admin.SubmissionDueRow
-	Tasks         any
-	TakeoverCount int
-	Search        reader.MeetingSearchView
+	List                   agenda.MeetingsView
+	ReadingList            agenda.ReadingListView
+	Submissions            []admin.SubmissionDueRow
+	Tasks                  any
+	TakeoverCandidateCount int
+	Search                 reader.MeetingSearchView
 }
 
 // Title implements shell.View.
 func (v *Page) Title() string { return i18n.T("meetings.title") }
 
-// Back ends the search and always consumes the key: only the on-screen button leaves the room.
+// Back ends the search. It always returns true, so the back key cannot leave the home screen; only the on-screen button
+// can.
 func (v *Page) Back() bool {
-	if v.meetingSearch.data.IsActive() {
+	if v.meetingSearch.resultsView.IsActive() {
 		v.meetingSearch.reset()
 	}
 	return true
 }
 
 // Close implements shell.View.
-func (v *Page) Close() { v.meetingSearch.stopTimer() }
+func (v *Page) Close() { v.meetingSearch.stopDebounceTimer() }
 
 // hasManyMeetings reports whether the list is long enough to need a search field.
 func (v *Page) hasManyMeetings() bool {
-	return len(v.data.Running)+len(v.data.Upcoming)+len(v.data.Past) > maxMeetingsWithoutSearch
+	return len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past) > maxMeetingsWithoutSearch
 }
 
 // StartSearch implements shell.Searcher. Only a long list has a search field.
 func (v *Page) StartSearch() {
 	if v.hasManyMeetings() {
-		v.Shell.Window.Canvas().Focus(v.meetingSearch.field.Focusable())
+		v.Shell.Window.Canvas().Focus(v.meetingSearch.queryField.Focusable())
 	}
 }
 
@@ -80,13 +81,13 @@ func (v *Page) StartSearch() {
 func (v *Page) TypedRune(r rune) {
 	if v.hasManyMeetings() {
 		v.StartSearch()
-		v.meetingSearch.field.Focusable().TypedRune(r)
+		v.meetingSearch.queryField.Focusable().TypedRune(r)
 	}
 }
 
 // Draw implements shell.View.
 func (v *Page) Draw() fyne.CanvasObject {
-	if v.hasManyMeetings() && v.meetingSearch.data.IsActive() {
+	if v.hasManyMeetings() && v.meetingSearch.resultsView.IsActive() {
 		return v.drawSearchResults()
 	}
 	top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", v.UserButton())
@@ -97,105 +98,105 @@ func (v *Page) Draw() fyne.CanvasObject {
 	if v.hasManyMeetings() {
 		objects = append(objects, v.meetingSearch.draw())
 	}
-	for _, m := range v.data.Running {
-		objects = append(objects, v.runningPanel(m))
+	for _, m := range v.meetingsView.Running {
+		objects = append(objects, v.buildRunningMeetingPanel(m))
 	}
 	objects = append(objects, v.tasks.Draw()...)
 	objects = append(objects, v.submissionPanels(v.submissions)...)
 	today, later := []agenda.MeetingRow{}, []agenda.MeetingRow{}
-	for _, m := range v.data.Upcoming {
+	for _, m := range v.meetingsView.Upcoming {
 		if m.StartsToday {
 			today = append(today, m)
 		} else {
 			later = append(later, m)
 		}
 	}
-	objects = append(objects, v.section("meetings.today", today)...)
-	objects = append(objects, v.toReadSection("toread.news", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Updates }, v.toRead)...)
-	objects = append(objects, v.toReadSection("toread.first", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Priority }, v.toRead)...)
-	objects = append(objects, v.section("meetings.coming", later)...)
-	if v.data.CanCreate && v.OpenSecretaryConsole != nil {
+	objects = append(objects, v.buildMeetingSection("meetings.today", today)...)
+	objects = append(objects, v.buildReadingListSection("toread.news", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Updates }, v.readingList)...)
+	objects = append(objects, v.buildReadingListSection("toread.first", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Priority }, v.readingList)...)
+	objects = append(objects, v.buildMeetingSection("meetings.coming", later)...)
+	if v.meetingsView.CanCreate && v.OpenSecretaryConsole != nil {
 		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.title"), widget.Outlined, func() {
 			v.OpenSecretaryConsole("")
 		}).WithIcon(icons.Calendar)}
-		if v.takeoverCount > 0 {
+		if v.takeoverCandidateCount > 0 {
 			buttons = append(buttons, widget.NewButton(i18n.T("takeover.title"), widget.Outlined, func() {
 				v.Shell.Push(&takeoverPage{Area: v.Area, scroll: pane.NewScroll()})
 			}))
 		}
 		objects = append(objects, widget.Flow(theme.Gap, buttons...))
 	}
-	objects = append(objects, v.pastSection()...)
-	if len(v.data.Running)+len(v.data.Upcoming)+len(v.data.Past)+len(v.submissions) == 0 {
+	objects = append(objects, v.buildPastMeetingsSection()...)
+	if len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past)+len(v.submissions) == 0 {
 		objects = append(objects, v.emptyState())
 	}
-	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.data.Status))), nil)
+	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.meetingsView.Status))), nil)
 }
 
 // drawSearchResults draws the search results with a back button to the full list.
 func (v *Page) drawSearchResults() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("meetings.title"), v.meetingSearch.reset, "", v.UserButton())
-	objects := append([]fyne.CanvasObject{v.meetingSearch.draw()}, v.meetingSearch.filterControls(v.data.Past)...)
-	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, append(objects, v.meetingSearch.results()...)...), pane.BannerStack(v.Shell.StatusBanners(v.data.Status))), nil)
+	objects := append([]fyne.CanvasObject{v.meetingSearch.draw()}, v.meetingSearch.filterControls(v.meetingsView.Past)...)
+	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, append(objects, v.meetingSearch.results()...)...), pane.BannerStack(v.Shell.StatusBanners(v.meetingsView.Status))), nil)
 }
 
 func (v *Page) emptyState() fyne.CanvasObject {
 	switch {
-	case v.data.Loaded:
+	case v.meetingsView.Loaded:
 		help := "meetings.none_help"
-		if v.data.CanCreate {
+		if v.meetingsView.CanCreate {
 			help = "meetings.none_prepare"
 		}
 		return widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), i18n.T(help), nil)
-	case v.data.Status.ConnState == session.Offline:
+	case v.meetingsView.Status.ConnState == session.Offline:
 		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil)
 	}
 	return widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil)
 }
 
-// runningPanel builds the large panel of a meeting in progress, with its join button.
-func (v *Page) runningPanel(m agenda.MeetingRow) fyne.CanvasObject {
+// buildRunningMeetingPanel builds the large panel of a meeting in progress, with its join button.
+func (v *Page) buildRunningMeetingPanel(m agenda.MeetingRow) fyne.CanvasObject {
 	kind, word := widget.ChipLive, i18n.T(m.PhaseKey)
 	if m.Phase == meeting.Paused {
 		kind = widget.ChipNotice
 	}
-	enter := widget.NewButton(i18n.T("signin.enter"), widget.Filled, func() { v.open(m) }).WithHeight(widget.HeightLarge).WithIcon(icons.LogIn)
+	enter := widget.NewButton(i18n.T("signin.enter"), widget.Filled, func() { v.openMeeting(m) }).WithHeight(widget.HeightLarge).WithIcon(icons.LogIn)
 	chips := []fyne.CanvasObject{widget.NewChip(word, kind)}
-	for _, chip := range slices.Concat(v.openingChips(m), pendingOpinionChips(m), takenOverChips(m)) {
+	for _, chip := range slices.Concat(v.buildMeetingLoadingChips(m), pendingOpinionChips(m), buildMeetingTakenOverChips(m)) {
 		chips = append(chips, chip)
 	}
 	for _, f := range m.Roles {
-		chips = append(chips, widget.NewChip(i18n.T(roleKey(f)), widget.ChipAccent))
+		chips = append(chips, widget.NewChip(i18n.T(roleTranslationKey(f)), widget.ChipAccent))
 	}
 	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(m.Title, widget.StyleHeading)}
 	if sub := display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place); sub != "" {
 		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Colored(theme.Secondary)))
 	}
-	return widget.NewPanel(widget.Column(theme.Gap, append(objects, widget.Flow(theme.Gap, enter))...)).Colored(theme.Surface, theme.Accent)
+	return widget.NewPanel(widget.Column(theme.Gap, append(objects, widget.Flow(theme.Gap, enter))...)).WithColors(theme.Surface, theme.Accent)
 }
 
-func (v *Page) section(titleKey string, rows []agenda.MeetingRow) []fyne.CanvasObject {
+func (v *Page) buildMeetingSection(titleKey string, rows []agenda.MeetingRow) []fyne.CanvasObject {
 	if len(rows) == 0 {
 		return nil
 	}
-	return append([]fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T(titleKey), widget.StyleHeading))}, v.cards(rows, titleKey != "meetings.past")...)
+	return append([]fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T(titleKey), widget.StyleHeading))}, v.buildMeetingCards(rows, titleKey != "meetings.past")...)
 }
 
-// pastSection lists the past meetings, latest first. A long list is grouped by month.
-func (v *Page) pastSection() []fyne.CanvasObject {
+// buildPastMeetingsSection lists the past meetings, latest first. A long list is grouped by month.
+func (v *Page) buildPastMeetingsSection() []fyne.CanvasObject {
 	if !v.hasManyMeetings() {
-		return v.section("meetings.past", v.data.Past)
+		return v.buildMeetingSection("meetings.past", v.meetingsView.Past)
 	}
 	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T("meetings.past"), widget.StyleHeading))}
-	out = append(out, v.meetingSearch.filterControls(v.data.Past)...)
+	out = append(out, v.meetingSearch.filterControls(v.meetingsView.Past)...)
 	month, listed := "", 0
-	for i, m := range v.data.Past {
+	for i, m := range v.meetingsView.Past {
 		if !v.meetingSearch.filter.Matches(m.Kind, m.Starts) {
 			continue
 		}
-		if listed == v.meetingSearch.maxListed {
+		if listed == v.meetingSearch.maxListedMeetings {
 			return append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("finding.more"), widget.Outlined, func() {
-				v.meetingSearch.maxListed += pastMeetingsPageSize
+				v.meetingSearch.maxListedMeetings += pastMeetingsPageSize
 				v.Shell.Redraw()
 			})))
 		}
@@ -204,7 +205,7 @@ func (v *Page) pastSection() []fyne.CanvasObject {
 			month = now
 			out = append(out, widget.NewText(month, widget.StyleStrong))
 		}
-		out = append(out, v.cards(v.data.Past[i:i+1], false)...)
+		out = append(out, v.buildMeetingCards(v.meetingsView.Past[i:i+1], false)...)
 	}
 	if listed == 0 {
 		out = append(out, widget.NewText(i18n.T("finding.none"), widget.StyleSecondary))
@@ -220,8 +221,9 @@ func monthLabel(starts time.Time) string {
 	return i18n.T("finding.month", starts.Local().Format("01/2006"))
 }
 
-// cards returns the meeting cards. If withReplyButtons is true, it adds reply buttons to unanswered invitations.
-func (v *Page) cards(rows []agenda.MeetingRow, withReplyButtons bool) (out []fyne.CanvasObject) {
+// buildMeetingCards returns the meeting cards. If withReplyButtons is true, it adds reply buttons to unanswered
+// invitations.
+func (v *Page) buildMeetingCards(rows []agenda.MeetingRow, withReplyButtons bool) (out []fyne.CanvasObject) {
 	for _, m := range rows {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title, Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place), ShowChevron: true}
 		if m.Phase == meeting.Draft || m.Phase == meeting.Adjourned || m.Missed {
@@ -230,19 +232,19 @@ func (v *Page) cards(rows []agenda.MeetingRow, withReplyButtons bool) (out []fyn
 		if m.Unseen {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
 		}
-		data.Chips = slices.Concat(data.Chips, v.openingChips(m), takenOverChips(m), pendingOpinionChips(m), answerChips(m.Invitation))
+		data.Chips = slices.Concat(data.Chips, v.buildMeetingLoadingChips(m), buildMeetingTakenOverChips(m), pendingOpinionChips(m), buildInvitationReplyChips(m.Invitation))
 		for _, f := range m.Roles {
-			data.Chips = append(data.Chips, widget.NewChip(i18n.T(roleKey(f)), widget.ChipAccent))
+			data.Chips = append(data.Chips, widget.NewChip(i18n.T(roleTranslationKey(f)), widget.ChipAccent))
 		}
-		out = append(out, widget.NewCard(data, func() { v.open(m) }))
+		out = append(out, widget.NewCard(data, func() { v.openMeeting(m) }))
 		if m.Invitation.NeedsAnswer() && withReplyButtons {
-			out = append(out, v.AnswerButtons(m.ID, widget.Outlined, nil))
+			out = append(out, v.BuildInvitationReplyButtons(m.ID, widget.Outlined, nil))
 		}
 	}
 	return out
 }
 
-func (v *Page) open(m agenda.MeetingRow) {
+func (v *Page) openMeeting(m agenda.MeetingRow) {
 	if m.IsInCurrentRoom() {
 		v.OpenAgenda(m.ID)
 		return
@@ -250,16 +252,17 @@ func (v *Page) open(m agenda.MeetingRow) {
 	v.openInOtherRoom(m)
 }
 
-// openingChips returns a "connecting" chip as feedback for a tap, because another room may be slow to respond.
-func (v *Page) openingChips(m agenda.MeetingRow) []*widget.Chip {
+// buildMeetingLoadingChips returns a "connecting" chip as feedback for a tap, because another room may be slow to
+// respond.
+func (v *Page) buildMeetingLoadingChips(m agenda.MeetingRow) []*widget.Chip {
 	if v.openingMeetingID != m.ID {
 		return nil
 	}
 	return []*widget.Chip{widget.NewChip(i18n.T("join.connecting"), widget.ChipAccent)}
 }
 
-// roleKey returns the translation key of a meeting role.
-func roleKey(role meeting.Role) string {
+// roleTranslationKey returns the translation key of a meeting role.
+func roleTranslationKey(role meeting.Role) string {
 	switch role {
 	case meeting.Chair:
 		return "role.chair"
@@ -273,7 +276,7 @@ func roleKey(role meeting.Role) string {
 	return "role.delegate"
 }
 
-// pendingOpinionChips returns a chip if the user still has to give an opinion in the meeting.
+// pendingOpinionChips returns a chip if the user has not yet answered a request for a written opinion in the meeting.
 func pendingOpinionChips(m agenda.MeetingRow) []*widget.Chip {
 	if m.PendingOpinions == 0 {
 		return nil
@@ -281,12 +284,13 @@ func pendingOpinionChips(m agenda.MeetingRow) []*widget.Chip {
 	return []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.waits"), widget.ChipNotice).WithIcon(icons.Vote)}
 }
 
-// answerChips returns the chip that shows the user's reply in the meeting list, or nil if they have not replied.
-func answerChips(i agenda.Invitation) []*widget.Chip {
+// buildInvitationReplyChips returns the chip that shows the user's reply in the meeting list, or nil if they have not
+// replied.
+func buildInvitationReplyChips(i agenda.Invitation) []*widget.Chip {
 	if i.Answer.Reply == "" {
 		return nil
 	}
-	word, icon := display.ReplyLabel(i.Answer.Reply)
+	word, icon := display.InvitationReplyLabel(i.Answer.Reply)
 	if i.Answer.Reply == meeting.StandsIn {
 		word = i18n.T("answer.standing_in")
 	}

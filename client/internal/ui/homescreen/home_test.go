@@ -13,13 +13,13 @@ import (
 func TestEmptyListExplainsHowToCreateMeeting(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingsView = agenda.MeetingsView{Status: agenda.Status{ConnState: session.Live}, Me: screentest.SampleUser, Loaded: true, CanCreate: true}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	if !s.Shows(i18n.T("meetings.none_prepare")) || s.Shows(i18n.T("meetings.none_help")) {
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	if !s.ShowsText(i18n.T("meetings.none_prepare")) || s.ShowsText(i18n.T("meetings.none_help")) {
 		t.Error("a secretary is told to wait for an invitation")
 	}
 	f.MeetingsView.CanCreate = false
 	s.Update()
-	if !s.Shows(i18n.T("meetings.none_help")) {
+	if !s.ShowsText(i18n.T("meetings.none_help")) {
 		t.Error("a delegate is not told to wait for an invitation")
 	}
 }

@@ -20,7 +20,7 @@ func (a *Area) openInOtherRoom(m agenda.MeetingRow) {
 			if err != nil {
 				a.Shell.Options.QRCodeTarget = before
 				a.Shell.Redraw()
-				a.Shell.ShowResult(err)
+				a.Shell.ShowCommandResult(err)
 				return
 			}
 			a.Shell.Reset() // the stack belongs to the previous room

@@ -32,30 +32,30 @@ func fakeWithTwoRooms() *screentest.Fake {
 
 func TestMultiRoomScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	screentest.New(t, fakeWithTwoRooms(), screentest.VietnameseOptions(1), screentest.Tablet).AssertScreenshot("elsewhere-vi")
-	screentest.New(t, fakeWithTwoRooms(), screentest.VietnameseOptions(1), screentest.Phone).AssertScreenshot("elsewhere-vi-phone")
+	screentest.New(t, fakeWithTwoRooms(), screentest.VietnameseOptions(1), screentest.TabletSize).AssertScreenshot("elsewhere-vi")
+	screentest.New(t, fakeWithTwoRooms(), screentest.VietnameseOptions(1), screentest.PhoneSize).AssertScreenshot("elsewhere-vi-phone")
 }
 
 func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	f := fakeWithTwoRooms()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap("Họp giao ban tuần 48")
 	s.ExpectCommands("go to w in UBND phường Đông Sơn")
-	if !s.Shows(i18n.T("join.connecting")) {
+	if !s.ShowsText(i18n.T("join.connecting")) {
 		t.Error("the tap shows no feedback")
 	}
-	f.Commands = nil
+	f.RecordedCommands = nil
 	s.Tap("Họp giao ban tuần 48")
 	s.ExpectCommands()
 
 	// The other room is unreachable.
 	f.OnSwitchResult(device.NewError(session.CodeNetwork))
 	s.RunQueuedWork()
-	if !s.Shows(i18n.Refusal(session.CodeNetwork)) || s.Shows(i18n.T("join.connecting")) {
+	if !s.ShowsText(i18n.Refusal(session.CodeNetwork)) || s.ShowsText(i18n.T("join.connecting")) {
 		t.Error("the unreachable room is not reported")
 	}
 
-	// Now it responds: its meeting opens, and the first room's meetings stay in the list.
+	// The other room now responds. Its meeting opens, and the first room's meetings stay in the list.
 	s.Tap("Họp giao ban tuần 48")
 	f.MeetingsView.Upcoming[0].OtherRoom, f.MeetingsView.Upcoming[1].OtherRoom = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}, protocol.OtherRoom{}
 	f.OnSwitchResult(nil)
@@ -68,7 +68,7 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	if _, ok := s.Top().(*Page); !ok {
 		t.Errorf("top view after going back = %+v", s.Top())
 	}
-	f.Commands = nil
+	f.RecordedCommands = nil
 	s.Tap("Phiên họp chuyên đề về chuyển đổi số")
 	s.ExpectCommands("go to n in Tỉnh")
 }

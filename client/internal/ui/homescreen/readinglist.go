@@ -15,30 +15,31 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
-// maxToReadPreview is how many entries of each reading list the home screen shows. A button opens the full list.
-const maxToReadPreview = 3
+// maxReadingListPreviewEntries is how many entries of each reading list the home screen shows. A button opens the full
+// list.
+const maxReadingListPreviewEntries = 3
 
-// toReadSection returns the first entries of a reading list and a button for the full list, or nil if the list is
-// empty.
-func (a *Area) toReadSection(titleKey string, entriesOf func(agenda.ReadingListView) []agenda.ReadingListEntry, view agenda.ReadingListView) []fyne.CanvasObject {
+// buildReadingListSection returns the first entries of a reading list and a button for the full list, or nil if the
+// list is empty.
+func (a *Area) buildReadingListSection(titleKey string, entriesOf func(agenda.ReadingListView) []agenda.ReadingListEntry, view agenda.ReadingListView) []fyne.CanvasObject {
 	rows := entriesOf(view)
 	if len(rows) == 0 {
 		return nil
 	}
 	out := []fyne.CanvasObject{widget.Inset(0, 6, widget.NewText(i18n.T(titleKey), widget.StyleHeading))}
-	for _, e := range rows[:min(len(rows), maxToReadPreview)] {
-		out = append(out, a.toReadCard(e))
+	for _, e := range rows[:min(len(rows), maxReadingListPreviewEntries)] {
+		out = append(out, a.buildReadingListCard(e))
 	}
-	if len(rows) > maxToReadPreview {
+	if len(rows) > maxReadingListPreviewEntries {
 		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.N("toread.all", len(rows)), widget.Outlined, func() {
-			a.Shell.Push(&toReadPage{Area: a, scroll: pane.NewScroll(), titleKey: titleKey, entriesOf: entriesOf})
+			a.Shell.Push(&readingListPage{Area: a, scroll: pane.NewScroll(), titleKey: titleKey, selectEntries: entriesOf})
 		})))
 	}
 	return out
 }
 
-// toReadCard builds the card of a reading list entry; a tap opens it.
-func (a *Area) toReadCard(e agenda.ReadingListEntry) fyne.CanvasObject {
+// buildReadingListCard builds the card of a reading list entry; a tap opens it.
+func (a *Area) buildReadingListCard(e agenda.ReadingListEntry) fyne.CanvasObject {
 	at := ""
 	if e.ItemNumber != "" {
 		at = i18n.T("agenda.item", e.ItemNumber)
@@ -47,7 +48,7 @@ func (a *Area) toReadCard(e agenda.ReadingListEntry) fyne.CanvasObject {
 	switch e.Kind {
 	case agenda.UpdateSchedule:
 		data.Badge.Icon, data.Title = icons.Clock, e.MeetingTitle
-		data.Subtitle = display.JoinWithDots(display.FormatSchedule(e.Starts, time.Time{}), a.venueOf(e.MeetingID))
+		data.Subtitle = display.JoinWithDots(display.FormatSchedule(e.Starts, time.Time{}), a.meetingVenue(e.MeetingID))
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.time"), widget.ChipNotice))
 	case agenda.UpdateItem:
 		data.Badge = widget.Badge{Text: e.ItemNumber}
@@ -63,56 +64,57 @@ func (a *Area) toReadCard(e agenda.ReadingListEntry) fyne.CanvasObject {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread."+string(e.Duty)), widget.ChipAccent))
 	}
 	if e.Kind == "" || e.Kind == agenda.UpdateVersion {
-		data.Chips = append(data.Chips, display.ProgressChips(e.Document, true)...)
+		data.Chips = append(data.Chips, display.ReadingStatusChips(e.Document, true)...)
 	}
-	return widget.NewCard(data, func() { a.OpenToReadEntry(e) })
+	return widget.NewCard(data, func() { a.OpenReadingListEntry(e) })
 }
 
-// venueOf returns the venue of a meeting, or "" if the meeting is unknown.
-func (a *Area) venueOf(meetingID string) string {
+// meetingVenue returns the venue of a meeting, or "" if the meeting is unknown.
+func (a *Area) meetingVenue(meetingID string) string {
 	if m := a.Agenda.Meeting(meetingID); m.Exists {
 		return m.Place
 	}
 	return ""
 }
 
-// toReadPage shows a full reading list: the news, or the documents to read first.
-type toReadPage struct {
+// readingListPage shows a full reading list: either the recent changes, or the documents to read before a meeting.
+type readingListPage struct {
 	shell.BaseView
 	*Area
-	scroll    *widget.Scroll
-	titleKey  string
-	entriesOf func(agenda.ReadingListView) []agenda.ReadingListEntry
-	rows      []agenda.ReadingListEntry
+	scroll        *widget.Scroll
+	titleKey      string
+	selectEntries func(agenda.ReadingListView) []agenda.ReadingListEntry
+	rows          []agenda.ReadingListEntry
 }
 
-type toReadModel struct {
+type readingListModel struct {
 	Rows     []agenda.ReadingListEntry
 	Language i18n.Language
 }
 
-func (v *toReadPage) Model() any {
-	v.rows = quantizeToRead(v.entriesOf(v.Agenda.ReadingList()))
-	return toReadModel{v.rows, i18n.Current()}
+func (v *readingListPage) Model() any {
+	v.rows = roundReadingListProgress(v.selectEntries(v.Agenda.ReadingList()))
+	return readingListModel{v.rows, i18n.CurrentLanguage()}
 }
 
-// quantizeToRead rounds the download progress of the entries, so that each loaded page does not cause a redraw.
-func quantizeToRead(entries []agenda.ReadingListEntry) []agenda.ReadingListEntry {
+// roundReadingListProgress rounds the download progress of the entries, so that each loaded page does not cause a
+// redraw.
+func roundReadingListProgress(entries []agenda.ReadingListEntry) []agenda.ReadingListEntry {
 	out := make([]agenda.ReadingListEntry, len(entries))
 	copy(out, entries)
 	for i := range out {
-		out[i].Document = display.QuantizeProgress([]agenda.DocumentRow{out[i].Document})[0]
+		out[i].Document = display.RoundDownloadProgress([]agenda.DocumentRow{out[i].Document})[0]
 	}
 	return out
 }
 
-func (v *toReadPage) Title() string { return i18n.T(v.titleKey) }
+func (v *readingListPage) Title() string { return i18n.T(v.titleKey) }
 
-func (v *toReadPage) Draw() fyne.CanvasObject {
+func (v *readingListPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, i18n.T(v.titleKey))
 	var objects []fyne.CanvasObject
 	for _, e := range v.rows {
-		objects = append(objects, v.toReadCard(e))
+		objects = append(objects, v.buildReadingListCard(e))
 	}
 	if len(v.rows) == 0 {
 		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("toread.none"), "", nil))

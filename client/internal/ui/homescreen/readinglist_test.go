@@ -10,26 +10,27 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-// One tap opens the target of an entry on top of the agenda. Leaving the agenda marks the news as seen.
-func TestToReadEntriesOpenTheirTargets(t *testing.T) {
+// A tap on an entry opens its document or item on top of the agenda. Leaving the agenda marks the recent changes as
+// seen.
+func TestReadingListEntriesOpenTheirTargets(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.ToReadView = screentest.SampleToRead()
-	f.ToReadView.Priority = nil
+	f.ReadingListView = screentest.SampleReadingList()
+	f.ReadingListView.Priority = nil
 	f.MeetingsView.Running, f.MeetingsView.AutoOpenID = nil, ""
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	s.Tap(f.ToReadView.Updates[0].Document.Title)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.Tap(f.ReadingListView.Updates[0].Document.Title)
 	if _, ok := s.Top().(*readerscreen.Page); !ok {
 		t.Fatalf("a document entry opens %T", s.Top())
 	}
 	s.ExpectCommands("open m", "document i2 d1 0 1")
-	if !s.Shows(i18n.T("toread.opened_new", 14)) {
+	if !s.ShowsText(i18n.T("toread.opened_new", 14)) {
 		t.Error("opening a new version shows no toast")
 	}
 	s.Pop()
 	if _, ok := s.Top().(*agendascreen.Page); !ok {
 		t.Fatalf("the view below the reader is %T", s.Top())
 	}
-	s.Fake.Commands = nil
+	s.Fake.RecordedCommands = nil
 	s.Pop()
 	s.ExpectCommands("saw m", "leave m")
 	s.Tap(i18n.N("toread.all", 4))
@@ -38,9 +39,9 @@ func TestToReadEntriesOpenTheirTargets(t *testing.T) {
 		t.Fatalf("a schedule change opens %T", s.Top())
 	}
 	s.Pop()
-	f.ToReadView = agenda.ReadingListView{}
+	f.ReadingListView = agenda.ReadingListView{}
 	s.Update()
-	if !s.Shows(i18n.T("toread.none")) {
+	if !s.ShowsText(i18n.T("toread.none")) {
 		t.Error("an empty list shows no message")
 	}
 }

@@ -35,71 +35,71 @@ const (
 // meetingSearch searches all meetings that the user may read, by text, year, kind and unit.
 type meetingSearch struct {
 	*Area
-	field     *input.TextField
-	timer     *time.Timer
-	filter    reader.MeetingFilter
-	maxListed int // number of past meetings listed
-	data      reader.MeetingSearchView
+	queryField        *input.TextField
+	debounceTimer     *time.Timer
+	filter            reader.MeetingFilter
+	maxListedMeetings int // number of past meetings listed
+	resultsView       reader.MeetingSearchView
 	// language is the language in which the field was built.
 	language i18n.Language
 }
 
 func newMeetingSearch(a *Area) *meetingSearch {
-	f := &meetingSearch{Area: a, maxListed: pastMeetingsPageSize}
+	f := &meetingSearch{Area: a, maxListedMeetings: pastMeetingsPageSize}
 	f.filter = f.snapshot().Filter
-	f.buildField(f.data.Phrase)
+	f.buildField(f.resultsView.Phrase)
 	return f
 }
 
 // buildField creates the search field with an initial text.
 func (f *meetingSearch) buildField(text string) {
-	f.language, f.field = i18n.Current(), input.NewTextField("", i18n.T("finding.hint"))
-	f.field.SetText(text)
-	f.field.OnChanged = func(string) {
-		f.stopTimer()
-		f.timer = time.AfterFunc(display.SearchDebounce, func() { mainthread.Do(f.search) })
+	f.language, f.queryField = i18n.CurrentLanguage(), input.NewTextField("", i18n.T("finding.hint"))
+	f.queryField.SetText(text)
+	f.queryField.OnChanged = func(string) {
+		f.stopDebounceTimer()
+		f.debounceTimer = time.AfterFunc(display.SearchDebounce, func() { mainthread.Do(f.search) })
 	}
-	f.field.OnSubmitted = func(string) { f.search() }
-	f.field.OnCancelled = f.reset
+	f.queryField.OnSubmitted = func(string) { f.search() }
+	f.queryField.OnCancelled = f.reset
 }
 
 // draw returns the search field, rebuilding it after a language change.
 func (f *meetingSearch) draw() fyne.CanvasObject {
-	if f.language != i18n.Current() {
-		f.buildField(f.field.Text())
+	if f.language != i18n.CurrentLanguage() {
+		f.buildField(f.queryField.Text())
 	}
-	return f.field
+	return f.queryField
 }
 
 func (f *meetingSearch) snapshot() reader.MeetingSearchView {
-	f.data = f.Search.MeetingSearchResults()
-	return f.data
+	f.resultsView = f.Search.MeetingSearchResults()
+	return f.resultsView
 }
 
-// stopTimer cancels the pending debounced search.
-func (f *meetingSearch) stopTimer() {
-	if f.timer != nil {
-		f.timer.Stop()
+// stopDebounceTimer cancels the pending debounced search.
+func (f *meetingSearch) stopDebounceTimer() {
+	if f.debounceTimer != nil {
+		f.debounceTimer.Stop()
 	}
 }
 
 // search runs the search unless the query and filter are unchanged and the last search succeeded.
 func (f *meetingSearch) search() {
-	f.stopTimer()
-	if f.snapshot(); f.field.Text() == f.data.Phrase && f.filter == f.data.Filter && f.data.ErrorCode == "" {
+	f.stopDebounceTimer()
+	if f.snapshot(); f.queryField.Text() == f.resultsView.Phrase && f.filter == f.resultsView.Filter && f.resultsView.ErrorCode == "" {
 		return
 	}
-	if f.Search.FindMeetings(f.filter, f.field.Text()) != nil {
-		f.field.SetError(i18n.T("search.invalid"))
+	if f.Search.FindMeetings(f.filter, f.queryField.Text()) != nil {
+		f.queryField.SetError(i18n.T("search.invalid"))
 	}
 	f.Shell.Update()
 }
 
 // reset clears the search and shows all meetings again.
 func (f *meetingSearch) reset() {
-	f.field.SetText("")
-	f.stopTimer()
-	f.filter, f.maxListed = reader.MeetingFilter{}, pastMeetingsPageSize
+	f.queryField.SetText("")
+	f.stopDebounceTimer()
+	f.filter, f.maxListedMeetings = reader.MeetingFilter{}, pastMeetingsPageSize
 	f.Shell.Window.Canvas().Unfocus()
 	_ = f.Search.FindMeetings(f.filter, "") // ending a search cannot fail
 	f.Shell.Redraw()
@@ -107,8 +107,8 @@ func (f *meetingSearch) reset() {
 
 // setFilter changes the filter and repeats the search.
 func (f *meetingSearch) setFilter(filter reader.MeetingFilter) {
-	f.filter, f.maxListed = filter, pastMeetingsPageSize
-	if f.data.IsActive() || filter.Unit != "" {
+	f.filter, f.maxListedMeetings = filter, pastMeetingsPageSize
+	if f.resultsView.IsActive() || filter.Unit != "" {
 		f.search()
 	}
 	f.Shell.Redraw()
@@ -149,14 +149,14 @@ func (f *meetingSearch) filterControls(past []agenda.MeetingRow) (out []fyne.Can
 		}))
 	}
 	if len(f.Search.Units()) > 1 {
-		out = append(out, f.unitButton())
+		out = append(out, f.buildUnitFilterButton())
 	}
 	return out
 }
 
 // results returns the matching meetings, each with its first hits.
 func (f *meetingSearch) results() []fyne.CanvasObject {
-	v := f.data
+	v := f.resultsView
 	out := f.statusMessages()
 	for _, m := range v.Meetings {
 		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Meeting.Title,
@@ -167,7 +167,7 @@ func (f *meetingSearch) results() []fyne.CanvasObject {
 			if p.In == protocol.InMeeting {
 				continue // already shown on the card
 			}
-			if label := hitLabel(p); label != caption {
+			if label := searchHitLabel(p); label != caption {
 				caption = label
 				rows = append(rows, widget.Inset(0, 4, widget.NewText(label, widget.StyleSecondary)))
 			}
@@ -178,7 +178,7 @@ func (f *meetingSearch) results() []fyne.CanvasObject {
 			rows = append(rows, widget.NewExcerpt(number, p.Before, p.Match, p.After, false, func() { f.OpenSearchHit(m.Meeting.ID, p, v.Phrase) }))
 		}
 		if m.Pages > pages {
-			rows = append(rows, widget.Flow(theme.Gap, widget.NewButton(i18n.N("finding.pages", m.Pages), widget.Outlined, func() { f.OpenAllHits(m.Meeting.ID, f.data.Phrase) })))
+			rows = append(rows, widget.Flow(theme.Gap, widget.NewButton(i18n.N("finding.pages", m.Pages), widget.Outlined, func() { f.OpenAllSearchHits(m.Meeting.ID, f.resultsView.Phrase) })))
 		}
 		if len(rows) > 0 {
 			out = append(out, widget.Column(0, rows...))
@@ -190,8 +190,8 @@ func (f *meetingSearch) results() []fyne.CanvasObject {
 	return out
 }
 
-// hitLabel returns the label that locates a search hit in its meeting.
-func hitLabel(p protocol.MeetingHit) string {
+// searchHitLabel returns the label that locates a search hit in its meeting.
+func searchHitLabel(p protocol.MeetingHit) string {
 	at := i18n.T("agenda.item", p.Number)
 	switch p.In {
 	case protocol.InPage:
@@ -204,7 +204,7 @@ func hitLabel(p protocol.MeetingHit) string {
 
 // statusMessages returns the progress, empty-result and error messages of the search.
 func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
-	v := f.data
+	v := f.resultsView
 	switch {
 	case v.ErrorCode != "":
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.Refusal(v.ErrorCode), i18n.T("common.retry"), f.search))
@@ -224,8 +224,8 @@ func (f *meetingSearch) statusMessages() (out []fyne.CanvasObject) {
 	return out
 }
 
-// unitButton returns the button that shows the unit filter and opens the unit picker.
-func (f *meetingSearch) unitButton() fyne.CanvasObject {
+// buildUnitFilterButton returns the button that shows the unit filter and opens the unit picker.
+func (f *meetingSearch) buildUnitFilterButton() fyne.CanvasObject {
 	caption := f.filter.Unit
 	if caption == "" {
 		caption = i18n.T("finding.any_unit")

@@ -15,17 +15,17 @@ import (
 )
 
 func TestMeetingSearch(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	if len(screentest.FindAll[*input.Choice](s))+len(screentest.FindAll[*input.TextField](s)) > 0 {
 		t.Error("a list of four meetings has search controls")
 	}
-	s = screentest.New(t, screentest.FakeWithManyMeetings(), screentest.VietnameseOptions(1), screentest.Tablet)
+	s = screentest.New(t, screentest.FakeWithManyMeetings(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	home := s.Top().(*Page)
 	if n := len(screentest.FindAll[*widget.Card](s)); n != pastMeetingsPageSize+2 { // two meetings are upcoming
 		t.Errorf("%d cards at first", n)
 	}
 	screentest.FindAll[*input.Choice](s)[0].OnSelected(2)
-	if home.meetingSearch.filter.Year != 2025 || home.meetingSearch.maxListed != pastMeetingsPageSize {
+	if home.meetingSearch.filter.Year != 2025 || home.meetingSearch.maxListedMeetings != pastMeetingsPageSize {
 		t.Errorf("filter = %+v", home.meetingSearch.filter)
 	}
 	screentest.FindAll[*input.Choice](s)[1].OnSelected(2)
@@ -35,33 +35,33 @@ func TestMeetingSearch(t *testing.T) {
 		}
 	}
 	s.Window.Canvas().OnTypedRune()('n')
-	if s.Window.Canvas().Focused() != home.meetingSearch.field.Focusable() || home.meetingSearch.field.Text() != "n" {
+	if s.Window.Canvas().Focused() != home.meetingSearch.queryField.Focusable() || home.meetingSearch.queryField.Text() != "n" {
 		t.Fatal("typing does not search")
 	}
-	home.meetingSearch.field.SetText("ngân sách")
-	home.meetingSearch.field.OnSubmitted("ngân sách")
-	if !s.HasCommand(`find "ngân sách" in 2025 "Họp chuyên đề"`) {
-		t.Errorf("commands: %v", s.Fake.Commands)
+	home.meetingSearch.queryField.SetText("ngân sách")
+	home.meetingSearch.queryField.OnSubmitted("ngân sách")
+	if !s.HasRecordedCommand(`find "ngân sách" in 2025 "Họp chuyên đề"`) {
+		t.Errorf("commands: %v", s.Fake.RecordedCommands)
 	}
 	s.PressKey(fyne.KeyEscape)
-	if !s.HasCommand(`find "" in 0 ""`) || home.meetingSearch.field.Text() != "" || home.meetingSearch.filter != (reader.MeetingFilter{}) {
-		t.Errorf("the search was not cleared; commands: %v", s.Fake.Commands)
+	if !s.HasRecordedCommand(`find "" in 0 ""`) || home.meetingSearch.queryField.Text() != "" || home.meetingSearch.filter != (reader.MeetingFilter{}) {
+		t.Errorf("the search was not cleared; commands: %v", s.Fake.RecordedCommands)
 	}
 }
 
 // Filtering by unit needs no search text.
 func TestMeetingSearchByUnit(t *testing.T) {
 	f := screentest.FakeWithManyMeetings()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap(i18n.T("finding.any_unit"))
 	s.Tap("Sở Xây dựng")
-	if !s.HasCommand(`find "" in 0 "Sở Xây dựng"`) || !s.Shows(i18n.T("finding.none")) || s.Shows(i18n.T("meetings.coming")) {
-		t.Fatalf("commands: %v", f.Commands)
+	if !s.HasRecordedCommand(`find "" in 0 "Sở Xây dựng"`) || !s.ShowsText(i18n.T("finding.none")) || s.ShowsText(i18n.T("meetings.coming")) {
+		t.Fatalf("commands: %v", f.RecordedCommands)
 	}
 	s.Tap("Sở Xây dựng")
 	s.Tap(i18n.T("finding.any_unit"))
-	if !s.HasCommand(`find "" in 0 ""`) || !s.Shows(i18n.T("meetings.coming")) {
-		t.Errorf("the unit filter was not cleared; commands: %v", f.Commands)
+	if !s.HasRecordedCommand(`find "" in 0 ""`) || !s.ShowsText(i18n.T("meetings.coming")) {
+		t.Errorf("the unit filter was not cleared; commands: %v", f.RecordedCommands)
 	}
 }
 

@@ -15,12 +15,12 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// submissionRows returns the items for which the user submits documents, with upload progress rounded to steps.
-func (a *Area) submissionRows() []admin.SubmissionDueRow {
+// requestedSubmissions returns the items for which the user submits documents, with upload progress rounded to steps.
+func (a *Area) requestedSubmissions() []admin.SubmissionDueRow {
 	all := a.Admin.SubmissionsDue()
 	for n := range all {
 		for m := range all[n].Uploads {
-			display.QuantizeUpload(&all[n].Uploads[m])
+			display.RoundUploadProgress(&all[n].Uploads[m])
 		}
 	}
 	return all
@@ -41,7 +41,7 @@ func (a *Area) submissionPanels(submissions []admin.SubmissionDueRow) []fyne.Can
 func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject {
 	of := request.MeetingTitle
 	if !request.Starts.IsZero() {
-		of = display.JoinWithDots(of, i18n.ShortDate(request.Starts.Local()))
+		of = display.JoinWithDots(of, i18n.FormatShortDate(request.Starts.Local()))
 	}
 	objects := []fyne.CanvasObject{widget.NewText(request.Title, widget.StyleLead), widget.NewText(of, widget.StyleSecondary)}
 	if request.Overdue {
@@ -67,7 +67,7 @@ func (a *Area) submissionPanel(request admin.SubmissionDueRow) fyne.CanvasObject
 	}
 	give := widget.NewButton(i18n.T(word), kind, func() { a.submitFiles(request.SubmissionRequest) }).WithHeight(widget.HeightLarge).WithIcon(icons.Upload)
 	objects = append(objects, widget.Flow(theme.Gap, give))
-	return widget.NewPanel(widget.Column(theme.Gap, objects...)).Colored(theme.Surface, edge)
+	return widget.NewPanel(widget.Column(theme.Gap, objects...)).WithColors(theme.Surface, edge)
 }
 
 // submittedFileRow shows a submitted file and its review state. A pending file can be withdrawn.
@@ -86,7 +86,7 @@ func (a *Area) submittedFileRow(request admin.SubmissionDueRow, p protocol.Submi
 	}).WithLabelBeside()}
 	if p.State == string(secretariat.Submitted) {
 		actions = append(actions, widget.NewIconButton(icons.X, i18n.T("handin.take_back"), func() {
-			a.Admin.WithdrawSubmission(request.Meeting, request.Item, p.ID, a.Shell.Notify)
+			a.Admin.WithdrawSubmission(request.Meeting, request.Item, p.ID, a.Shell.ShowErrorToast)
 		}).WithLabelBeside())
 	}
 	what := widget.Column(2, widget.NewText(p.Name, widget.StyleStrong), widget.NewText(caption, widget.StyleBody))

@@ -35,14 +35,14 @@ func TestSubmitFilesWithOneTap(t *testing.T) {
 	o.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) {
 		chosen([]admin.File{{Name: "Đề án.docx"}, {Name: "Phụ lục.pdf"}})
 	}
-	s := screentest.New(t, screentest.FakeWithSubmissions(), o, screentest.Phone)
+	s := screentest.New(t, screentest.FakeWithSubmissions(), o, screentest.PhoneSize)
 	s.Tap(i18n.T("handin.do"))
 	if !s.TapIcon(i18n.T("handin.take_back")) {
 		t.Error("a pending submission cannot be withdrawn")
 	}
 	for _, want := range []string{"hand in Đề án.docx for i4 of x", "hand in Phụ lục.pdf for i4 of x", "take back h2 of i5 of x"} {
-		if !slices.Contains(s.Fake.Commands, want) {
-			t.Errorf("%q is missing in %q", want, s.Fake.Commands)
+		if !slices.Contains(s.Fake.RecordedCommands, want) {
+			t.Errorf("%q is missing in %q", want, s.Fake.RecordedCommands)
 		}
 	}
 }

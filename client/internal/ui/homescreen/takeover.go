@@ -21,19 +21,19 @@ import (
 type takeoverPage struct {
 	shell.BaseView
 	*Area
-	rows           []admin.TakeoverCandidate
-	requestPending bool // a request is in flight
-	scroll         *widget.Scroll
+	candidateMeetings []admin.TakeoverCandidate
+	requestPending    bool // a request is in flight
+	scroll            *widget.Scroll
 }
 
 type takeoverModel struct {
-	Rows    []admin.TakeoverCandidate
-	Pending bool
+	Rows           []admin.TakeoverCandidate
+	RequestPending bool
 }
 
 func (v *takeoverPage) Model() any {
-	v.rows = v.Admin.TakeoverCandidates()
-	return takeoverModel{v.rows, v.requestPending}
+	v.candidateMeetings = v.Admin.TakeoverCandidates()
+	return takeoverModel{v.candidateMeetings, v.requestPending}
 }
 
 func (v *takeoverPage) Title() string { return i18n.T("takeover.title") }
@@ -41,23 +41,23 @@ func (v *takeoverPage) Title() string { return i18n.T("takeover.title") }
 func (v *takeoverPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, i18n.T("takeover.title"))
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("takeover.help"), widget.StyleSecondary)}
-	for _, m := range v.rows {
+	for _, m := range v.candidateMeetings {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: m.Title,
 			Subtitle: display.JoinWithDots(display.FormatSchedule(m.Starts, time.Time{}), i18n.T(m.PhaseKey), i18n.T("takeover.kept_by", strings.Join(m.Secretaries, ", "))), ShowChevron: true},
 			func() { v.confirmTakeover(m) }))
 	}
-	if len(v.rows) == 0 {
+	if len(v.candidateMeetings) == 0 {
 		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("takeover.none"), "", nil))
 	}
 	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
 }
 
-// takenOverChips returns a chip that tells a secretary who took over their meeting.
-func takenOverChips(m agenda.MeetingRow) []*widget.Chip {
+// buildMeetingTakenOverChips returns a chip that tells a secretary who took over their meeting.
+func buildMeetingTakenOverChips(m agenda.MeetingRow) []*widget.Chip {
 	if m.TakenOver.Name == "" {
 		return nil
 	}
-	return []*widget.Chip{widget.NewChip(i18n.T("takeover.told", m.TakenOver.Name, i18n.ShortDate(m.TakenOver.At.Local())), widget.ChipNotice)}
+	return []*widget.Chip{widget.NewChip(i18n.T("takeover.told", m.TakenOver.Name, i18n.FormatShortDate(m.TakenOver.At.Local())), widget.ChipNotice)}
 }
 
 func (v *takeoverPage) confirmTakeover(m admin.TakeoverCandidate) {
@@ -67,16 +67,16 @@ func (v *takeoverPage) confirmTakeover(m admin.TakeoverCandidate) {
 	v.Shell.Confirm(widget.Confirmation{Title: i18n.T("takeover.ask", m.Title), HelpText: i18n.T("takeover.ask_help"), YesLabel: i18n.T("takeover.yes"), NoLabel: i18n.T("common.cancel")}, func() {
 		v.requestPending = true
 		v.Admin.TakeOverMeeting(m.ID, func(err error) {
-			mainthread.Do(func() { v.handleResult(m.ID, err) })
+			mainthread.Do(func() { v.showTakeoverResult(m.ID, err) })
 		})
 	})
 }
 
-// handleResult opens the secretary's console after a successful takeover, or shows the refusal.
-func (v *takeoverPage) handleResult(meetingID string, err error) {
+// showTakeoverResult opens the secretary's console after a successful takeover, or shows the refusal.
+func (v *takeoverPage) showTakeoverResult(meetingID string, err error) {
 	v.requestPending = false
 	if err != nil || v.Shell.Top() != shell.View(v) {
-		v.Shell.ShowResult(err)
+		v.Shell.ShowCommandResult(err)
 		return
 	}
 	v.Shell.Pop()

@@ -26,7 +26,7 @@ func fakeWithColleagueMeetings() *screentest.Fake {
 func TestTakeoverIsShownToFormerSecretary(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingsView.Upcoming[0].TakenOver = agenda.Takeover{Name: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
-	if s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet); !s.Shows(i18n.T("takeover.told", "Vũ Thu Hà", i18n.ShortDate(screentest.SampleMeetingTime))) {
+	if s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize); !s.ShowsText(i18n.T("takeover.told", "Vũ Thu Hà", i18n.FormatShortDate(screentest.SampleMeetingTime))) {
 		t.Error("the takeover is not shown")
 	}
 }
@@ -37,18 +37,18 @@ func TestSecretaryTakesOverMeeting(t *testing.T) {
 		desk = id
 		return screentest.FakeConsole{CanvasObject: widget.NewText(id, widget.StyleBody)}
 	}
-	s := screentest.New(t, f, o, screentest.Tablet)
+	s := screentest.New(t, f, o, screentest.TabletSize)
 	s.Tap(i18n.T("takeover.title"))
 	s.Tap("Giao ban tuần")
-	f.Commands = nil
+	f.RecordedCommands = nil
 	s.TapDialogButton(i18n.T("takeover.yes"))
 	s.ExpectCommands("take over y")
 	s.RunQueuedWork()
-	if s.TopType() != "*app.consoleView" || desk != "y" {
+	if s.TopViewTypeName() != "*app.consoleView" || desk != "y" {
 		t.Errorf("a takeover opens %T for meeting %q", s.Top(), desk)
 	}
-	s = screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
-	if s.Shows(i18n.T("takeover.title")) {
+	s = screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	if s.ShowsText(i18n.T("takeover.title")) {
 		t.Error("the takeover button is shown without candidates")
 	}
 }

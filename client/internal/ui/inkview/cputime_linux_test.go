@@ -36,7 +36,7 @@ func reportTimePerPoint(b *testing.B, durations []time.Duration) {
 }
 
 // BenchmarkPointOnPageWith5000Strokes measures the time from a pen event to updated canvas objects, on a page with
-// 5,000 strokes. Each stroke has 50 points; the last one draws it onto the tiles.
+// 5,000 strokes. Each stroke has 50 points. Its last point causes the stroke to be drawn onto the tiles.
 func BenchmarkPointOnPageWith5000Strokes(b *testing.B) {
 	d := newFixture(b, fyne.NewSize(1180, 760))
 	var all []time.Duration
@@ -51,7 +51,7 @@ func BenchmarkPointOnPageWith5000Strokes(b *testing.B) {
 				d.model.Private = d.model.Private.Apply(ink.StrokeAdded{Stroke: s}, "me", time.Time{})
 			}
 			d.Show(d.model)
-			d.settle()
+			d.waitUntilIdle()
 			d.runUntil("tiles", func() bool { return !d.tiles.jobRunning })
 			b.StartTimer()
 		}

@@ -50,18 +50,19 @@ type eraseGesture struct {
 	partialErase bool
 	lastPoint    ink.Point
 	index        *ink.Index
-	// remaining holds the remaining strokes and fragments; originalIDs maps each to its original stroke.
-	remaining   map[string]ink.Stroke
-	originalIDs map[string]string
-	originals   map[string]ink.Stroke // strokes that were touched
+	// remainingStrokesByID holds the strokes and stroke fragments that are not erased yet. originalIDByFragmentID maps
+	// the ID of each to the ID of its original stroke.
+	remainingStrokesByID   map[string]ink.Stroke
+	originalIDByFragmentID map[string]string
+	originalStrokesByID    map[string]ink.Stroke // strokes that were touched
 }
 
 func newEraseGesture(v *View, target annotations.InkTarget, p ink.Point, partialErase bool) *eraseGesture {
-	r := &eraseGesture{view: v, target: target, partialErase: partialErase, lastPoint: p, remaining: map[string]ink.Stroke{}, originalIDs: map[string]string{}, originals: map[string]ink.Stroke{}}
+	r := &eraseGesture{view: v, target: target, partialErase: partialErase, lastPoint: p, remainingStrokesByID: map[string]ink.Stroke{}, originalIDByFragmentID: map[string]string{}, originalStrokesByID: map[string]ink.Stroke{}}
 	all := v.editableStrokes(target, !partialErase)
 	r.index = ink.NewIndex(all)
 	for _, s := range all {
-		r.remaining[s.ID], r.originalIDs[s.ID] = s, s.ID
+		r.remainingStrokesByID[s.ID], r.originalIDByFragmentID[s.ID] = s, s.ID
 	}
 	r.move(p)
 	return r
@@ -84,7 +85,7 @@ func (g *eraseGesture) move(p ink.Point) {
 
 // erase removes a stroke or fragment, or only its part on the eraser's path, and reports whether anything changed.
 func (g *eraseGesture) erase(id string, p ink.Point, radius float64) bool {
-	s := g.remaining[id]
+	s := g.remainingStrokesByID[id]
 	var left []ink.Stroke
 	if g.partialErase {
 		var touched bool
@@ -92,15 +93,15 @@ func (g *eraseGesture) erase(id string, p ink.Point, radius float64) bool {
 			return false
 		}
 	}
-	root := g.originalIDs[id]
+	root := g.originalIDByFragmentID[id]
 	if root == id {
-		g.originals[id] = s
+		g.originalStrokesByID[id] = s
 	}
-	delete(g.remaining, id)
-	delete(g.originalIDs, id)
+	delete(g.remainingStrokesByID, id)
+	delete(g.originalIDByFragmentID, id)
 	g.index.Remove(id)
 	for _, piece := range left {
-		g.remaining[piece.ID], g.originalIDs[piece.ID] = piece, root
+		g.remainingStrokesByID[piece.ID], g.originalIDByFragmentID[piece.ID] = piece, root
 		g.index.Add(piece)
 	}
 	return true
@@ -109,12 +110,12 @@ func (g *eraseGesture) erase(id string, p ink.Point, radius float64) bool {
 // showPreview shows the page without the erased strokes and with their remaining fragments.
 func (g *eraseGesture) showPreview() {
 	v := g.view
-	v.erasedIDs, v.fragments = map[string]bool{}, nil
-	for id := range g.originals {
+	v.erasedIDs, v.erasedStrokeFragments = map[string]bool{}, nil
+	for id := range g.originalStrokesByID {
 		v.erasedIDs[id] = true
 	}
 	for _, all := range g.results() {
-		v.fragments = append(v.fragments, all.Remainder...)
+		v.erasedStrokeFragments = append(v.erasedStrokeFragments, all.Remainder...)
 	}
 	v.mergeLayers(func() {})
 	v.scheduleTiles()
@@ -123,13 +124,13 @@ func (g *eraseGesture) showPreview() {
 // results returns each touched stroke with its remaining fragments.
 func (g *eraseGesture) results() []annotations.EraseResult {
 	left := map[string][]ink.Stroke{}
-	for id, root := range g.originalIDs {
+	for id, root := range g.originalIDByFragmentID {
 		if id != root {
-			left[root] = append(left[root], g.remaining[id])
+			left[root] = append(left[root], g.remainingStrokesByID[id])
 		}
 	}
-	out := make([]annotations.EraseResult, 0, len(g.originals))
-	for id, s := range g.originals {
+	out := make([]annotations.EraseResult, 0, len(g.originalStrokesByID))
+	for id, s := range g.originalStrokesByID {
 		out = append(out, annotations.EraseResult{Stroke: s, Remainder: sortByID(left[id])})
 	}
 	return out
@@ -142,20 +143,20 @@ func (g *eraseGesture) end(p ink.Point) {
 	if len(all) > 0 && g.view.callbacks.OnErase != nil {
 		g.view.callbacks.OnErase(g.target, all)
 	}
-	g.restore()
+	g.restoreErasedStrokes()
 }
 
 func (g *eraseGesture) cancel() {
 	g.view.clearIndicator(eraserIndicator)
-	g.restore()
+	g.restoreErasedStrokes()
 }
 
-// restore ends the preview and shows the layers again.
-func (g *eraseGesture) restore() {
+// restoreErasedStrokes ends the preview and shows the layers again.
+func (g *eraseGesture) restoreErasedStrokes() {
 	v := g.view
-	v.erasedIDs, v.fragments = map[string]bool{}, nil
+	v.erasedIDs, v.erasedStrokeFragments = map[string]bool{}, nil
 	v.layers = [2]ink.Layer{v.state.Shared, v.state.Private}
-	v.mergeLayers(v.liveStrokeCleanup())
+	v.mergeLayers(v.newLiveStrokeCleanup())
 	v.scheduleTiles()
 }
 

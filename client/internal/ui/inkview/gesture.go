@@ -38,19 +38,19 @@ func (v *View) handleToolEvent(e pointer.Event) {
 	}
 	switch e.Phase {
 	case pointer.Hover:
-		v.hover(e)
+		v.handleHover(e)
 	case pointer.Down:
 		v.cancelGesture()
 		v.pointerKind = e.Kind
 		v.gesture = v.beginGesture(e)
 	case pointer.Move:
 		if v.gesture != nil {
-			v.gesture.move(v.pagePoint(e))
+			v.gesture.move(v.toPageCoordinates(e))
 		}
 	case pointer.Up:
 		if d := v.gesture; d != nil {
 			v.gesture = nil
-			d.end(v.pagePoint(e))
+			d.end(v.toPageCoordinates(e))
 		}
 	case pointer.Cancel:
 		v.cancelGesture()
@@ -64,11 +64,11 @@ func (v *View) cancelGesture() {
 	}
 }
 
-// maxOverhang is how far a stroke may extend beyond the page's edge, in points.
-const maxOverhang = ink.EdgeMargin / 2
+// maxDistanceOutsidePage is how far a stroke may extend beyond the page's edge, in points.
+const maxDistanceOutsidePage = ink.EdgeMargin / 2
 
-// pagePoint converts an event to page coordinates, clamped to just outside the page in case the hand slips.
-func (v *View) pagePoint(e pointer.Event) ink.Point {
+// toPageCoordinates converts an event to page coordinates, clamped to just outside the page in case the hand slips.
+func (v *View) toPageCoordinates(e pointer.Event) ink.Point {
 	x, y := v.placement.ToPage(fyne.NewPos(e.X, e.Y))
 	p := ink.Point{X: clampToPage(x, float64(v.placement.W)), Y: clampToPage(y, float64(v.placement.H)), Millis: int(e.Time / time.Millisecond)}
 	if v.pointerKind == pointer.KindPen && v.state.Pen.UsePressure {
@@ -81,11 +81,11 @@ func clampToPage(x, limit float64) float64 {
 	if math.IsNaN(x) {
 		return 0
 	}
-	return min(max(x, -maxOverhang), limit+maxOverhang)
+	return min(max(x, -maxDistanceOutsidePage), limit+maxDistanceOutsidePage)
 }
 
 func (v *View) beginGesture(e pointer.Event) gesture {
-	p := v.pagePoint(e)
+	p := v.toPageCoordinates(e)
 	to := v.state.Target
 	switch v.state.Pen.Tool {
 	case annotations.ToolEraser, annotations.ToolPartialEraser:
@@ -104,14 +104,14 @@ func (v *View) beginGesture(e pointer.Event) gesture {
 	return newShapeGesture(v, to, p)
 }
 
-// hover shows the eraser outline under a mouse, or moves the laser pointer, which needs no press.
-func (v *View) hover(e pointer.Event) {
+// handleHover shows the eraser outline under a mouse, or moves the laser pointer, which needs no press.
+func (v *View) handleHover(e pointer.Event) {
 	switch v.state.Pen.Tool {
 	case annotations.ToolEraser, annotations.ToolPartialEraser:
 		v.showEraser(fyne.NewPos(e.X, e.Y))
 	case annotations.ToolLaser:
 		v.pointerKind = e.Kind
-		p := v.pagePoint(e)
+		p := v.toPageCoordinates(e)
 		if v.state.CanUseLaser {
 			notifyLaser(v.callbacks.OnLaser, p.X, p.Y, false)
 		}
@@ -141,7 +141,8 @@ func (v *View) startLiveStroke(s ink.Stroke) *liveStroke {
 	return w
 }
 
-// commitStroke passes a finished stroke to the owner. The live stroke stays visible until the tiles contain it.
+// commitStroke passes a finished stroke to the OnStroke callback. The stroke's temporary drawing stays visible until
+// the image tiles contain it.
 func (v *View) commitStroke(target annotations.InkTarget, s ink.Stroke, stroke *liveStroke) {
 	v.liveStrokes[s.ID] = stroke
 	if v.callbacks.OnStroke != nil {
@@ -156,14 +157,14 @@ func (v *View) commitStroke(target annotations.InkTarget, s ink.Stroke, stroke *
 
 // freehandGesture draws a stroke with the pen or highlighter.
 type freehandGesture struct {
-	view        *View
-	target      annotations.InkTarget
-	liveStroke  *liveStroke
-	rawPoints   []ink.Point
-	smoothing   ink.OneEuroFilter
-	startMillis int // milliseconds
-	sentPoints  int // points already sent to other participants
-	hasPressure bool
+	view           *View
+	target         annotations.InkTarget
+	liveStroke     *liveStroke
+	rawPoints      []ink.Point
+	smoothing      ink.OneEuroFilter
+	startMillis    int // milliseconds
+	sentPointCount int // points already sent to other participants
+	hasPressure    bool
 }
 
 func newFreehandGesture(v *View, target annotations.InkTarget, p ink.Point) *freehandGesture {
@@ -174,8 +175,8 @@ func newFreehandGesture(v *View, target annotations.InkTarget, p ink.Point) *fre
 
 // A stroke that reaches one of these limits is ended, and drawing continues in a new stroke.
 const (
-	splitAfterPoints = ink.MaxPoints - 200
-	splitAfterMillis = ink.MaxMillis - 5000
+	strokeSplitPointCount     = ink.MaxPoints - 200
+	strokeSplitDurationMillis = ink.MaxMillis - 5000
 )
 
 func (g *freehandGesture) addPoint(p ink.Point) {
@@ -189,16 +190,16 @@ func (g *freehandGesture) addPoint(p ink.Point) {
 	}
 	g.rawPoints = append(g.rawPoints, p)
 	g.liveStroke.addPoints(g.smoothing.Next(p))
-	g.sendLive()
-	if len(g.rawPoints) >= splitAfterPoints || p.Millis >= splitAfterMillis {
+	g.sendLivePoints()
+	if len(g.rawPoints) >= strokeSplitPointCount || p.Millis >= strokeSplitDurationMillis {
 		g.splitStroke()
 	}
 }
 
-func (g *freehandGesture) sendLive() {
+func (g *freehandGesture) sendLivePoints() {
 	if g.view.callbacks.OnLiveStroke != nil && g.target.IsShared {
-		g.view.callbacks.OnLiveStroke(g.target, g.liveStroke.stroke, g.sentPoints, g.liveStroke.points[g.sentPoints:])
-		g.sentPoints = len(g.liveStroke.points)
+		g.view.callbacks.OnLiveStroke(g.target, g.liveStroke.stroke, g.sentPointCount, g.liveStroke.points[g.sentPointCount:])
+		g.sentPointCount = len(g.liveStroke.points)
 	}
 }
 
@@ -208,7 +209,7 @@ func (g *freehandGesture) splitStroke() {
 	s := g.liveStroke.stroke
 	g.finish()
 	s.ID = annotations.NewStrokeID()
-	g.liveStroke, g.rawPoints, g.smoothing, g.sentPoints = g.view.startLiveStroke(s), nil, ink.OneEuroFilter{}, 0
+	g.liveStroke, g.rawPoints, g.smoothing, g.sentPointCount = g.view.startLiveStroke(s), nil, ink.OneEuroFilter{}, 0
 	g.startMillis += last.Millis
 	last.Millis = g.startMillis
 	g.addPoint(last)
@@ -261,11 +262,11 @@ func (s *shapeGesture) points(p ink.Point) []ink.Point {
 			}
 		}
 	}
-	return highlightBar(s.startPoint, p)
+	return straightHighlightPoints(s.startPoint, p)
 }
 
-// highlightBar returns a highlight rectangle for a page without text to snap to, such as a scan.
-func highlightBar(a, b ink.Point) []ink.Point {
+// straightHighlightPoints returns a highlight rectangle for a page without text to snap to, such as a scan.
+func straightHighlightPoints(a, b ink.Point) []ink.Point {
 	const half = 6.5 // in points
 	y := (a.Y + b.Y) / 2
 	if math.Abs(a.Y-b.Y) > 2*half {

@@ -7,37 +7,37 @@ import (
 	"fyne.io/fyne/v2/canvas"
 )
 
-// indicator identifies a temporary graphic over the page that is not ink.
-type indicator int
+// pointerIndicator identifies a temporary graphic over the page that is not ink.
+type pointerIndicator int
 
 const (
-	laserIndicator  indicator = iota
-	eraserIndicator           // the eraser's outline
+	laserIndicator  pointerIndicator = iota
+	eraserIndicator                  // the eraser's outline
 	lassoIndicator
 	numIndicators
 )
 
-func (v *View) clearIndicator(kind indicator) {
+func (v *View) clearIndicator(kind pointerIndicator) {
 	if len(v.indicators[kind].Objects) > 0 {
 		v.indicators[kind].Objects = nil
 		v.pageView.Repaint()
 	}
 }
 
-func (v *View) addCircle(kind indicator, pos fyne.Position, r float32, fill, edge color.Color, width float32) {
+func (v *View) addCircle(kind pointerIndicator, pos fyne.Position, r float32, fill, edge color.Color, width float32) {
 	c := canvas.NewCircle(fill)
 	c.StrokeColor, c.StrokeWidth = edge, width
 	c.Position1, c.Position2 = pos.SubtractXY(r, r), pos.AddXY(r, r)
 	v.addIndicator(kind, c)
 }
 
-func (v *View) addLine(kind indicator, a, b fyne.Position, c color.Color, width float32) {
+func (v *View) addLine(kind pointerIndicator, a, b fyne.Position, c color.Color, width float32) {
 	l := canvas.NewLine(c)
 	l.StrokeWidth, l.Position1, l.Position2 = width, a, b
 	v.addIndicator(kind, l)
 }
 
-func (v *View) addIndicator(kind indicator, o fyne.CanvasObject) {
+func (v *View) addIndicator(kind pointerIndicator, o fyne.CanvasObject) {
 	v.indicators[kind].Objects = append(v.indicators[kind].Objects, o)
 	v.pageView.Repaint()
 }

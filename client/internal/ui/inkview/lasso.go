@@ -32,7 +32,7 @@ type moveGesture struct {
 
 // beginLasso starts a new selection, or starts moving the existing one if p is inside it.
 func (v *View) beginLasso(target annotations.InkTarget, p ink.Point) gesture {
-	if b := v.selectionBox.Grow(8); len(v.selected) > 0 && p.X >= b.MinX && p.X <= b.MaxX && p.Y >= b.MinY && p.Y <= b.MaxY {
+	if b := v.selectionBox.Grow(8); len(v.selectedStrokes) > 0 && p.X >= b.MinX && p.X <= b.MaxX && p.Y >= b.MinY && p.Y <= b.MaxY {
 		return &moveGesture{v, target, p, p}
 	}
 	v.ClearSelection()
@@ -46,10 +46,10 @@ func (l *lassoGesture) move(p ink.Point) {
 	l.path = append(l.path, [2]float64{p.X, p.Y})
 	n := len(l.path)
 	v := l.view
-	v.addLine(lassoIndicator, v.viewPos(l.path[n-2]), v.viewPos(l.path[n-1]), theme.Color(theme.Accent), 2)
+	v.addLine(lassoIndicator, v.toViewPosition(l.path[n-2]), v.toViewPosition(l.path[n-1]), theme.Color(theme.Accent), 2)
 }
 
-func (v *View) viewPos(p [2]float64) fyne.Position {
+func (v *View) toViewPosition(p [2]float64) fyne.Position {
 	return v.placement.ToView(p[0], p[1])
 }
 
@@ -68,12 +68,12 @@ func (l *lassoGesture) reposition() {
 	v := l.view
 	v.clearIndicator(lassoIndicator)
 	for i := 1; i < len(l.path); i++ {
-		v.addLine(lassoIndicator, v.viewPos(l.path[i-1]), v.viewPos(l.path[i]), theme.Color(theme.Accent), 2)
+		v.addLine(lassoIndicator, v.toViewPosition(l.path[i-1]), v.toViewPosition(l.path[i]), theme.Color(theme.Accent), 2)
 	}
 }
 
 func (v *View) selectStrokes(strokes []ink.Stroke) {
-	v.selected = strokes
+	v.selectedStrokes = strokes
 	for i, s := range strokes {
 		b := boundingBox(s)
 		if i == 0 {
@@ -89,7 +89,7 @@ func (v *View) selectStrokes(strokes []ink.Stroke) {
 
 func (v *View) drawSelectionBox() {
 	v.clearIndicator(lassoIndicator)
-	if len(v.selected) > 0 {
+	if len(v.selectedStrokes) > 0 {
 		v.drawSelectionBoxAt(0, 0)
 	}
 }
@@ -98,20 +98,20 @@ func (v *View) drawSelectionBoxAt(dx, dy float64) {
 	b := v.selectionBox.Grow(4)
 	corners := [][2]float64{{b.MinX + dx, b.MinY + dy}, {b.MaxX + dx, b.MinY + dy}, {b.MaxX + dx, b.MaxY + dy}, {b.MinX + dx, b.MaxY + dy}}
 	for i := range corners {
-		v.addLine(lassoIndicator, v.viewPos(corners[i]), v.viewPos(corners[(i+1)%4]), theme.Color(theme.Accent), 2)
+		v.addLine(lassoIndicator, v.toViewPosition(corners[i]), v.toViewPosition(corners[(i+1)%4]), theme.Color(theme.Accent), 2)
 	}
 }
 
 // SelectedCount returns the number of strokes selected with the lasso.
-func (v *View) SelectedCount() int { return len(v.selected) }
+func (v *View) SelectedCount() int { return len(v.selectedStrokes) }
 
 // ClearSelection deselects all strokes and hides the eraser outline.
 func (v *View) ClearSelection() {
 	v.clearIndicator(eraserIndicator)
-	if len(v.selected) == 0 {
+	if len(v.selectedStrokes) == 0 {
 		return
 	}
-	v.selected = nil
+	v.selectedStrokes = nil
 	v.drawSelectionBox()
 	if v.callbacks.OnSelectionChanged != nil {
 		v.callbacks.OnSelectionChanged()
@@ -120,8 +120,8 @@ func (v *View) ClearSelection() {
 
 // DeleteSelection erases the selected strokes.
 func (v *View) DeleteSelection() {
-	all := make([]annotations.EraseResult, len(v.selected))
-	for i, s := range v.selected {
+	all := make([]annotations.EraseResult, len(v.selectedStrokes))
+	for i, s := range v.selectedStrokes {
 		all[i].Stroke = s
 	}
 	if len(all) > 0 && v.callbacks.OnErase != nil {
@@ -147,7 +147,7 @@ func (g *moveGesture) end(p ink.Point) {
 	dx, dy := p.X-g.startPoint.X, p.Y-g.startPoint.Y
 	var all []annotations.EraseResult
 	var moved []ink.Stroke
-	for _, s := range v.selected {
+	for _, s := range v.selectedStrokes {
 		m, err := s.Translate(annotations.NewStrokeID(), dx, dy)
 		if err != nil || !m.OnPage(float64(v.placement.W), float64(v.placement.H)) {
 			v.drawSelectionBox() // do not move strokes off the page

@@ -16,13 +16,13 @@ import (
 // liveStroke is a stroke in progress, local or remote. Pen strokes use canvas lines, which avoids a texture upload for
 // every point. The older part of a long stroke is periodically flattened into an image.
 type liveStroke struct {
-	stroke        ink.Stroke // every field except Ink is set
-	points        []ink.Point
-	container     *fyne.Container
-	placement     pageview.Placement
-	stablePoints  int // points whose lines are final
-	stableObjects int // canvas objects of those points
-	brush         brush
+	stroke            ink.Stroke // every field except Ink is set
+	points            []ink.Point
+	container         *fyne.Container
+	placement         pageview.Placement
+	stablePointCount  int // points whose lines are final
+	stableObjectCount int // canvas objects of those points
+	brush             brush
 	// repaint requests a screen update.
 	repaint func()
 }
@@ -31,23 +31,23 @@ func newLiveStroke(s ink.Stroke, placement pageview.Placement, repaint func()) *
 	return &liveStroke{stroke: s, container: container.NewWithoutLayout(), placement: placement, brush: brush{colorMode: placement.ColorMode}, repaint: repaint}
 }
 
-// maxLiveObjects is how many canvas objects a live stroke may have before it is flattened into an image.
-const maxLiveObjects = 400
+// maxLiveStrokeCanvasObjects is how many canvas objects a live stroke may have before it is flattened into an image.
+const maxLiveStrokeCanvasObjects = 400
 
 // setPlacement redraws the stroke for a new page placement.
 func (w *liveStroke) setPlacement(placement pageview.Placement) {
-	w.placement, w.stablePoints, w.stableObjects = placement, 0, 0
+	w.placement, w.stablePointCount, w.stableObjectCount = placement, 0, 0
 	w.brush.colorMode = placement.ColorMode
 	w.container.Objects = nil
-	if len(w.points) > maxLiveObjects/2 {
-		w.flatten()
+	if len(w.points) > maxLiveStrokeCanvasObjects/2 {
+		w.rasterizeToImage()
 	}
 	w.draw()
 }
 
 func (w *liveStroke) addPoints(points ...ink.Point) {
 	w.points = append(w.points, points...)
-	if len(w.container.Objects) > maxLiveObjects {
+	if len(w.container.Objects) > maxLiveStrokeCanvasObjects {
 		w.setPlacement(w.placement)
 		return
 	}
@@ -57,7 +57,7 @@ func (w *liveStroke) addPoints(points ...ink.Point) {
 // setPoints replaces all points; it is used for shapes.
 func (w *liveStroke) setPoints(points []ink.Point) {
 	w.points = points
-	w.stablePoints, w.stableObjects = 0, 0
+	w.stablePointCount, w.stableObjectCount = 0, 0
 	w.container.Objects = nil
 	w.draw()
 }
@@ -68,7 +68,7 @@ func (w *liveStroke) draw() {
 	}
 	switch {
 	case w.stroke.Tool.UsesMultiplyBlend():
-		w.stablePoints, w.stableObjects = 0, 0
+		w.stablePointCount, w.stableObjectCount = 0, 0
 		w.container.Objects = nil
 		w.addImage(w.points)
 	case w.stroke.Tool.IsCurved():
@@ -77,27 +77,27 @@ func (w *liveStroke) draw() {
 		s := w.stroke
 		var err error
 		if s.Ink, err = ink.Pack(w.points, false); err == nil {
-			w.addLines(s.Paths(w.flatnessInPoints()))
+			w.addLines(s.Paths(w.curveToleranceInPoints()))
 		}
 	}
 	w.repaint()
 }
 
-func (w *liveStroke) flatnessInPoints() float64 {
+func (w *liveStroke) curveToleranceInPoints() float64 {
 	return curveTolerancePixels / float64(w.placement.Zoom*w.placement.PixelsPerUnit)
 }
 
 // drawNewSegments draws the newly added points. The curve between two points is final once the next point is known.
 func (w *liveStroke) drawNewSegments() {
-	w.container.Objects = w.container.Objects[:w.stableObjects]
+	w.container.Objects = w.container.Objects[:w.stableObjectCount]
 	n := len(w.points)
-	for ; w.stablePoints+2 < n; w.stablePoints++ {
-		i := w.stablePoints
-		part := ink.Curve(w.points[max(i-1, 0):min(i+3, n)], w.flatnessInPoints())
+	for ; w.stablePointCount+2 < n; w.stablePointCount++ {
+		i := w.stablePointCount
+		part := ink.Curve(w.points[max(i-1, 0):min(i+3, n)], w.curveToleranceInPoints())
 		w.addLines([]ink.Path{{Vertices: w.vertices(subPath(part, w.points[i], w.points[i+1]))}})
 	}
-	w.stableObjects = len(w.container.Objects)
-	w.addLines([]ink.Path{{Vertices: w.vertices(w.points[w.stablePoints:])}})
+	w.stableObjectCount = len(w.container.Objects)
+	w.addLines([]ink.Path{{Vertices: w.vertices(w.points[w.stablePointCount:])}})
 }
 
 // subPath returns the part of line from point a to point b.
@@ -149,7 +149,7 @@ func (w *liveStroke) addLines(paths []ink.Path) {
 			}
 			l := canvas.NewLine(paint)
 			l.StrokeWidth = float32(v[i-1].R+v[i].R) * w.placement.Zoom
-			l.Position1, l.Position2 = w.viewPos(v[i-1]), w.viewPos(v[i])
+			l.Position1, l.Position2 = w.toViewPosition(v[i-1]), w.toViewPosition(v[i])
 			w.container.Objects = append(w.container.Objects, l)
 		}
 	}
@@ -157,20 +157,20 @@ func (w *liveStroke) addLines(paths []ink.Path) {
 
 func (w *liveStroke) addDot(v ink.Vertex, r float32, paint color.Color) {
 	d := canvas.NewCircle(paint)
-	at := w.viewPos(v)
+	at := w.toViewPosition(v)
 	d.Position1, d.Position2 = at.SubtractXY(r, r), at.AddXY(r, r)
 	w.container.Objects = append(w.container.Objects, d)
 }
 
-func (w *liveStroke) viewPos(v ink.Vertex) fyne.Position {
+func (w *liveStroke) toViewPosition(v ink.Vertex) fyne.Position {
 	return w.placement.ToView(v.X, v.Y)
 }
 
-// flatten draws all points but the last into an image.
-func (w *liveStroke) flatten() {
+// rasterizeToImage draws all points but the last into an image.
+func (w *liveStroke) rasterizeToImage() {
 	n := len(w.points) - 1
 	w.addImage(w.points[:n])
-	w.stablePoints, w.stableObjects = n-1, len(w.container.Objects)
+	w.stablePointCount, w.stableObjectCount = n-1, len(w.container.Objects)
 }
 
 // addImage draws the visible part of the points into an image and adds it.
@@ -196,8 +196,8 @@ func (w *liveStroke) addImage(points []ink.Point) {
 	p.Refresh()
 }
 
-// pagePixels returns the page bounds in pixels.
-func pagePixels(placement pageview.Placement) image.Rectangle {
+// pageBoundsInPixels returns the page bounds in pixels.
+func pageBoundsInPixels(placement pageview.Placement) image.Rectangle {
 	s := float64(placement.Zoom * placement.PixelsPerUnit)
 	return image.Rect(0, 0, int(math.Round(float64(placement.W)*s)), int(math.Round(float64(placement.H)*s)))
 }

@@ -22,10 +22,10 @@ import (
 // Parameters of a long meeting: ten people write on one page for two hours, each adding a 40-point stroke every eight
 // seconds. That makes 9,000 strokes, close to the limit per page.
 const (
-	longMeetingMinutes = 120
-	longMeetingWriters = 10
-	pointsPerStroke    = 40
-	strokesPerMinute   = 7.5
+	longMeetingMinutes        = 120
+	longMeetingAnnotatorCount = 10
+	pointsPerStroke           = 40
+	strokesPerMinute          = 7.5
 )
 
 // simulateDrawing simulates ten people drawing for a range of minutes: one locally, through onPoint, and the others
@@ -48,7 +48,7 @@ func (f *fixture) simulateDrawing(startMinute, endMinute int, onPoint func(minut
 			onPoint(minute, func() { f.sendEvent(pointer.KindPen, phase, x+u*1.4+2*math.Sin(u), y+6*math.Sin(u*0.9)) })
 		}
 		f.savedStrokes, f.savedTargets, f.liveUpdates = nil, nil, nil
-		for who := 1; who < longMeetingWriters; who++ {
+		for who := 1; who < longMeetingAnnotatorCount; who++ {
 			f.remoteStroke(n, who)
 		}
 		f.eventTime += 8 * time.Second
@@ -80,10 +80,10 @@ func p99[T cmp.Ordered](all []T) T {
 	return all[(len(all)-1)*99/100]
 }
 
-// assertBounded checks that nothing but the strokes themselves grows over time.
-func (f *fixture) assertBounded(stage string) {
+// assertMemoryIsBounded checks that nothing but the strokes themselves grows over time.
+func (f *fixture) assertMemoryIsBounded(stage string) {
 	f.t.Helper()
-	inView := len(tilesOverlapping(f.View.placement.VisiblePixels().Intersect(pagePixels(f.View.placement))))
+	inView := len(tilesOverlapping(f.View.placement.VisiblePixels().Intersect(pageBoundsInPixels(f.View.placement))))
 	if n := len(f.tiles.tiles); n > maxOffscreenTiles+inView {
 		f.t.Errorf("%s: %d tiles, %d in view", stage, n, inView)
 	}
@@ -99,8 +99,8 @@ func (f *fixture) assertBounded(stage string) {
 	}
 }
 
-// A point costs the same after two hours as in the first minute, and memory holds only the strokes. Cost is measured
-// in allocated bytes, which does not depend on a clock.
+// Drawing one point costs the same after two hours as in the first minute, and only the strokes use more memory. The
+// test measures allocated bytes, so it does not depend on a clock.
 func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	if testing.Short() {
@@ -113,7 +113,7 @@ func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
 	d.simulateDrawing(0, longMeetingMinutes, func(minute int, feed func()) {
 		if minute != 0 && minute != longMeetingMinutes-1 {
 			if feed(); minute == longMeetingMinutes/2 && len(orders) == 0 {
-				d.settle()
+				d.waitUntilIdle()
 				orders = append(orders, d.tiles.generation)
 			}
 			return
@@ -127,9 +127,9 @@ func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
 			last = append(last, after.TotalAlloc-before.TotalAlloc)
 		}
 	})
-	d.settle()
-	d.assertBounded("after two hours")
-	if n := d.model.Shared.Count(1); n != longMeetingMinutes*strokesPerMinute*longMeetingWriters {
+	d.waitUntilIdle()
+	d.assertMemoryIsBounded("after two hours")
+	if n := d.model.Shared.Count(1); n != longMeetingMinutes*strokesPerMinute*longMeetingAnnotatorCount {
 		t.Fatalf("%d strokes", n)
 	}
 	a, b := p99(first), p99(last)
@@ -146,7 +146,7 @@ func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
 func TestTilesOfNewPageAreShownProgressively(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	d.page.SetFit(pageview.FitWidth)
-	d.settle()
+	d.waitUntilIdle()
 	for _, s := range randomStrokes(t, 300) {
 		d.model.Private = d.model.Private.Apply(ink.StrokeAdded{Stroke: s}, "me", time.Time{})
 	}

@@ -20,9 +20,9 @@ import (
 // brush draws strokes onto images. Image bounds are in whole-page pixels, so a tile matches the same area of a full
 // rendering. It is not safe for concurrent use.
 type brush struct {
-	raster vector.Rasterizer
-	mask   image.Alpha
-	faces  map[int]font.Face // by size in 64ths of a pixel
+	raster          vector.Rasterizer
+	mask            image.Alpha
+	fontFacesBySize map[int]font.Face // by size in 64ths of a pixel
 	// colorMode is the page's colour mode. In night mode a highlighter lightens the page.
 	colorMode pageview.ColorMode
 }
@@ -30,8 +30,8 @@ type brush struct {
 // curveTolerancePixels is the maximum distance in pixels between a curve and its line segments.
 const curveTolerancePixels = 0.12
 
-// draw draws s onto dst at scale pixels per point. background is the page image at the same scale, or nil.
-// Highlighters multiply it; without it they are drawn translucent.
+// draw draws s onto dst at scale pixels per point. background is the page image at the same scale, or nil. A
+// highlighter stroke is multiplied with background, or drawn translucent if background is nil.
 func (b *brush) draw(dst *image.RGBA, scale float64, s ink.Stroke, background *image.RGBA) {
 	if s.Tool == ink.Note {
 		b.drawNote(dst, scale, s)
@@ -164,9 +164,9 @@ func multiplyChannel(base, c uint8, alpha uint32) uint8 {
 // noteFont is the font of notes, the same as in exported files.
 var noteFont = sync.OnceValues(func() (*opentype.Font, error) { return opentype.Parse(fonts.NotoSansRegular) })
 
-func (b *brush) face(size float64) font.Face {
+func (b *brush) fontFace(size float64) font.Face {
 	key := int(size * 64)
-	if f, ok := b.faces[key]; ok {
+	if f, ok := b.fontFacesBySize[key]; ok {
 		return f
 	}
 	whole, err := noteFont()
@@ -178,10 +178,10 @@ func (b *brush) face(size float64) font.Face {
 		return nil
 	}
 	const limit = 16 // bounds the cache, because each zoom level adds a font size
-	if b.faces == nil || len(b.faces) >= limit {
-		b.faces = map[int]font.Face{}
+	if b.fontFacesBySize == nil || len(b.fontFacesBySize) >= limit {
+		b.fontFacesBySize = map[int]font.Face{}
 	}
-	b.faces[key] = f
+	b.fontFacesBySize[key] = f
 	return f
 }
 
@@ -189,7 +189,7 @@ func (b *brush) face(size float64) font.Face {
 func (b *brush) drawNote(dst *image.RGBA, scale float64, s ink.Stroke) {
 	points, err := ink.Unpack(s.Ink)
 	size := s.Thickness()
-	face := b.face(size * scale)
+	face := b.fontFace(size * scale)
 	if err != nil || len(points) != 1 || face == nil {
 		return
 	}

@@ -31,7 +31,7 @@ func randomID() string {
 	return string(b)
 }
 
-func pt(x, y float64) ink.Point { return ink.Point{X: x, Y: y} }
+func newPoint(x, y float64) ink.Point { return ink.Point{X: x, Y: y} }
 
 // handwritingStroke returns a stroke that resembles handwriting.
 func handwritingStroke(t testing.TB, r *rand.Rand, x, y float64) ink.Stroke {
@@ -50,9 +50,9 @@ func TestTilesMatchFullRendering(t *testing.T) {
 	for range 40 {
 		strokes = append(strokes, handwritingStroke(t, r, 20+400*r.Float64(), 20+400*r.Float64()))
 	}
-	note := newTestStroke(t, ink.Note, 1, 1, pt(40, 60))
+	note := newTestStroke(t, ink.Note, 1, 1, newPoint(40, 60))
 	note.Text = "Đề nghị thẩm định lại số liệu"
-	strokes = append(strokes, newTestStroke(t, ink.Highlighter, 0, 1, pt(30, 100), pt(300, 104)), note)
+	strokes = append(strokes, newTestStroke(t, ink.Highlighter, 0, 1, newPoint(30, 100), newPoint(300, 104)), note)
 	const scale = 2.3
 	whole := image.NewRGBA(image.Rect(0, 0, 1100, 1100))
 	background := pageImage(whole.Rect)
@@ -99,8 +99,8 @@ func pageImage(r image.Rectangle) *image.RGBA {
 
 // The area covered by small strokes grows with the square of the zoom.
 func TestInkCoverageScalesWithZoom(t *testing.T) {
-	letter := newTestStroke(t, ink.Pen, 2, 0, pt(100, 100), pt(103, 97), pt(105, 100), pt(103, 103), pt(100, 101))
-	dot := newTestStroke(t, ink.Pen, 2, 1, pt(120, 100))
+	letter := newTestStroke(t, ink.Pen, 2, 0, newPoint(100, 100), newPoint(103, 97), newPoint(105, 100), newPoint(103, 103), newPoint(100, 101))
+	dot := newTestStroke(t, ink.Pen, 2, 1, newPoint(120, 100))
 	for name, s := range map[string]ink.Stroke{"a letter of 2 mm": letter, "a dot": dot} {
 		var first float64
 		for _, scale := range []float64{1, 1.5, 2.4, 4, 8} {
@@ -123,7 +123,7 @@ func TestInkCoverageScalesWithZoom(t *testing.T) {
 
 // Under a highlighter, white pixels take its colour and black pixels stay black.
 func TestHighlighterMultiplies(t *testing.T) {
-	s := newTestStroke(t, ink.Highlighter, 0, 2, pt(50, 115), pt(180, 115))
+	s := newTestStroke(t, ink.Highlighter, 0, 2, newPoint(50, 115), newPoint(180, 115))
 	img := image.NewRGBA(image.Rect(0, 0, 420, 300))
 	background := pageImage(img.Rect)
 	new(brush).draw(img, 2, s, background)
@@ -146,7 +146,7 @@ func TestHighlighterMultiplies(t *testing.T) {
 func TestInvalidStrokesAreNotDrawn(t *testing.T) {
 	img := image.NewRGBA(image.Rect(0, 0, 100, 100))
 	var tip brush
-	far := newTestStroke(t, ink.Line, 1, 1, pt(90_000, 90_000), pt(99_000, 99_000))
+	far := newTestStroke(t, ink.Line, 1, 1, newPoint(90_000, 90_000), newPoint(99_000, 99_000))
 	for _, s := range []ink.Stroke{{Tool: ink.Pen, Ink: "###"}, {Tool: "chainsaw", Ink: far.Ink}, {Tool: ink.Note, Ink: "?", Text: "x"}, far} {
 		tip.draw(img, 2, s, nil)
 	}

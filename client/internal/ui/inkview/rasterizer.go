@@ -101,8 +101,8 @@ func (r *rasterizer) run() {
 	}
 }
 
-// superseded reports whether a newer job is waiting or the rasterizer is closed.
-func (r *rasterizer) superseded() bool {
+// isJobSuperseded reports whether a newer job is waiting or the rasterizer is closed.
+func (r *rasterizer) isJobSuperseded() bool {
 	select {
 	case <-r.quit:
 		return true
@@ -117,13 +117,13 @@ func (r *rasterizer) runJob(b *brush, job *rasterJob) {
 	b.colorMode = job.colorMode
 	boxes := make([]image.Rectangle, len(job.strokes))
 	for i, s := range job.strokes {
-		if i%256 == 0 && r.superseded() {
+		if i%256 == 0 && r.isJobSuperseded() {
 			return
 		}
 		boxes[i] = pixelBounds(r.strokeBounds(s), job.pixelsPerPoint)
 	}
 	for n, at := range job.tiles {
-		if r.superseded() {
+		if r.isJobSuperseded() {
 			return
 		}
 		area := tileArea(at).Intersect(job.pageBounds)

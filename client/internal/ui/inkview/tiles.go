@@ -15,20 +15,20 @@ import (
 // tileCache holds the finished strokes of a page as image tiles at one scale. Everything except the rasterizer runs on
 // the main goroutine.
 type tileCache struct {
-	rasterizer *rasterizer
-	brush      brush
-	container  *fyne.Container // holds the tile images
-	generation int             // generation of the latest job
-	jobRunning bool            // the latest job is not finished
-	scale      float64         // pixels per point of the visible tiles
-	nextScale  float64         // scale of the tiles being drawn
-	nextTiles  map[image.Point]*tile
-	tiles      map[image.Point]*tile
-	timer      *time.Timer
+	rasterizer       *rasterizer
+	brush            brush
+	container        *fyne.Container // holds the tile images
+	generation       int             // generation of the latest job
+	jobRunning       bool            // the latest job is not finished
+	scale            float64         // pixels per point of the visible tiles
+	nextScale        float64         // scale of the tiles being drawn
+	tilesAtNextScale map[image.Point]*tile
+	tiles            map[image.Point]*tile
+	timer            *time.Timer
 
 	strokes         []ink.Stroke
 	background      *image.RGBA
-	pendingRemovals []pendingRemoval
+	pendingRemovals []pendingLiveStrokeRemoval
 	onChanged       func()                        // called when the visible content changes
 	rotate          func(*image.RGBA) *image.RGBA // rotates images for display
 }
@@ -40,8 +40,9 @@ type tile struct {
 	stale       bool
 }
 
-// pendingRemoval removes a live stroke once the tiles of the given generation contain it.
-type pendingRemoval struct {
+// pendingLiveStrokeRemoval removes the temporary drawing of a stroke once the tiles of the given render job contain
+// that stroke.
+type pendingLiveStrokeRemoval struct {
 	generation int
 	remove     func()
 }
@@ -62,15 +63,15 @@ func (t *tileCache) close() {
 }
 
 func (t *tileCache) clear() {
-	t.tiles, t.nextTiles, t.scale, t.nextScale = map[image.Point]*tile{}, nil, 0, 0
+	t.tiles, t.tilesAtNextScale, t.scale, t.nextScale = map[image.Point]*tile{}, nil, 0, 0
 	t.container.Objects = nil
 	t.generation++
 	t.jobRunning = false
-	t.flushPending(t.generation)
+	t.runPendingRemovals(t.generation)
 }
 
-// flushPending removes the live strokes that the tiles now contain.
-func (t *tileCache) flushPending(generation int) {
+// runPendingRemovals removes the live strokes that the tiles now contain.
+func (t *tileCache) runPendingRemovals(generation int) {
 	left := t.pendingRemovals[:0]
 	for _, d := range t.pendingRemovals {
 		if d.generation <= generation {
@@ -99,7 +100,7 @@ func (t *tileCache) appendStrokes(added []ink.Stroke, onDrawn func()) {
 func (t *tileCache) applyChanges(added, changed []ink.Stroke, onDrawn func()) {
 	if !t.jobRunning && changed == nil && t.scale > 0 && len(added) <= 64 {
 		for _, s := range added {
-			t.drawOnTop(s)
+			t.drawStrokeOnTiles(s)
 		}
 		onDrawn()
 		return
@@ -107,10 +108,11 @@ func (t *tileCache) applyChanges(added, changed []ink.Stroke, onDrawn func()) {
 	for _, s := range append(changed, added...) {
 		t.invalidate(s)
 	}
-	t.pendingRemovals = append(t.pendingRemovals, pendingRemoval{t.generation + 1, onDrawn})
+	t.pendingRemovals = append(t.pendingRemovals, pendingLiveStrokeRemoval{t.generation + 1, onDrawn})
 }
 
-// diffStrokes returns the strokes appended on top or, if anything else changed, all strokes added or removed.
+// diffStrokes compares two stroke lists. If current only appends to old, it returns the new strokes as added. Otherwise
+// it returns all added and removed strokes as changed.
 func diffStrokes(old, current []ink.Stroke) (added, changed []ink.Stroke) {
 	same := 0
 	for same < len(old) && same < len(current) && old[same].ID == current[same].ID {
@@ -138,8 +140,8 @@ func diffStrokes(old, current []ink.Stroke) (added, changed []ink.Stroke) {
 	return nil, changed
 }
 
-// drawOnTop draws a stroke directly onto the existing tiles.
-func (t *tileCache) drawOnTop(s ink.Stroke) {
+// drawStrokeOnTiles draws a stroke directly onto the existing tiles.
+func (t *tileCache) drawStrokeOnTiles(s ink.Stroke) {
 	box := pixelBounds(t.rasterizer.strokeBounds(s), t.scale)
 	for _, at := range tilesOverlapping(box) {
 		tl := t.tiles[at]
@@ -163,9 +165,9 @@ func (t *tileCache) invalidate(s ink.Stroke) {
 			tl.stale = true
 		}
 	}
-	for at := range t.nextTiles {
+	for at := range t.tilesAtNextScale {
 		if pixelBounds(box, t.nextScale).Overlaps(tileArea(at)) {
-			delete(t.nextTiles, at)
+			delete(t.tilesAtNextScale, at)
 		}
 	}
 }
@@ -202,8 +204,8 @@ func (t *tileCache) onTile(result tileResult) {
 		return
 	}
 	tl := &tile{pixels: result.img}
-	if t.nextTiles != nil {
-		t.nextTiles[result.tileCoord] = tl
+	if t.tilesAtNextScale != nil {
+		t.tilesAtNextScale[result.tileCoord] = tl
 	} else {
 		if old := t.tiles[result.tileCoord]; old != nil {
 			tl.canvasImage = old.canvasImage
@@ -212,38 +214,38 @@ func (t *tileCache) onTile(result tileResult) {
 		t.showTile(tl)
 	}
 	if result.isLastOfJob {
-		t.finish()
+		t.finishRasterJob()
 	}
 	t.onChanged()
 }
 
-func (t *tileCache) finish() {
+func (t *tileCache) finishRasterJob() {
 	t.jobRunning = false
-	if t.nextTiles != nil {
+	if t.tilesAtNextScale != nil {
 		t.container.Objects = nil
-		t.tiles, t.nextTiles, t.scale = t.nextTiles, nil, t.nextScale
+		t.tiles, t.tilesAtNextScale, t.scale = t.tilesAtNextScale, nil, t.nextScale
 		for _, tl := range t.tiles {
 			t.showTile(tl)
 		}
 	}
-	t.flushPending(t.generation)
+	t.runPendingRemovals(t.generation)
 }
 
 // requestTiles requests the missing tiles of the visible area at scale pixels per point.
 func (t *tileCache) requestTiles(scale float64, pageBounds, visible image.Rectangle) {
-	if t.scale == 0 && t.nextTiles == nil {
+	if t.scale == 0 && t.tilesAtNextScale == nil {
 		t.scale, t.nextScale = scale, scale // there are no old tiles to keep showing, so show each new one as it arrives
 	} else if scale != t.scale && scale != t.nextScale {
-		t.nextTiles, t.nextScale = map[image.Point]*tile{}, scale
-	} else if scale == t.scale && t.nextTiles != nil {
-		t.nextTiles = nil // back to the previous scale
+		t.tilesAtNextScale, t.nextScale = map[image.Point]*tile{}, scale
+	} else if scale == t.scale && t.tilesAtNextScale != nil {
+		t.tilesAtNextScale = nil // back to the previous scale
 	}
 	have := t.tiles
-	if t.nextTiles != nil {
-		have = t.nextTiles
+	if t.tilesAtNextScale != nil {
+		have = t.tilesAtNextScale
 	}
 	inView := tilesOverlapping(visible.Intersect(pageBounds))
-	t.evict(inView)
+	t.evictOffscreenTiles(inView)
 	var missing []image.Point
 	for _, at := range inView {
 		if tl := have[at]; tl == nil || tl.stale {
@@ -251,11 +253,11 @@ func (t *tileCache) requestTiles(scale float64, pageBounds, visible image.Rectan
 		}
 	}
 	if len(missing) == 0 {
-		if t.nextTiles != nil {
-			t.finish()
+		if t.tilesAtNextScale != nil {
+			t.finishRasterJob()
 		}
 		if !t.jobRunning {
-			t.flushPending(t.generation + 1)
+			t.runPendingRemovals(t.generation + 1)
 		}
 		return
 	}
@@ -267,9 +269,10 @@ func (t *tileCache) requestTiles(scale float64, pageBounds, visible image.Rectan
 // maxOffscreenTiles is how many tiles outside the view are cached, at 1 MB each.
 const maxOffscreenTiles = 48
 
-// evict drops the tiles farthest from the view beyond maxOffscreenTiles. A large page at high zoom has hundreds.
-func (t *tileCache) evict(inView []image.Point) {
-	if t.nextTiles != nil || len(inView) == 0 || len(t.tiles) <= maxOffscreenTiles+len(inView) {
+// evictOffscreenTiles drops the tiles farthest from the view until at most maxOffscreenTiles remain outside it. A
+// large page at high zoom has hundreds of tiles.
+func (t *tileCache) evictOffscreenTiles(inView []image.Point) {
+	if t.tilesAtNextScale != nil || len(inView) == 0 || len(t.tiles) <= maxOffscreenTiles+len(inView) {
 		return
 	}
 	middle := inView[0] // the central tile is listed first

@@ -19,11 +19,11 @@ func TestTilesMatchStrokesAfterEdits(t *testing.T) {
 	d.Show(d.model)
 	d.model.Shared = d.model.Shared.Apply(ink.StrokeAdded{Stroke: all[0]}, "other", time.Time{})
 	d.Show(d.model)
-	d.settle()
+	d.waitUntilIdle()
 	want := append(d.model.Shared.Page(1), d.model.Private.Page(1)...)
 	scale := d.tiles.scale
 	for at, tl := range d.tiles.tiles {
-		img := image.NewRGBA(tileArea(at).Intersect(pagePixels(d.View.placement)))
+		img := image.NewRGBA(tileArea(at).Intersect(pageBoundsInPixels(d.View.placement)))
 		for _, s := range want {
 			new(brush).draw(img, scale, s, d.tiles.background)
 		}
@@ -48,14 +48,14 @@ func TestEmptiedTileCanBeDrawnOnAgain(t *testing.T) {
 	}
 	for range 2 {
 		d.draw(pointer.KindMouse, [2]float64{100, 100}, [2]float64{140, 100})
-		d.settle()
+		d.waitUntilIdle()
 		if !shown(image.Point{}) {
 			t.Fatal("the stroke is not to be seen")
 		}
 		id := d.model.Private.Page(1)[0].ID
 		d.model.Private = d.model.Private.Apply(ink.StrokesErased{IDs: []string{id}}, "me", time.Time{})
 		d.Show(d.model)
-		d.settle()
+		d.waitUntilIdle()
 		if shown(image.Point{}) {
 			t.Fatal("the stroke is still to be seen")
 		}

@@ -56,20 +56,20 @@ type View struct {
 	page   int
 	target annotations.InkTarget // the target that page belongs to
 	// erasedIDs holds strokes that the eraser removed but the layers still contain; fragments is what remains of them.
-	erasedIDs map[string]bool
-	fragments []ink.Stroke
+	erasedIDs             map[string]bool
+	erasedStrokeFragments []ink.Stroke
 
-	inkRouter    pointer.InkRouter
-	gesture      gesture
-	pointerKind  pointer.Kind
-	liveStrokes  map[string]*liveStroke
-	selected     []ink.Stroke
-	selectionBox ink.Box
+	inkRouter       pointer.InkRouter
+	gesture         gesture
+	pointerKind     pointer.Kind
+	liveStrokes     map[string]*liveStroke
+	selectedStrokes []ink.Stroke
+	selectionBox    ink.Box
 
-	laser       *session.Laser
-	fadeTimer   *time.Timer
-	redrawTimer *time.Timer
-	now         func() time.Time
+	laser          *session.Laser
+	laserFadeTimer *time.Timer
+	redrawTimer    *time.Timer
+	now            func() time.Time
 }
 
 // New creates the overlay for a page view that has not been drawn yet. Call Close to stop its background work.
@@ -92,7 +92,7 @@ func (v *View) Close() {
 		return
 	}
 	v.closed = true
-	for _, t := range []*time.Timer{v.fadeTimer, v.redrawTimer} {
+	for _, t := range []*time.Timer{v.laserFadeTimer, v.redrawTimer} {
 		if t != nil {
 			t.Stop()
 		}
@@ -101,8 +101,8 @@ func (v *View) Close() {
 	v.tiles.close()
 }
 
-// SetDrawing sets whether pointer input draws. If not, all input goes to the page view.
-func (v *View) SetDrawing(enabled bool) {
+// SetDrawingEnabled sets whether pointer input draws. If not, all input goes to the page view.
+func (v *View) SetDrawingEnabled(enabled bool) {
 	if v.inkRouter.Enabled == enabled {
 		return
 	}
@@ -113,14 +113,14 @@ func (v *View) SetDrawing(enabled bool) {
 	}
 }
 
-// Drawing reports whether drawing is enabled.
-func (v *View) Drawing() bool { return v.inkRouter.Enabled }
+// IsDrawingEnabled reports whether drawing is enabled.
+func (v *View) IsDrawingEnabled() bool { return v.inkRouter.Enabled }
 
 // StartsStroke reports whether a pointer-down event would start a stroke.
 func (v *View) StartsStroke(e pointer.Event) bool { return !v.closed && v.inkRouter.StartsStroke(e) }
 
-// StylusSeen reports whether a stylus has been used, after which fingers do not draw.
-func (v *View) StylusSeen() bool { return v.inkRouter.PenDetected() }
+// HasDetectedStylus reports whether a stylus has been used, after which fingers do not draw.
+func (v *View) HasDetectedStylus() bool { return v.inkRouter.PenDetected() }
 
 // Object implements pageview.Overlay.
 func (v *View) Object() fyne.CanvasObject { return v.container }
@@ -149,7 +149,7 @@ func (v *View) update() {
 	if page != v.page || target != v.target {
 		v.interruptGesture()
 		v.page, v.target = page, target
-		v.erasedIDs, v.fragments = map[string]bool{}, nil
+		v.erasedIDs, v.erasedStrokeFragments = map[string]bool{}, nil
 		v.ClearSelection()
 		v.tiles.clear()
 		v.tiles.strokes = nil
@@ -159,7 +159,7 @@ func (v *View) update() {
 	if page != 0 && !(now[0].Same(v.layers[0]) && now[1].Same(v.layers[1])) {
 		was := v.layers
 		v.layers = now
-		if done := v.liveStrokeCleanup(); !v.appendNewStrokes(was, done) {
+		if done := v.newLiveStrokeCleanup(); !v.appendNewStrokes(was, done) {
 			v.mergeLayers(done)
 		}
 	}
@@ -186,14 +186,14 @@ func (v *View) mergeLayers(onDrawn func()) {
 		return
 	}
 	strokes := append(v.layers[0].Page(v.page), v.layers[1].Page(v.page)...)
-	if len(v.erasedIDs)+len(v.fragments) > 0 {
+	if len(v.erasedIDs)+len(v.erasedStrokeFragments) > 0 {
 		kept := strokes[:0]
 		for _, s := range strokes {
 			if !v.erasedIDs[s.ID] {
 				kept = append(kept, s)
 			}
 		}
-		strokes = append(kept, v.fragments...)
+		strokes = append(kept, v.erasedStrokeFragments...)
 	}
 	v.tiles.setStrokes(strokes, onDrawn)
 }
@@ -201,7 +201,7 @@ func (v *View) mergeLayers(onDrawn func()) {
 // appendNewStrokes draws newly added strokes on top, at a cost independent of the page's stroke count. If anything
 // else changed, it does nothing and returns false.
 func (v *View) appendNewStrokes(previous [2]ink.Layer, onDrawn func()) bool {
-	if v.page == 0 || len(v.erasedIDs)+len(v.fragments) > 0 {
+	if v.page == 0 || len(v.erasedIDs)+len(v.erasedStrokeFragments) > 0 {
 		return false
 	}
 	var added []ink.Stroke
@@ -216,9 +216,9 @@ func (v *View) appendNewStrokes(previous [2]ink.Layer, onDrawn func()) bool {
 	return true
 }
 
-// liveStrokeCleanup returns a function that removes the live strokes that are now in the layers. Call it once the
+// newLiveStrokeCleanup returns a function that removes the live strokes that are now in the layers. Call it once the
 // tiles contain them.
-func (v *View) liveStrokeCleanup() func() {
+func (v *View) newLiveStrokeCleanup() func() {
 	done := map[string]*liveStroke{}
 	for id, w := range v.liveStrokes {
 		if v.hasStroke(id) {
@@ -362,14 +362,14 @@ func (v *View) requestTiles() {
 	if v.closed || v.page == 0 {
 		return
 	}
-	v.tiles.requestTiles(float64(v.placement.Zoom*v.placement.PixelsPerUnit), pagePixels(v.placement), v.placement.VisiblePixels())
+	v.tiles.requestTiles(float64(v.placement.Zoom*v.placement.PixelsPerUnit), pageBoundsInPixels(v.placement), v.placement.VisiblePixels())
 	v.placeTiles()
 }
 
 // Size and fade timing of the laser pointer.
 const (
 	laserRadius       = 7
-	laserHoldDuration = 700 * time.Millisecond
+	laserFadeDelay    = 700 * time.Millisecond
 	laserFadeDuration = 600 * time.Millisecond
 )
 
@@ -385,15 +385,15 @@ func (v *View) showLaser(l *session.Laser) {
 }
 
 func (v *View) placeLaser() {
-	if v.fadeTimer != nil {
-		v.fadeTimer.Stop()
+	if v.laserFadeTimer != nil {
+		v.laserFadeTimer.Stop()
 	}
 	v.clearIndicator(laserIndicator)
 	if v.laser == nil || v.placement.Page == 0 || v.page == 0 {
 		return
 	}
 	old := v.now().Sub(v.laser.UpdatedAt)
-	left := float32(1 - float64(old-laserHoldDuration)/float64(laserFadeDuration))
+	left := float32(1 - float64(old-laserFadeDelay)/float64(laserFadeDuration))
 	if left <= 0 {
 		return
 	}
@@ -405,10 +405,10 @@ func (v *View) placeLaser() {
 		v.addCircle(laserIndicator, at, theme.Scaled(laserRadius)*ring.r, c, color.Transparent, 0)
 	}
 	next := 60 * time.Millisecond
-	if old < laserHoldDuration {
-		next = max(laserHoldDuration-old, time.Millisecond)
+	if old < laserFadeDelay {
+		next = max(laserFadeDelay-old, time.Millisecond)
 	}
-	v.fadeTimer = time.AfterFunc(next, func() { mainthread.Do(v.fadeLaser) })
+	v.laserFadeTimer = time.AfterFunc(next, func() { mainthread.Do(v.fadeLaser) })
 }
 
 func (v *View) fadeLaser() {

@@ -25,17 +25,17 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// linedSource is a document with grey lines in place of text.
-type linedSource struct{}
+// fakeLinedPageSource is a document with grey lines in place of text.
+type fakeLinedPageSource struct{}
 
-func (linedSource) Pages() int                           { return 5 }
-func (linedSource) PageSize(int) (width, height float32) { return 595, 842 }
+func (fakeLinedPageSource) Pages() int                           { return 5 }
+func (fakeLinedPageSource) PageSize(int) (width, height float32) { return 595, 842 }
 
-func (linedSource) PageImage(ctx context.Context, _, width int) (*image.RGBA, error) {
+func (fakeLinedPageSource) PageImage(ctx context.Context, _, width int) (*image.RGBA, error) {
 	return renderLinedPage(width, image.Rect(0, 0, width, width*842/595)), ctx.Err()
 }
 
-func (linedSource) Tile(ctx context.Context, _, width, x, y int) (*image.RGBA, error) {
+func (fakeLinedPageSource) Tile(ctx context.Context, _, width, x, y int) (*image.RGBA, error) {
 	r := image.Rect(x*512, y*512, x*512+512, y*512+512)
 	return renderLinedPage(width, r.Intersect(image.Rect(0, 0, width, width*842/595))), ctx.Err()
 }
@@ -73,7 +73,7 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 	t.Helper()
 	uitest.App(theme.Options{Mode: theme.Light})
 	d := &fixture{t: t, mainQueue: make(chan func(), 4096), page: pageview.NewPageView()}
-	restore := mainthread.Replace(func(f func()) { d.mainQueue <- f })
+	restore := mainthread.ReplaceRunner(func(f func()) { d.mainQueue <- f })
 	d.model = annotations.InkView{Me: "me", Target: annotations.InkTarget{Layer: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
 		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 0, Width: 1, HighlighterWidth: 1}}
 	d.View = New(d.page, Callbacks{
@@ -105,10 +105,10 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 	d.window = test.NewWindow(d.page)
 	d.window.SetPadded(false)
 	d.window.Resize(size)
-	d.page.SetSource(linedSource{}, 1)
-	d.SetDrawing(true)
+	d.page.SetSource(fakeLinedPageSource{}, 1)
+	d.SetDrawingEnabled(true)
 	d.Show(d.model)
-	d.settle()
+	d.waitUntilIdle()
 	t.Cleanup(func() {
 		d.Close()
 		d.page.Close()
@@ -118,8 +118,8 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 	return d
 }
 
-// settle runs queued main-goroutine work until none arrives for a while.
-func (f *fixture) settle() {
+// waitUntilIdle runs queued main-goroutine work until none arrives for a while.
+func (f *fixture) waitUntilIdle() {
 	for {
 		select {
 		case f := <-f.mainQueue:
@@ -225,7 +225,7 @@ func TestGoldenImages(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	d := newFixture(t, fyne.NewSize(700, 560))
 	d.page.SetFit(pageview.FitWidth)
-	d.settle()
+	d.waitUntilIdle()
 	d.drawWithEveryTool()
 	if len(d.savedStrokes) != 9 {
 		t.Fatalf("%d strokes", len(d.savedStrokes))
@@ -245,7 +245,7 @@ func TestGoldenImages(t *testing.T) {
 func TestLiveStrokeIsShown(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	d.page.SetFit(pageview.FitWidth)
-	d.settle()
+	d.waitUntilIdle()
 	for i, p := range wavePoints(90, 150, 300, 30) {
 		phase := pointer.Move
 		if i == 0 {
@@ -254,9 +254,9 @@ func TestLiveStrokeIsShown(t *testing.T) {
 		d.sendEvent(pointer.KindMouse, phase, p[0], p[1])
 	}
 	d.model.LiveStrokes = []session.LiveStroke{
-		{Stroke: ink.Stroke{ID: "o1", Page: 1, Version: 1, Tool: ink.Pen, Colour: 1, Width: 2}, Points: []ink.Point{pt(100, 300), pt(150, 260), pt(200, 300), pt(250, 280)}},
-		{Stroke: ink.Stroke{ID: "o2", Page: 1, Version: 1, Tool: ink.Highlighter, Width: 1}, Points: []ink.Point{pt(90, 224), pt(400, 224)}},
-		{Stroke: ink.Stroke{ID: "o3", Page: 2, Version: 1, Tool: ink.Pen, Width: 1}, Points: []ink.Point{pt(0, 0), pt(400, 400)}},
+		{Stroke: ink.Stroke{ID: "o1", Page: 1, Version: 1, Tool: ink.Pen, Colour: 1, Width: 2}, Points: []ink.Point{newPoint(100, 300), newPoint(150, 260), newPoint(200, 300), newPoint(250, 280)}},
+		{Stroke: ink.Stroke{ID: "o2", Page: 1, Version: 1, Tool: ink.Highlighter, Width: 1}, Points: []ink.Point{newPoint(90, 224), newPoint(400, 224)}},
+		{Stroke: ink.Stroke{ID: "o3", Page: 2, Version: 1, Tool: ink.Pen, Width: 1}, Points: []ink.Point{newPoint(0, 0), newPoint(400, 400)}},
 	}
 	d.model.Laser = &session.Laser{X: 450, Y: 200, UpdatedAt: d.now()}
 	fixed := d.now()
@@ -303,7 +303,7 @@ func TestTwoFingersMoveThePageAndDrawNothing(t *testing.T) {
 	if len(d.savedStrokes) != 0 {
 		t.Error("something was drawn")
 	}
-	d.SetDrawing(false)
+	d.SetDrawingEnabled(false)
 	if left := send(3, pointer.Down, 50, 50); len(left) != 1 {
 		t.Error("while reading the page does not get the finger")
 	}
@@ -377,7 +377,7 @@ func TestErasersAndLasso(t *testing.T) {
 		t.Fatalf("the lasso holds %d", d.SelectedCount())
 	}
 	d.draw(pointer.KindMouse, [2]float64{200, 200}, [2]float64{200, 300})
-	moved := d.selected[0]
+	moved := d.selectedStrokes[0]
 	points, _ := ink.Unpack(moved.Ink)
 	if math.Abs(points[0].Y-300) > 0.2 {
 		t.Errorf("moved to %v", points[0])

@@ -24,7 +24,7 @@ func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow) fyne.CanvasObj
 	}
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("conclusion.write"), Compact: true, ShowChevron: true}
 	if conclusion.Revision > 0 {
-		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: !conclusion.ApprovedAt.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: display.PreviewText(conclusion.Text), Compact: true, ShowChevron: true}
+		data = widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: !conclusion.ApprovedAt.IsZero()}, Title: i18n.T("conclusion.title"), Subtitle: display.TruncateForPreview(conclusion.Text), Compact: true, ShowChevron: true}
 	}
 	return widget.NewCard(data, func() { a.OpenConclusion(meetingID, i.ID) })
 }
@@ -33,7 +33,7 @@ func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow) fyne.CanvasObj
 func (a *Area) OpenConclusion(meetingID string, item meeting.ItemID) {
 	v := &conclusionPage{Area: a, meetingID: meetingID, item: item, scroll: pane.NewScroll()}
 	a.Shell.Push(v)
-	if v.data.CanWrite && v.data.Item.Conclusion.Revision == 0 {
+	if v.conclusionView.CanWrite && v.conclusionView.Item.Conclusion.Revision == 0 {
 		v.openEditor()
 	}
 }
@@ -42,11 +42,11 @@ func (a *Area) OpenConclusion(meetingID string, item meeting.ItemID) {
 type conclusionPage struct {
 	shell.BaseView
 	*Area
-	meetingID string
-	item      meeting.ItemID
-	data      conclusions.View
-	tasks     display.Section
-	scroll    *widget.Scroll
+	meetingID      string
+	item           meeting.ItemID
+	conclusionView conclusions.View
+	tasks          display.Section
+	scroll         *widget.Scroll
 }
 
 func (v *conclusionPage) Title() string { return i18n.T("conclusion.title") }
@@ -59,11 +59,11 @@ type conclusionModel struct {
 }
 
 func (v *conclusionPage) Model() any {
-	v.data = v.Conclusions.Conclusion(v.meetingID, v.item)
-	m := v.data
+	v.conclusionView = v.Conclusions.Conclusion(v.meetingID, v.item)
+	m := v.conclusionView
 	m.Item.UsedTime, m.Item.Overtime, m.Item.Documents = 0, false, nil
 	v.tasks = v.TaskSection(v.meetingID, v.item, m.Item.Conclusion.Revision)
-	return conclusionModel{m, v.tasks.Model, v.hasDraft(), i18n.Current()}
+	return conclusionModel{m, v.tasks.Model, v.hasDraft(), i18n.CurrentLanguage()}
 }
 
 // hasDraft reports whether this device has an unsaved draft of the conclusion.
@@ -77,11 +77,11 @@ func conclusionDraftKey(meetingID string, item meeting.ItemID) string {
 
 func (v *conclusionPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
-	if !v.data.Visible {
+	if !v.conclusionView.Visible {
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil)), nil)
 	}
-	conclusion := v.data.Item.Conclusion
-	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.data.Item.Number), display.ItemTitle(v.data.Item)), widget.StyleStrong.Colored(theme.Secondary))}
+	conclusion := v.conclusionView.Item.Conclusion
+	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleStrong.Colored(theme.Secondary))}
 	if conclusion.Revision == 0 {
 		objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("conclusion.none"), "", nil))
 	} else {
@@ -95,13 +95,13 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 		foot = widget.Inset(16, 12, buttons)
 	}
 	objects = append(objects, v.tasks.Draw()...)
-	if len(v.data.EarlierRevisions) > 0 {
+	if len(v.conclusionView.EarlierRevisions) > 0 {
 		objects = append(objects, widget.Inset(0, 8, widget.NewText(i18n.T("conclusion.earlier"), widget.StyleHeading)))
 	}
-	for _, was := range v.data.EarlierRevisions {
+	for _, was := range v.conclusionView.EarlierRevisions {
 		objects = append(objects, conclusionPanel(was, widget.StyleBody.Colored(theme.Secondary), false))
 	}
-	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ReadingWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.data.Status))), foot)
+	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ReadingWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.conclusionView.Status))), foot)
 }
 
 // conclusionPanel shows one revision of a conclusion with its author and approver. The "not approved" chip appears
@@ -134,11 +134,11 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 		}
 		out = append(out, widget.NewButton(i18n.T(key), kind, do).WithHeight(widget.HeightLarge).WithIcon(icon))
 	}
-	number := v.data.Item.Conclusion.Revision
-	if v.data.CanApprove {
-		add("conclusion.approve", icons.Check, func() { v.Shell.ShowResult(v.Conclusions.ApproveConclusion(v.meetingID, v.item, number)) })
+	number := v.conclusionView.Item.Conclusion.Revision
+	if v.conclusionView.CanApprove {
+		add("conclusion.approve", icons.Check, func() { v.Shell.ShowCommandResult(v.Conclusions.ApproveConclusion(v.meetingID, v.item, number)) })
 	}
-	if v.data.CanWrite {
+	if v.conclusionView.CanWrite {
 		key := "conclusion.write"
 		if v.hasDraft() {
 			key = "conclusion.go_on"
@@ -147,12 +147,14 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 		}
 		add(key, icons.Pencil, v.openEditor)
 	}
-	if v.data.CanShowOnProjector {
+	if v.conclusionView.CanShowOnProjector {
 		key := "conclusion.show"
-		if v.data.OnProjector {
+		if v.conclusionView.OnProjector {
 			key = "conclusion.hide"
 		}
-		add(key, icons.Presentation, func() { v.Shell.ShowResult(v.Conclusions.ShowConclusion(v.meetingID, !v.data.OnProjector)) })
+		add(key, icons.Presentation, func() {
+			v.Shell.ShowCommandResult(v.Conclusions.ShowConclusion(v.meetingID, !v.conclusionView.OnProjector))
+		})
 	}
 	if len(out) == 0 {
 		return nil
@@ -161,7 +163,7 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 }
 
 func (v *conclusionPage) openEditor() {
-	w := &conclusionEditor{Area: v.Area, page: v, scroll: pane.NewScroll(), baseRevision: v.data.Item.Conclusion.Revision}
+	w := &conclusionEditor{Area: v.Area, page: v, scroll: pane.NewScroll(), baseRevision: v.conclusionView.Item.Conclusion.Revision}
 	v.Shell.Push(w)
 	if w.Field != nil {
 		v.Shell.Window.Canvas().Focus(w.Field.Focusable())

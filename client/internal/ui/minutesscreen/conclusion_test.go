@@ -15,14 +15,14 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// areaOf returns the Area that the harness runs.
-func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaUnderTest returns the Area that the harness runs.
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
-// A tap inserts a decision at the cursor. The draft survives a restart and a concurrent edit.
+// A tap inserts a vote result at the cursor. The draft survives a restart and another user's edit.
 func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	f := screentest.FakeWithConclusion("")
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	areaOf(s).OpenConclusion("m", "i2")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).OpenConclusion("m", "i2")
 	page, ok := s.Top().(*conclusionEditor)
 	if !ok || s.Window.Canvas().Focused() != page.Field.Focusable() {
 		t.Fatal("the text field is not focused")
@@ -38,11 +38,11 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	}
 	f.ConclusionView.Item.Conclusion = agenda.Conclusion{Revision: 1, Text: "Của người khác", AuthorName: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
 	s.Update()
-	if !s.Shows(i18n.T("conclusion.newer", "Vũ Thu Hà", i18n.Clock(screentest.SampleMeetingTime.Local()))) || page.Field.Text() != want {
+	if !s.ShowsText(i18n.T("conclusion.newer", "Vũ Thu Hà", i18n.FormatTimeOfDay(screentest.SampleMeetingTime.Local()))) || page.Field.Text() != want {
 		t.Error("a concurrent edit shows no banner or replaces the typed text")
 	}
-	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet) // simulate a restart
-	areaOf(s).OpenConclusion("m", "i2")
+	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize) // simulate a restart
+	areaUnderTest(s).OpenConclusion("m", "i2")
 	s.Tap(i18n.T("conclusion.go_on"))
 	page = s.Top().(*conclusionEditor)
 	if got := page.Field.Text(); got != want {
@@ -50,22 +50,22 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	}
 	f.Err = device.NewError("storage_full")
 	s.Tap(i18n.T("conclusion.record"))
-	if s.Top() != shell.View(page) || len(f.Texts) == 0 {
+	if s.Top() != shell.View(page) || len(f.TextsByName) == 0 {
 		t.Error("the text is lost after a refusal")
 	}
-	f.Err, f.Commands = nil, nil
+	f.Err, f.RecordedCommands = nil, nil
 	s.Tap(i18n.T("conclusion.record"))
 	s.ExpectCommands("conclude i2: " + want)
-	if len(f.Texts) != 0 || !s.Shows(i18n.T("conclusion.open")) {
-		t.Errorf("drafts remain after saving: %v", f.Texts)
+	if len(f.TextsByName) != 0 || !s.ShowsText(i18n.T("conclusion.open")) {
+		t.Errorf("drafts remain after saving: %v", f.TextsByName)
 	}
 }
 
 func TestChairProjectsAndApprovesConclusion(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
 	f.ConclusionView.CanWrite, f.ConclusionView.CanApprove, f.ConclusionView.CanShowOnProjector = false, true, true
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	areaOf(s).OpenConclusion("m", "i2")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).OpenConclusion("m", "i2")
 	s.Tap(i18n.T("conclusion.show"))
 	s.ExpectCommands("show conclusion true")
 	s.Tap(i18n.T("conclusion.approve"))
@@ -81,10 +81,10 @@ func TestDelegatesReadTheConclusion(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
 	f.MeetingView.IsSecretary, f.ConclusionView.CanWrite = false, false
 	f.MeetingView.Items[1] = f.ConclusionView.Item
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("conclusion.title"))
-	if !s.Shows("Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến") && !s.Shows(screentest.SampleConclusion) {
+	if !s.ShowsText("Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến") && !s.ShowsText(screentest.SampleConclusion) {
 		t.Error("the conclusion is not shown in full")
 	}
 }
@@ -107,14 +107,14 @@ func TestConclusionScreenshots(t *testing.T) {
 		write bool
 		is    func(*screentest.Fake)
 	}{
-		"conclusion":             {screentest.Tablet, screentest.VietnameseOptions(1), false, chairs},
+		"conclusion":             {screentest.TabletSize, screentest.VietnameseOptions(1), false, chairs},
 		"conclusion-approved":    {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), false, approved},
-		"conclusion-dark":        {screentest.Tablet, dark, false, chairs},
-		"conclusion-phone":       {screentest.Phone, screentest.VietnameseOptions(1), false, chairs},
-		"conclusion-200":         {screentest.Phone, screentest.VietnameseOptions(2), false, chairs},
-		"conclusion-write":       {screentest.Tablet, screentest.VietnameseOptions(1), true, nil},
-		"conclusion-write-phone": {screentest.Phone, screentest.VietnameseOptions(1), true, nil},
-		"conclusion-write-200":   {screentest.Phone, screentest.VietnameseOptions(2), true, nil},
+		"conclusion-dark":        {screentest.TabletSize, dark, false, chairs},
+		"conclusion-phone":       {screentest.PhoneSize, screentest.VietnameseOptions(1), false, chairs},
+		"conclusion-200":         {screentest.PhoneSize, screentest.VietnameseOptions(2), false, chairs},
+		"conclusion-write":       {screentest.TabletSize, screentest.VietnameseOptions(1), true, nil},
+		"conclusion-write-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), true, nil},
+		"conclusion-write-200":   {screentest.PhoneSize, screentest.VietnameseOptions(2), true, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := screentest.FakeWithConclusion(screentest.SampleConclusion)
@@ -122,7 +122,7 @@ func TestConclusionScreenshots(t *testing.T) {
 				c.is(f)
 			}
 			s := screentest.New(t, f, c.look, c.size)
-			areaOf(s).OpenConclusion("m", "i2")
+			areaUnderTest(s).OpenConclusion("m", "i2")
 			if c.write {
 				s.Top().(*conclusionPage).openEditor()
 				s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot

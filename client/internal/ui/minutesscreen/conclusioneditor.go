@@ -22,49 +22,49 @@ type conclusionEditor struct {
 	shell.BaseView
 	shell.DraftField
 	*Area
-	page           *conclusionPage
-	baseRevision   int // revision number when editing began
-	data           conclusions.View
-	scroll         *widget.Scroll
-	conflictBanner *pane.Component
-	snippets       *pane.Component
+	page            *conclusionPage
+	baseRevision    int // revision number when editing began
+	conclusionView  conclusions.View
+	scroll          *widget.Scroll
+	conflictBanner  *pane.Component
+	insertableTexts *pane.Component
 }
 
 // conclusionFieldLines is the height of the conclusion field in lines. Tiny screens use fewer.
 const conclusionFieldLines = 9
 
-// maxSnippetNotes is how many of the newest notes are offered for insertion. The latest remarks matter most for a
+// maxInsertableNotes is how many of the newest notes are offered for insertion. The latest remarks matter most for a
 // conclusion.
-const maxSnippetNotes = 12
+const maxInsertableNotes = 12
 
 func (v *conclusionEditor) Title() string { return i18n.T("conclusion.write") }
 
-// Model omits everything that changes during typing; those parts update themselves.
+// Model omits the data that changes during typing. The components that show that data update themselves.
 func (v *conclusionEditor) Model() any {
-	v.data = v.Conclusions.Conclusion(v.page.meetingID, v.page.item)
-	if v.snippets != nil && v.Language == i18n.Current() {
+	v.conclusionView = v.Conclusions.Conclusion(v.page.meetingID, v.page.item)
+	if v.insertableTexts != nil && v.Language == i18n.CurrentLanguage() {
 		v.refreshParts()
 	}
-	return []any{i18n.Current(), theme.Scale(), v.data.CanWrite}
+	return []any{i18n.CurrentLanguage(), theme.Scale(), v.conclusionView.CanWrite}
 }
 
 func (v *conclusionEditor) refreshParts() {
-	conclusion := v.data.Item.Conclusion
-	changed := v.conflictBanner.Show([]any{conclusion, v.baseRevision}, func() fyne.CanvasObject {
+	conclusion := v.conclusionView.Item.Conclusion
+	changed := v.conflictBanner.RebuildIfChanged([]any{conclusion, v.baseRevision}, func() fyne.CanvasObject {
 		if conclusion.Revision <= v.baseRevision {
 			return nil
 		}
-		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.AuthorName, i18n.Clock(conclusion.At.Local())), "", nil)
+		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.AuthorName, i18n.FormatTimeOfDay(conclusion.At.Local())), "", nil)
 	})
-	notes := v.Minutes.NotesTaken(v.page.meetingID, v.page.item, maxSnippetNotes).Rows
-	if v.snippets.Show([]any{v.data.Item.Votes, v.data.Speakers, notes}, func() fyne.CanvasObject { return v.buildSnippets(notes) }) || changed {
+	notes := v.Minutes.NotesTaken(v.page.meetingID, v.page.item, maxInsertableNotes).Rows
+	if v.insertableTexts.RebuildIfChanged([]any{v.conclusionView.Item.Votes, v.conclusionView.Speakers, notes}, func() fyne.CanvasObject { return v.buildInsertableTexts(notes) }) || changed {
 		v.scroll.Refresh()
 	}
 }
 
 func (v *conclusionEditor) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
-	if !v.data.CanWrite {
+	if !v.conclusionView.CanWrite {
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal(string(meeting.NotAllowed)), "", nil)), nil)
 	}
 	before := v.Field
@@ -79,22 +79,22 @@ func (v *conclusionEditor) Draw() fyne.CanvasObject {
 		return text
 	})
 	if v.Field != before {
-		v.Draft.Prefill(v.data.Item.Conclusion.Text)
+		v.Draft.Prefill(v.conclusionView.Item.Conclusion.Text)
 	}
-	v.conflictBanner, v.snippets = pane.NewComponent(), pane.NewComponent()
-	title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.data.Item.Number), display.ItemTitle(v.data.Item)), widget.StyleStrong.Colored(theme.Secondary))
+	v.conflictBanner, v.insertableTexts = pane.NewComponent(), pane.NewComponent()
+	title := widget.NewText(display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)), widget.StyleStrong.Colored(theme.Secondary))
 	save := widget.NewButton(i18n.T("conclusion.record"), widget.Filled, v.save).WithHeight(widget.HeightLarge).WithIcon(icons.Check)
 	objects, foot := []fyne.CanvasObject{title, v.conflictBanner.Object(), v.Field}, []fyne.CanvasObject{save}
 	if v.Shell.IsTinyWidth() { // a footer would leave no space for the text
 		objects, foot = []fyne.CanvasObject{v.conflictBanner.Object(), v.Field, save}, nil
 	}
-	b := pane.ScrollBody(v.scroll, pane.ReadingWidth, append(objects, v.snippets.Object())...)
+	b := pane.ScrollBody(v.scroll, pane.ReadingWidth, append(objects, v.insertableTexts.Object())...)
 	v.refreshParts()
 	return widget.Frame(top, b, pane.ButtonFooter(foot))
 }
 
-// buildSnippets lists the vote results, the speakers and the secretary's notes of the item for insertion.
-func (v *conclusionEditor) buildSnippets(notes []minutes.Row) fyne.CanvasObject {
+// buildInsertableTexts lists the vote results, the speakers and the secretary's notes of the item for insertion.
+func (v *conclusionEditor) buildInsertableTexts(notes []minutes.Row) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	group := func(key string, all []fyne.CanvasObject) {
 		if len(all) > 0 {
@@ -102,24 +102,24 @@ func (v *conclusionEditor) buildSnippets(notes []minutes.Row) fyne.CanvasObject 
 		}
 	}
 	add := func(icon icons.Name, title, subtitle, sentence string) fyne.CanvasObject {
-		return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Subtitle: subtitle, Compact: true}, func() { v.insert(sentence) })
+		return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, Subtitle: subtitle, Compact: true}, func() { v.insertSentence(sentence) })
 	}
 	var voteCards, speakerButtons, written []fyne.CanvasObject
-	for _, vote := range v.data.Item.Votes {
+	for _, vote := range v.conclusionView.Item.Votes {
 		if vote.Announced {
 			result := vote.ResultText.Render(i18n.T)
-			voteCards = append(voteCards, add(icons.Vote, result, display.PreviewText(vote.Question), i18n.T("conclusion.vote", vote.Question, result)))
+			voteCards = append(voteCards, add(icons.Vote, result, display.TruncateForPreview(vote.Question), i18n.T("conclusion.vote", vote.Question, result)))
 		}
 	}
-	for _, p := range v.data.Speakers {
+	for _, p := range v.conclusionView.Speakers {
 		name := p.Name
 		if p.Position != "" {
 			name += ", " + p.Position
 		}
-		speakerButtons = append(speakerButtons, widget.NewButton(p.Name, widget.Outlined, func() { v.insert(name) }))
+		speakerButtons = append(speakerButtons, widget.NewButton(p.Name, widget.Outlined, func() { v.insertSentence(name) }))
 	}
 	for _, n := range notes {
-		written = append(written, add(icons.Pencil, n.Text, display.JoinWithDots(i18n.Clock(n.At.Local()), n.Speaker), n.Text))
+		written = append(written, add(icons.Pencil, n.Text, display.JoinWithDots(i18n.FormatTimeOfDay(n.At.Local()), n.Speaker), n.Text))
 	}
 	group("conclusion.from_votes", voteCards)
 	if len(speakerButtons) > 0 {
@@ -132,8 +132,8 @@ func (v *conclusionEditor) buildSnippets(notes []minutes.Row) fyne.CanvasObject 
 	return widget.Column(6, objects...)
 }
 
-func (v *conclusionEditor) insert(sentence string) {
-	v.Field.Insert(sentence)
+func (v *conclusionEditor) insertSentence(sentence string) {
+	v.Field.InsertSentence(sentence)
 	v.Shell.Window.Canvas().Focus(v.Field.Focusable())
 }
 

@@ -19,14 +19,14 @@ import (
 // notesPageSize is how many notes are listed initially, and how many the "show more" button adds.
 const notesPageSize = 60
 
-// minutesWidth is the column width of the minutes screen, enough for a long line.
-const minutesWidth = 960
+// minutesColumnWidth is the column width of the minutes screen, enough for a long line.
+const minutesColumnWidth = 960
 
 // OpenMinutes shows the screen for taking notes in a meeting.
 func (a *Area) OpenMinutes(meetingID string) {
-	v := &minutesPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), maxListed: notesPageSize}
+	v := &minutesPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll(), maxListedNotes: notesPageSize}
 	a.Shell.Push(v)
-	v.focus()
+	v.focusNoteField()
 }
 
 // minutesPage is the screen on which a secretary takes notes during the discussion, one line per Enter. The notes
@@ -36,11 +36,11 @@ type minutesPage struct {
 	*Area
 	meetingID       string
 	selectedItem    meeting.ItemID // "" means the running item, and lists all notes
-	maxListed       int
+	maxListedNotes  int
 	lastRemovedNote *minutes.Row // the last deleted note, for undo
-	data            minutes.View
+	notesView       minutes.View
 	scroll          *widget.Scroll
-	field           *input.TextField
+	newNoteField    *input.TextField
 	language        i18n.Language // the UI language when the field was built
 	draft           *pane.Draft
 	header          *pane.Component
@@ -49,63 +49,63 @@ type minutesPage struct {
 
 func (v *minutesPage) Title() string { return i18n.T("noting.title") }
 
-// Model omits everything that changes during typing; those parts update themselves.
+// Model omits the data that changes during typing. The components that show that data update themselves.
 func (v *minutesPage) Model() any {
-	v.data = v.Minutes.NotesTaken(v.meetingID, v.selectedItem, v.maxListed)
-	if v.header != nil && v.language == i18n.Current() {
+	v.notesView = v.Minutes.NotesTaken(v.meetingID, v.selectedItem, v.maxListedNotes)
+	if v.header != nil && v.language == i18n.CurrentLanguage() {
 		v.refreshParts()
 	}
-	return []any{i18n.Current(), theme.Scale(), v.data.CanTakeNotes}
+	return []any{i18n.CurrentLanguage(), theme.Scale(), v.notesView.CanTakeNotes}
 }
 
 func (v *minutesPage) refreshParts() {
-	on := v.data
+	on := v.notesView
 	on.Rows, on.Total, on.Target.NoteCount = nil, 0, 0
-	changed := v.header.Show(on, v.buildHeader)
-	if v.notes.Show([]any{v.data.Target.ID, v.data.Rows, v.data.Total, v.lastRemovedNote, v.Requests.AssistanceRequests(v.meetingID).OpenRequests}, v.buildList) || changed {
+	changed := v.header.RebuildIfChanged(on, v.buildHeader)
+	if v.notes.RebuildIfChanged([]any{v.notesView.Target.ID, v.notesView.Rows, v.notesView.Total, v.lastRemovedNote, v.Requests.AssistanceRequests(v.meetingID).OpenRequests}, v.buildNoteList) || changed {
 		v.scroll.Refresh()
 	}
 }
 
 func (v *minutesPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
-	if !v.data.CanTakeNotes {
+	if !v.notesView.CanTakeNotes {
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Pencil, i18n.T("noting.not_yours"), "", nil)), nil)
 	}
-	if v.field == nil || v.language != i18n.Current() {
-		v.language = i18n.Current()
-		v.field = input.NewTextField("", i18n.T("noting.hint"))
-		v.draft = pane.NewDraft(v.Shell.Drafts, "noting/"+v.meetingID, v.field)
-		v.field.OnChanged = func(text string) { v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, text) }
-		v.field.OnSubmitted = func(string) { v.addNote() }
-		v.field.OnCancelled = v.Shell.Pop
-		v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, v.field.Text())
+	if v.newNoteField == nil || v.language != i18n.CurrentLanguage() {
+		v.language = i18n.CurrentLanguage()
+		v.newNoteField = input.NewTextField("", i18n.T("noting.hint"))
+		v.draft = pane.NewDraft(v.Shell.Drafts, "noting/"+v.meetingID, v.newNoteField)
+		v.newNoteField.OnChanged = func(text string) { v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, text) }
+		v.newNoteField.OnSubmitted = func(string) { v.addNote() }
+		v.newNoteField.OnCancelled = v.Shell.Pop
+		v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, v.newNoteField.Text())
 	}
 	v.header, v.notes = pane.NewComponent(), pane.NewComponent()
-	b := pane.ScrollBody(v.scroll, minutesWidth, v.header.Object(), widget.Row(theme.Gap, 0, v.field,
+	b := pane.ScrollBody(v.scroll, minutesColumnWidth, v.header.Object(), widget.Row(theme.Gap, 0, v.newNoteField,
 		widget.NewButton(i18n.T("noting.take"), widget.Filled, v.addNote)), v.notes.Object())
-	v.data = v.Minutes.NotesTaken(v.meetingID, v.selectedItem, v.maxListed)
+	v.notesView = v.Minutes.NotesTaken(v.meetingID, v.selectedItem, v.maxListedNotes)
 	v.refreshParts()
 	return widget.Frame(top, b, nil)
 }
 
-func (v *minutesPage) focus() {
-	if v.field != nil {
-		v.Shell.Window.Canvas().Focus(v.field.Focusable())
+func (v *minutesPage) focusNoteField() {
+	if v.newNoteField != nil {
+		v.Shell.Window.Canvas().Focus(v.newNoteField.Focusable())
 	}
 }
 
 // buildHeader shows the item and the speaker that the next note will refer to.
 func (v *minutesPage) buildHeader() fyne.CanvasObject {
 	speaker := i18n.T("noting.nobody")
-	if v.data.Speaker != "" {
-		speaker = i18n.T("noting.speaks", v.data.Speaker)
+	if v.notesView.Speaker != "" {
+		speaker = i18n.T("noting.speaks", v.notesView.Speaker)
 	}
-	if !v.data.TypingSince.IsZero() {
-		speaker = display.JoinWithDots(i18n.Clock(v.data.TypingSince.Local()), v.data.Speaker)
+	if !v.notesView.TypingSince.IsZero() {
+		speaker = display.JoinWithDots(i18n.FormatTimeOfDay(v.notesView.TypingSince.Local()), v.notesView.Speaker)
 	}
-	objects := []fyne.CanvasObject{widget.NewText(noteItemLabel(v.data.Target), widget.StyleHeading), widget.NewText(speaker, widget.StyleBody)}
-	return widget.Column(6, append(objects, v.Shell.StatusBanners(v.data.Status)...)...)
+	objects := []fyne.CanvasObject{widget.NewText(noteItemLabel(v.notesView.Target), widget.StyleHeading), widget.NewText(speaker, widget.StyleBody)}
+	return widget.Column(6, append(objects, v.Shell.StatusBanners(v.notesView.Status)...)...)
 }
 
 // noteItemLabel returns the number and title of an item, or the "no item" label.
@@ -117,31 +117,31 @@ func noteItemLabel(p minutes.NoteTarget) string {
 }
 
 func (v *minutesPage) addNote() {
-	text := v.field.Text()
+	text := v.newNoteField.Text()
 	switch {
 	case text == "":
 	case len([]rune(text)) > secretariat.MaxNoteText:
-		v.field.SetError(i18n.Refusal("too_long"))
+		v.newNoteField.SetError(i18n.Refusal("too_long"))
 	default:
 		if err := v.Minutes.TakeNote(v.meetingID, v.selectedItem, text); err != nil {
-			v.field.SetError(i18n.ErrorMessage(err))
+			v.newNoteField.SetError(i18n.ErrorMessage(err))
 			break
 		}
-		v.field.SetText("")
+		v.newNoteField.SetText("")
 		v.draft.MarkSaved()
 	}
 	v.Shell.Update()
-	v.focus()
+	v.focusNoteField()
 }
 
-// buildList builds the list of notes and the button that filters it by item.
-func (v *minutesPage) buildList() fyne.CanvasObject {
+// buildNoteList builds the list of notes and the button that filters it by item.
+func (v *minutesPage) buildNoteList() fyne.CanvasObject {
 	which := i18n.T("noting.all")
 	if v.selectedItem != "" {
-		which = i18n.T("noting.only", v.data.Target.Number)
+		which = i18n.T("noting.only", v.notesView.Target.Number)
 	}
 	actions := []fyne.CanvasObject{widget.NewButton(which, widget.Outlined, v.openItemPicker).WithIcon(icons.List)}
-	if on := v.data.Target; on.ID != "" {
+	if on := v.notesView.Target; on.ID != "" {
 		actions = append(actions, widget.NewButton(i18n.T("conclusion.of", on.Number), widget.Outlined, func() { v.OpenConclusion(v.meetingID, on.ID) }).WithIcon(icons.FileText))
 	}
 	objects := []fyne.CanvasObject{widget.Inset(0, 6, widget.Flow(theme.Gap, actions...))}
@@ -149,21 +149,21 @@ func (v *minutesPage) buildList() fyne.CanvasObject {
 		objects = append(objects, v.ServiceCallCard(v.meetingID))
 	}
 	if r := v.lastRemovedNote; r != nil {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("noting.removed", i18n.Clock(r.At.Local())), i18n.T("noting.restore"), func() {
-			v.Shell.ShowResult(v.Minutes.RestoreNote(v.meetingID, *r))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("noting.removed", i18n.FormatTimeOfDay(r.At.Local())), i18n.T("noting.restore"), func() {
+			v.Shell.ShowCommandResult(v.Minutes.RestoreNote(v.meetingID, *r))
 			v.lastRemovedNote = nil
 			v.Shell.Update()
 		}))
 	}
-	if v.data.Total == 0 {
+	if v.notesView.Total == 0 {
 		objects = append(objects, widget.NewText(i18n.T("noting.none"), widget.StyleSecondary))
 	}
-	for _, r := range v.data.Rows {
+	for _, r := range v.notesView.Rows {
 		objects = append(objects, v.noteRow(r))
 	}
-	if more := v.data.Total - len(v.data.Rows); more > 0 {
+	if more := v.notesView.Total - len(v.notesView.Rows); more > 0 {
 		objects = append(objects, widget.NewButton(i18n.T("noting.more", more), widget.Outlined, func() {
-			v.maxListed += notesPageSize
+			v.maxListedNotes += notesPageSize
 			v.Shell.Update()
 		}))
 	}
@@ -185,7 +185,7 @@ func (v *minutesPage) noteRow(r minutes.Row) fyne.CanvasObject {
 	if r.Speaker == "" {
 		mark = widget.Badge{Icon: icons.Pencil}
 	}
-	return widget.NewCard(widget.CardData{Badge: mark, Title: r.Text, Subtitle: display.JoinWithDots(i18n.Clock(r.At.Local()), r.Speaker, number, by, edited), Compact: true},
+	return widget.NewCard(widget.CardData{Badge: mark, Title: r.Text, Subtitle: display.JoinWithDots(i18n.FormatTimeOfDay(r.At.Local()), r.Speaker, number, by, edited), Compact: true},
 		func() { v.Shell.Push(&noteEditor{Area: v.Area, page: v, row: r, scroll: pane.NewScroll()}) })
 }
 
@@ -207,16 +207,16 @@ func (v *noteItemPicker) Title() string { return i18n.T("noting.which") }
 
 func (v *noteItemPicker) Model() any {
 	v.items = v.Minutes.NoteTargets(v.page.meetingID)
-	return []any{v.items, i18n.Current()}
+	return []any{v.items, i18n.CurrentLanguage()}
 }
 
 func (v *noteItemPicker) Draw() fyne.CanvasObject {
 	card := func(of meeting.ItemID, data widget.CardData) fyne.CanvasObject {
 		data.Compact, data.Selected = true, v.page.selectedItem == of
 		return widget.NewCard(data, func() {
-			v.page.selectedItem, v.page.maxListed = of, notesPageSize
+			v.page.selectedItem, v.page.maxListedNotes = of, notesPageSize
 			v.Shell.Pop()
-			v.page.focus()
+			v.page.focusNoteField()
 		})
 	}
 	objects := []fyne.CanvasObject{card("", widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: i18n.T("noting.all"), Subtitle: i18n.T("noting.all_help")})}
@@ -242,7 +242,7 @@ type noteEditor struct {
 
 func (v *noteEditor) Title() string { return i18n.T("noting.mend") }
 
-func (v *noteEditor) Model() any { return i18n.Current() }
+func (v *noteEditor) Model() any { return i18n.CurrentLanguage() }
 
 func (v *noteEditor) Draw() fyne.CanvasObject {
 	v.EnsureField(v.Shell, "noting/"+v.page.meetingID+"/"+string(v.row.ID), func() *input.TextField {
@@ -252,7 +252,7 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 		return text
 	})
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680,
-		widget.NewText(display.JoinWithDots(i18n.Clock(v.row.At.Local()), v.row.Speaker), widget.StyleHeading), v.Field,
+		widget.NewText(display.JoinWithDots(i18n.FormatTimeOfDay(v.row.At.Local()), v.row.Speaker), widget.StyleHeading), v.Field,
 		widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.save"), widget.Filled, v.save).WithHeight(widget.HeightLarge),
 			widget.NewButton(i18n.T("noting.remove"), widget.Outlined, v.remove).WithHeight(widget.HeightLarge).WithIcon(icons.Trash2))), nil)
 }
@@ -262,20 +262,20 @@ func (v *noteEditor) save() {
 		v.scroll.Refresh()
 		return
 	}
-	v.leave()
+	v.closeEditor()
 }
 
 func (v *noteEditor) remove() {
 	if err := v.Minutes.RemoveNote(v.page.meetingID, v.row); err != nil {
-		v.Shell.ShowResult(err)
+		v.Shell.ShowCommandResult(err)
 		return
 	}
 	v.page.lastRemovedNote = &v.row
-	v.leave()
+	v.closeEditor()
 }
 
-func (v *noteEditor) leave() {
+func (v *noteEditor) closeEditor() {
 	v.Draft.Discard()
 	v.Shell.Pop()
-	v.page.focus()
+	v.page.focusNoteField()
 }

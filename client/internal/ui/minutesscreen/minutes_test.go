@@ -18,52 +18,52 @@ import (
 // The line being typed survives all updates of the screen.
 func TestMinutesAreWrittenLineByLine(t *testing.T) {
 	f := screentest.FakeTakingMinutes()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("noting.title"))
 	page := s.Top().(*minutesPage)
-	if s.Window.Canvas().Focused() != page.field.Focusable() {
+	if s.Window.Canvas().Focused() != page.newNoteField.Focusable() {
 		t.Fatal("the text field is not focused")
 	}
-	f.Commands = nil
+	f.RecordedCommands = nil
 	for _, r := range "Đồng ý" {
 		s.Window.Canvas().Focused().TypedRune(r)
 		f.MinutesView.Speaker += "." // a new speaker changes the header
 		s.Update()
 	}
-	if s.Window.Canvas().Focused() != page.field.Focusable() || page.field.Text() != "Đồng ý" {
-		t.Errorf("text while typing = %q", page.field.Text())
+	if s.Window.Canvas().Focused() != page.newNoteField.Focusable() || page.newNoteField.Text() != "Đồng ý" {
+		t.Errorf("text while typing = %q", page.newNoteField.Text())
 	}
-	f.Commands = nil
+	f.RecordedCommands = nil
 	f.Err = device.NewError("storage_full")
-	page.field.OnSubmitted("")
-	if page.field.Text() != "Đồng ý" {
+	page.newNoteField.OnSubmitted("")
+	if page.newNoteField.Text() != "Đồng ý" {
 		t.Error("the text is lost after a refusal")
 	}
 	f.Err = nil
-	page.field.OnSubmitted("")
-	if !slices.Contains(f.Commands, `take "" Đồng ý`) || page.field.Text() != "" || !s.Shows("Đồng ý") {
-		t.Errorf("%v, in the field %q", f.Commands, page.field.Text())
+	page.newNoteField.OnSubmitted("")
+	if !slices.Contains(f.RecordedCommands, `take "" Đồng ý`) || page.newNoteField.Text() != "" || !s.ShowsText("Đồng ý") {
+		t.Errorf("%v, in the field %q", f.RecordedCommands, page.newNoteField.Text())
 	}
 	f.RequestsView = screentest.FakeWithServiceCalls(true).RequestsView // somebody needs something meanwhile
 	s.Update()
-	if !s.Shows(i18n.N("call.waiting", 2)) {
+	if !s.ShowsText(i18n.N("call.waiting", 2)) {
 		t.Error("pending service calls are not shown while taking notes")
 	}
 	s.Tap(i18n.T("noting.all"))
 	s.Tap("Báo cáo tình hình kinh tế - xã hội tháng 11")
-	page.field.SetText("Bổ sung")
-	page.field.OnSubmitted("")
-	if !slices.Contains(f.Commands, `take "i1" Bổ sung`) {
-		t.Errorf("the note was not taken on the selected item; commands: %v", f.Commands)
+	page.newNoteField.SetText("Bổ sung")
+	page.newNoteField.OnSubmitted("")
+	if !slices.Contains(f.RecordedCommands, `take "i1" Bổ sung`) {
+		t.Errorf("the note was not taken on the selected item; commands: %v", f.RecordedCommands)
 	}
 }
 
 func TestEditAndRestoreNote(t *testing.T) {
 	f := screentest.FakeTakingMinutes()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	areaOf(s).OpenMinutes("m")
-	f.Commands = nil
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).OpenMinutes("m")
+	f.RecordedCommands = nil
 	s.Tap("Thống nhất tổng mức đầu tư")
 	mending := s.Top().(*noteEditor)
 	mending.Field.SetText("Thống nhất tổng mức đầu tư 1.250 tỷ đồng")
@@ -71,7 +71,7 @@ func TestEditAndRestoreNote(t *testing.T) {
 	s.Tap("Phát tài liệu bổ sung tại phòng họp")
 	s.Tap(i18n.T("noting.remove"))
 	s.Tap(i18n.T("noting.restore"))
-	did := slices.DeleteFunc(f.Commands, func(d string) bool { return len(d) > 7 && d[:7] == "writing" })
+	did := slices.DeleteFunc(f.RecordedCommands, func(d string) bool { return len(d) > 7 && d[:7] == "writing" })
 	if want := []string{"mend c Thống nhất tổng mức đầu tư 1.250 tỷ đồng", "remove a", "restore a"}; !slices.Equal(did, want) {
 		t.Errorf("%q", did)
 	}
@@ -85,19 +85,19 @@ func TestMinutesScreenshots(t *testing.T) {
 		look  shell.Options
 		write string
 	}{
-		"noting":         {screentest.Tablet, screentest.VietnameseOptions(1), ""},
+		"noting":         {screentest.TabletSize, screentest.VietnameseOptions(1), ""},
 		"noting-writing": {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), "Đồng ý chủ trương, giao Sở Tài chính"},
-		"noting-dark":    {screentest.Tablet, english, ""},
-		"noting-phone":   {screentest.Phone, screentest.VietnameseOptions(1), ""},
-		"noting-200":     {screentest.Phone, screentest.VietnameseOptions(2), ""},
+		"noting-dark":    {screentest.TabletSize, english, ""},
+		"noting-phone":   {screentest.PhoneSize, screentest.VietnameseOptions(1), ""},
+		"noting-200":     {screentest.PhoneSize, screentest.VietnameseOptions(2), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := screentest.FakeTakingMinutes()
 			s := screentest.New(t, f, c.look, c.size)
-			areaOf(s).OpenMinutes("m")
+			areaUnderTest(s).OpenMinutes("m")
 			if c.write != "" {
 				f.MinutesView.TypingSince = time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)
-				s.Top().(*minutesPage).field.SetTextAndMoveToEnd(c.write)
+				s.Top().(*minutesPage).newNoteField.SetTextAndMoveToEnd(c.write)
 				s.Update()
 			}
 			s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot

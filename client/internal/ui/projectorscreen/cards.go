@@ -21,12 +21,12 @@ import (
 // This file builds the projector screens that have no document page: welcome, agenda, recess and conclusion. Each uses
 // the largest text size that fits.
 
-// cardSizeCount is the number of text sizes to try for a card. Size 0 is the largest.
-const cardSizeCount = 5
+// cardTextSizeCount is the number of text sizes to try for a card. Size 0 is the largest.
+const cardTextSizeCount = 5
 
 // headlineStyle returns the style of a card's main text for a size index.
 func headlineStyle(sizeIndex int) widget.Style {
-	return []widget.Style{widget.StyleLargeNumber, widget.StyleLargeNumber.Scaled(0.8), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}[min(sizeIndex, cardSizeCount-1)]
+	return []widget.Style{widget.StyleLargeNumber, widget.StyleLargeNumber.Scaled(0.8), widget.StyleTitle, widget.StyleHeading, widget.StyleLead}[min(sizeIndex, cardTextSizeCount-1)]
 }
 
 // cardFrame places a card between the meeting title and the clock.
@@ -35,7 +35,7 @@ func (p *Page) cardFrame(title string, build func(sizeIndex int) fyne.CanvasObje
 	if title != "" {
 		top = widget.Inset(40, 16, widget.NewText(title, projectorTitleStyle(title).Colored(theme.Secondary)))
 	}
-	return widget.Frame(top, votescreen.FitToProjector(p.slideIndex(), cardSizeCount, func(size int) fyne.CanvasObject { return widget.Inset(40, 12, build(size)) }), p.footer())
+	return widget.Frame(top, votescreen.FitToProjector(p.slideIndex(), cardTextSizeCount, func(size int) fyne.CanvasObject { return widget.Inset(40, 12, build(size)) }), p.footer())
 }
 
 // messageCard shows a single centered message.
@@ -50,9 +50,9 @@ func (p *Page) messageCard(title, headline, help string) fyne.CanvasObject {
 	})
 }
 
-// recessCard shows a break, with the resume time in the largest type.
-func (p *Page) recessCard() fyne.CanvasObject {
-	v := p.data
+// buildBreakCard shows a break, with the resume time in the largest type.
+func (p *Page) buildBreakCard() fyne.CanvasObject {
+	v := p.projectorView
 	switch {
 	case v.ResumesAt.IsZero():
 		return p.messageCard(v.Title, i18n.T("projector.paused"), "")
@@ -62,13 +62,13 @@ func (p *Page) recessCard() fyne.CanvasObject {
 	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
 		return widget.Column(4, widget.NewText(i18n.T("projector.break"), widget.StyleTitle.Centered().Colored(theme.Accent)),
 			widget.NewText(i18n.T("projector.resumes"), widget.StyleTitle.Centered()),
-			widget.NewText(i18n.Clock(v.ResumesAt.Local()), widget.StyleLargeNumber.Scaled(4-0.7*float32(size)).Centered()))
+			widget.NewText(i18n.FormatTimeOfDay(v.ResumesAt.Local()), widget.StyleLargeNumber.Scaled(4-0.7*float32(size)).Centered()))
 	})
 }
 
 // agendaCard shows the remaining agenda, with the running or next item in large type.
 func (p *Page) agendaCard() fyne.CanvasObject {
-	v := p.data
+	v := p.projectorView
 	if len(v.Items) == 0 {
 		return p.messageCard("", v.Title, "")
 	}
@@ -82,7 +82,7 @@ func (p *Page) agendaCard() fyne.CanvasObject {
 		if first.Unit != "" {
 			objects = append(objects, widget.NewText(first.Unit, widget.StyleHeading.Colored(theme.Secondary)))
 		}
-		if limit := cardSizeCount - 1 - size; len(rest) > 0 && limit > 0 {
+		if limit := cardTextSizeCount - 1 - size; len(rest) > 0 && limit > 0 {
 			shown := rest[:min(limit, len(rest))]
 			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("projector.then"), widget.StyleHeading.Colored(theme.Secondary)))
 			for _, i := range shown {
@@ -98,10 +98,10 @@ func (p *Page) agendaCard() fyne.CanvasObject {
 
 // conclusionCard shows the conclusion of the item, so that the room can read it before approval.
 func (p *Page) conclusionCard() fyne.CanvasObject {
-	v := p.data
+	v := p.projectorView
 	is := v.Item.Conclusion
 	return p.cardFrame(numberedTitle(v.Item), func(size int) fyne.CanvasObject {
-		state := widget.NewText(i18n.T("conclusion.open"), widget.StyleHeading.Colored(theme.Notice))
+		state := widget.NewText(i18n.T("conclusion.open"), widget.StyleHeading.Colored(theme.NoticeColor))
 		if !is.ApprovedAt.IsZero() {
 			state = widget.NewText(i18n.T("conclusion.approved"), widget.StyleHeading.Colored(theme.Accent))
 		}
@@ -115,14 +115,14 @@ const maxAttendeeNames = 9
 
 // welcomeCard shows the room, the meeting, the expected attendees and how to join, before the meeting starts.
 func (p *Page) welcomeCard() fyne.CanvasObject {
-	v := p.data
+	v := p.projectorView
 	return p.cardFrame("", func(size int) fyne.CanvasObject {
-		joinObjects := p.joinInfo()
+		joinObjects := p.buildJoinInstructions()
 		if v.Title == "" {
 			return widget.Column(20, append([]fyne.CanvasObject{widget.NewText(v.RoomName, headlineStyle(size).Centered())}, joinObjects...)...)
 		}
 		objects := []fyne.CanvasObject{widget.NewText(v.RoomName, widget.StyleHeading.Colored(theme.Secondary)), widget.NewText(v.Title, headlineStyle(size+1))}
-		if when := p.startLabel(); when != "" {
+		if when := p.startTimeAndVenueText(); when != "" {
 			objects = append(objects, widget.NewText(when, widget.StyleTitle.Colored(theme.Accent)))
 		}
 		objects = append(objects, expectedAttendees(v, max(maxAttendeeNames-size, 3), p.slideIndex())...)
@@ -133,15 +133,15 @@ func (p *Page) welcomeCard() fyne.CanvasObject {
 	})
 }
 
-// startLabel returns the start time and venue.
-func (p *Page) startLabel() string {
-	if p.data.Starts.IsZero() {
-		return p.data.Place
+// startTimeAndVenueText returns the start time and venue.
+func (p *Page) startTimeAndVenueText() string {
+	if p.projectorView.Starts.IsZero() {
+		return p.projectorView.Place
 	}
-	return display.JoinWithDots(i18n.Clock(p.data.Starts.Local()), p.data.Place)
+	return display.JoinWithDots(i18n.FormatTimeOfDay(p.projectorView.Starts.Local()), p.projectorView.Place)
 }
 
-// expectedAttendees lists the expected attendees. A long list is shown in rotating parts.
+// expectedAttendees lists the expected attendees. A long list is split into parts that are shown in turn.
 func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObject {
 	if len(v.ExpectedAttendees) == 0 && v.GuestCount == 0 {
 		return nil
@@ -162,9 +162,9 @@ func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObj
 	return append(out, widget.Column(3, append(names, votescreen.PageIndicator(from, len(part), len(v.ExpectedAttendees))...)...))
 }
 
-// joinInfo returns the QR code, the server address and the key fingerprint to compare.
-func (p *Page) joinInfo() (out []fyne.CanvasObject) {
-	v := p.data
+// buildJoinInstructions returns the QR code, the server address and the key fingerprint to compare.
+func (p *Page) buildJoinInstructions() (out []fyne.CanvasObject) {
+	v := p.projectorView
 	if code := p.qrCode(); code != nil {
 		out = append(out, code, widget.NewText(i18n.T("projector.join_help"), widget.StyleLead.Centered()))
 	}
@@ -177,11 +177,11 @@ func (p *Page) joinInfo() (out []fyne.CanvasObject) {
 	return out
 }
 
-// qrSide is the side length of the QR code at 100 % scale.
-const qrSide = 280
+// qrCodeSize is the side length of the QR code at 100 % scale.
+const qrCodeSize = 280
 
 func (p *Page) qrCode() fyne.CanvasObject {
-	link := p.data.JoinLink
+	link := p.projectorView.JoinLink
 	if link == "" {
 		return nil
 	}
@@ -195,7 +195,7 @@ func (p *Page) qrCode() fyne.CanvasObject {
 	picture := canvas.NewImageFromImage(p.qrImage)
 	picture.ScaleMode = canvas.ImageScalePixels
 	picture.FillMode = canvas.ImageFillContain
-	picture.SetMinSize(fyne.NewSquareSize(theme.Scaled(qrSide)))
+	picture.SetMinSize(fyne.NewSquareSize(theme.Scaled(qrCodeSize)))
 	return picture
 }
 
@@ -211,7 +211,7 @@ func stripItemDetails(items []agenda.ItemRow) []agenda.ItemRow {
 // seatingPlan draws the seating plan for the projector. Guests are not named, because their agenda item may be
 // restricted.
 func (p *Page) seatingPlan() fyne.CanvasObject {
-	v := p.data.Seats
+	v := p.projectorView.Seats
 	seats := make([]chart.Seat, len(v.Seats))
 	for i, s := range v.Seats {
 		seats[i] = chart.Seat{X: float32(s.Location.X), Y: float32(s.Location.Y), Number: s.Number, Name: s.Person.Name, State: display.SeatState(s)}

@@ -30,20 +30,20 @@ const projectorBaseSize = 560
 // see.
 type Page struct {
 	*Area
-	data         chair.ProjectorView
-	pageView     *pageview.PageView
-	inkView      *inkview.View
-	doc          display.Document
-	shownDoc     display.Document
-	documentHash string
-	lastFailure  time.Time
-	joinURL      string
-	qrImage      image.Image
-	viewport     session.Viewport
-	// resultVote is the vote whose result was shown last. resultPosition is the position presented at that time;
-	// presenting another page hides the result.
-	resultVote     agenda.VoteRef
-	resultPosition agenda.Position
+	projectorView     chair.ProjectorView
+	pageView          *pageview.PageView
+	inkView           *inkview.View
+	doc               display.Document
+	shownDoc          display.Document
+	documentHash      string
+	lastLoadFailureAt time.Time
+	joinURL           string
+	qrImage           image.Image
+	viewport          session.Viewport
+	// lastShownResultVote is the vote whose result was shown last. positionWhenResultShown is the position presented
+	// at that time; presenting another page hides the result.
+	lastShownResultVote     agenda.VoteRef
+	positionWhenResultShown agenda.Position
 }
 
 // NewPage returns the projector view.
@@ -56,10 +56,10 @@ func (a *Area) NewPage() *Page {
 }
 
 type projectorModel struct {
-	View  chair.ProjectorView
-	Hash  string
-	Scale float32
-	Slide int
+	View         chair.ProjectorView
+	DocumentHash string
+	Scale        float32
+	SlideIndex   int
 }
 
 // slideInterval is how long each part is shown when the content does not fit on the projector.
@@ -67,34 +67,34 @@ const slideInterval = 8 * time.Second
 
 // slideIndex returns a counter that advances every slideInterval, or 0 while a document page is shown.
 func (p *Page) slideIndex() int {
-	if p.data.Now.IsZero() || p.data.Vote == nil && p.showsCurrentItem() && p.data.Page > 0 {
+	if p.projectorView.Now.IsZero() || p.projectorView.Vote == nil && p.showsCurrentItem() && p.projectorView.Page > 0 {
 		return 0
 	}
-	return int(p.data.Now.Unix() / int64(slideInterval/time.Second))
+	return int(p.projectorView.Now.Unix() / int64(slideInterval/time.Second))
 }
 
 // showsCurrentItem reports whether the projector shows the vote or the page of the running item.
 func (p *Page) showsCurrentItem() bool {
-	v := p.data
+	v := p.projectorView
 	return v.Phase == meeting.Open && !v.CurrentItemHidden && v.Item.ID != "" && v.Mode != meeting.ProjectorAgenda && v.Mode != meeting.ProjectorTitle && !p.showsConclusion() && len(v.Seats.Seats) == 0
 }
 
 // showsConclusion reports whether the projector shows the conclusion of the running item.
 func (p *Page) showsConclusion() bool {
-	return p.data.Mode == meeting.ProjectorConclusion && p.data.Item.Conclusion.Revision > 0
+	return p.projectorView.Mode == meeting.ProjectorConclusion && p.projectorView.Item.Conclusion.Revision > 0
 }
 
 // Model implements shell.View.
 func (p *Page) Model() any {
-	p.data = p.Chair.Projector()
-	p.hideStaleResult()
+	p.projectorView = p.Chair.Projector()
+	p.hideStaleVoteResult()
 	size := p.Shell.Window.Canvas().Size()
 	scale := max(min(size.Height, size.Width)/projectorBaseSize, theme.MinScale)
 	p.Shell.ApplyTheme(scale)
 	p.loadDocument()
-	p.followViewport()
-	p.showInk()
-	m := p.data
+	p.followPresenterViewport()
+	p.showAnnotations()
+	m := p.projectorView
 	m.Now = m.Now.Truncate(time.Minute)
 	m.Viewport = nil
 	if v := m.Vote; v != nil {
@@ -113,28 +113,28 @@ func (p *Page) Model() any {
 // new one is ready.
 func (p *Page) loadDocument() {
 	const again = 3 * time.Second
-	want := p.data.Hash
+	want := p.projectorView.Hash
 	if want == "" {
 		p.doc, p.documentHash = nil, ""
 		return
 	}
-	if want == p.documentHash || p.data.Now.Sub(p.lastFailure) < again && p.data.Now.After(p.lastFailure) {
+	if want == p.documentHash || p.projectorView.Now.Sub(p.lastLoadFailureAt) < again && p.projectorView.Now.After(p.lastLoadFailureAt) {
 		return
 	}
-	doc, err := p.LoadDocument(p.data.Meeting, p.data.Position.Item, want)
+	doc, err := p.LoadDocument(p.projectorView.Meeting, p.projectorView.Position.Item, want)
 	if doc != nil {
 		p.doc, p.documentHash = doc, want
 	} else if err != nil {
-		p.lastFailure = p.data.Now
+		p.lastLoadFailureAt = p.projectorView.Now
 	}
 }
 
-// followViewport fits the page to its text width and scrolls to the presenter's position, or fits the whole page if
-// the presenter shows all of it.
-func (p *Page) followViewport() {
+// followPresenterViewport fits the page to its text width and scrolls to the presenter's position, or fits the whole
+// page if the presenter shows all of it.
+func (p *Page) followPresenterViewport() {
 	part := session.Viewport{}
-	if p.data.Viewport != nil {
-		part = *p.data.Viewport
+	if p.projectorView.Viewport != nil {
+		part = *p.projectorView.Viewport
 	}
 	if part == p.viewport || p.doc == nil {
 		return
@@ -144,19 +144,19 @@ func (p *Page) followViewport() {
 		p.pageView.SetFit(pageview.FitPage)
 		return
 	}
-	_, h := p.doc.PageSize(p.data.Page)
+	_, h := p.doc.PageSize(p.projectorView.Page)
 	p.pageView.SetFit(pageview.FitText)
 	p.pageView.ScrollTo(float32(part.Top) * h)
 }
 
-// showInk shows the shared annotation layer of the page and the presenter's laser pointer.
-func (p *Page) showInk() {
+// showAnnotations shows the shared annotation layer of the page and the presenter's laser pointer.
+func (p *Page) showAnnotations() {
 	v := annotations.InkView{}
-	if p.doc != nil && p.documentHash == p.data.Hash {
+	if p.doc != nil && p.documentHash == p.projectorView.Hash {
 		v = p.Chair.ProjectorInk()
 	}
 	if at := v.Laser; at != nil { // keep the pointer in view
-		p.pageView.Reveal(pageview.PageRect{X: float32(at.X), Y: float32(at.Y), W: 1, H: 1})
+		p.pageView.ScrollIntoView(pageview.PageRect{X: float32(at.X), Y: float32(at.Y), W: 1, H: 1})
 	}
 	p.inkView.Show(v)
 }
@@ -189,7 +189,7 @@ func (p *Page) Back() bool {
 
 // Draw implements shell.View.
 func (p *Page) Draw() fyne.CanvasObject {
-	v := p.data
+	v := p.projectorView
 	if !p.showsCurrentItem() || p.doc == nil || v.Page == 0 {
 		p.shownDoc = nil
 		p.pageView.SetSource(nil, 1)
@@ -198,7 +198,7 @@ func (p *Page) Draw() fyne.CanvasObject {
 	case v.Meeting == "" || v.AwaitingSitting || v.Phase == meeting.Published || v.Phase == meeting.Draft:
 		return p.welcomeCard()
 	case v.Phase == meeting.Paused:
-		return p.recessCard()
+		return p.buildBreakCard()
 	case v.Phase == meeting.Closed:
 		return p.messageCard(v.Title, i18n.T("projector.closed"), i18n.T("projector.thanks"))
 	case v.Phase == meeting.Adjourned:
@@ -225,31 +225,31 @@ func (p *Page) Draw() fyne.CanvasObject {
 	return widget.Frame(p.header(), p.pageView, nil)
 }
 
-// hideStaleResult hides an announced vote result once another page is presented.
-func (p *Page) hideStaleResult() {
-	v := p.data.Vote
+// hideStaleVoteResult hides an announced vote result once another page is presented.
+func (p *Page) hideStaleVoteResult() {
+	v := p.projectorView.Vote
 	if v == nil || v.Result == nil {
 		return
 	}
-	if v.VoteRef != p.resultVote {
-		p.resultVote, p.resultPosition = v.VoteRef, p.data.Position
+	if v.VoteRef != p.lastShownResultVote {
+		p.lastShownResultVote, p.positionWhenResultShown = v.VoteRef, p.projectorView.Position
 	}
-	if p.resultPosition != p.data.Position {
-		p.data.Vote = nil
+	if p.positionWhenResultShown != p.projectorView.Position {
+		p.projectorView.Vote = nil
 	}
 }
 
 func (p *Page) showPage() {
 	if p.shownDoc != p.doc {
 		p.shownDoc = p.doc
-		p.pageView.SetSource(p.doc, p.data.Page)
-	} else if p.pageView.Page() != p.data.Page {
-		p.pageView.SetPage(p.data.Page)
+		p.pageView.SetSource(p.doc, p.projectorView.Page)
+	} else if p.pageView.Page() != p.projectorView.Page {
+		p.pageView.SetPage(p.projectorView.Page)
 	} else {
 		return
 	}
 	p.viewport = session.Viewport{} // a new page starts at the top, so apply the presenter's position again
-	p.followViewport()
+	p.followPresenterViewport()
 }
 
 func numberedTitle(i agenda.ItemRow) string { return i.Number + ". " + display.ItemTitle(i) }
@@ -271,7 +271,7 @@ func projectorTitleStyle(title string) widget.Style {
 
 // header builds the single line above the page: item, presenter, page number and time.
 func (p *Page) header() fyne.CanvasObject {
-	v := p.data
+	v := p.projectorView
 	item := numberedTitle(v.Item)
 	titles := []fyne.CanvasObject{}
 	if utf8.RuneCountInString(v.Title)+utf8.RuneCountInString(item) <= maxOneLineTitleRunes {
@@ -294,19 +294,19 @@ func (p *Page) header() fyne.CanvasObject {
 	if mark := display.ConnectionChip(v.Status); mark != nil {
 		objects = append(objects, mark)
 	}
-	return widget.Inset(24, 4, widget.Row(16, stretch, append(objects, p.clock())...))
+	return widget.Inset(24, 4, widget.Row(16, stretch, append(objects, p.buildClock())...))
 }
 
-// speakerLabel names the person who has the floor, or else the presenter.
+// speakerLabel names the current speaker, or else the presenter.
 func (p *Page) speakerLabel() []fyne.CanvasObject {
-	v := p.data
+	v := p.projectorView
 	if v.Speaker != "" {
 		return []fyne.CanvasObject{widget.Row(8, -1, widget.NewIcon(icons.Hand, theme.Foreground, 22), widget.NewText(i18n.T("projector.speaks", v.Speaker), widget.StyleStrong))}
 	}
 	if v.Presenter == "" {
 		return nil
 	}
-	// The person who turns the pages is not always the reporter; only the agenda names the reporter.
+	// Label this person only as the one who turns the pages. The person who reports on the item may be someone else.
 	who := "projector.turns"
 	if v.PresenterIsReporter {
 		who = "presenter.is"
@@ -317,15 +317,15 @@ func (p *Page) speakerLabel() []fyne.CanvasObject {
 // footer shows the time and the connection state on screens without a page.
 func (p *Page) footer() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.Column(0)}
-	if mark := display.ConnectionChip(p.data.Status); mark != nil {
+	if mark := display.ConnectionChip(p.projectorView.Status); mark != nil {
 		objects = append(objects, mark)
 	}
-	return widget.Inset(28, 8, widget.Row(20, 0, append(objects, p.clock())...))
+	return widget.Inset(28, 8, widget.Row(20, 0, append(objects, p.buildClock())...))
 }
 
-func (p *Page) clock() fyne.CanvasObject {
-	if p.data.Now.IsZero() {
+func (p *Page) buildClock() fyne.CanvasObject {
+	if p.projectorView.Now.IsZero() {
 		return widget.Column(0)
 	}
-	return widget.NewText(i18n.Clock(p.data.Now.Local()), widget.StyleLead)
+	return widget.NewText(i18n.FormatTimeOfDay(p.projectorView.Now.Local()), widget.StyleLead)
 }

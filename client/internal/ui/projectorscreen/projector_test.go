@@ -59,7 +59,7 @@ func TestExtremeDataFitsProjector(t *testing.T) {
 			t.Run(fmt.Sprintf("%s %.0f", name, size.Width), func(t *testing.T) {
 				f := screentest.FakeWithExtremeData()
 				f.ProjectorView = screentest.SampleProjector()
-				f.ProjectorView.Title, f.ProjectorView.Item, f.ProjectorView.Document.Title, f.ProjectorView.Presenter, f.ProjectorView.RoomName = screentest.LongWords, f.MeetingView.Items[0], screentest.LongWords, screentest.LongName, screentest.LongName
+				f.ProjectorView.Title, f.ProjectorView.Item, f.ProjectorView.Document.Title, f.ProjectorView.Presenter, f.ProjectorView.RoomName = screentest.LongTitle, f.MeetingView.Items[0], screentest.LongTitle, screentest.LongName, screentest.LongName
 				change(&f.ProjectorView)
 				s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, size)
 				s.Update()
@@ -260,12 +260,12 @@ func TestProjectorFollowsPresenterViewport(t *testing.T) {
 func TestProjectorHidesRestrictedItem(t *testing.T) {
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, Projector: true}, screentest.ProjectorSize)
-	if !s.Shows("2. Dự toán ngân sách nhà nước năm 2027") {
+	if !s.ShowsText("2. Dự toán ngân sách nhà nước năm 2027") {
 		t.Fatal("the running item is not named")
 	}
 	f.ProjectorView.CurrentItemHidden = true
 	s.Update()
-	if s.Shows("Dự toán") || s.Shows("Lê Thu Hà") || !s.Shows(i18n.T("state.restricted_now")) {
+	if s.ShowsText("Dự toán") || s.ShowsText("Lê Thu Hà") || !s.ShowsText(i18n.T("state.restricted_now")) {
 		t.Error("a restricted item must be shown only by a neutral message")
 	}
 	s.PressKey(fyne.KeyEscape)

@@ -27,17 +27,17 @@ import (
 
 // annotator handles annotation in the reader: the ink layer over the page, the palette and the text note dialog.
 type annotator struct {
-	reader           *Page
-	view             *inkview.View
-	data             annotations.InkView
-	draftCheckedHash string // hash of the document last checked for a note draft
+	reader                  *Page
+	view                    *inkview.View
+	inkState                annotations.InkView
+	hashCheckedForNoteDraft string // hash of the document last checked for a note draft
 
-	textCache      map[pageKey]protocol.PageText
-	textLoading    map[pageKey]bool
-	scroll         *widget.Scroll
-	exportProgress *annotations.DownloadProgress // progress of the running export, or nil
-	cancel         context.CancelFunc
-	ctx            context.Context
+	textByPage          map[pageKey]protocol.PageText
+	isTextLoadingByPage map[pageKey]bool
+	scroll              *widget.Scroll
+	exportProgress      *annotations.DownloadProgress // progress of the running export, or nil
+	cancel              context.CancelFunc
+	ctx                 context.Context
 }
 
 // pageKey identifies a page by document hash and page number.
@@ -50,13 +50,13 @@ type pageKey struct {
 const maxCachedPageTexts = 20
 
 func newAnnotator(r *Page) *annotator {
-	p := &annotator{reader: r, textCache: map[pageKey]protocol.PageText{}, textLoading: map[pageKey]bool{}, scroll: pane.NewScroll()}
+	p := &annotator{reader: r, textByPage: map[pageKey]protocol.PageText{}, isTextLoadingByPage: map[pageKey]bool{}, scroll: pane.NewScroll()}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	a, id := r.Area, r.meetingID
 	p.view = inkview.New(r.pageView, inkview.Callbacks{
-		OnStroke: func(to annotations.InkTarget, s ink.Stroke) { p.handleResult(a.Ink.AddStroke(id, to, s)) },
+		OnStroke: func(to annotations.InkTarget, s ink.Stroke) { p.showCommandResult(a.Ink.AddStroke(id, to, s)) },
 		OnErase: func(to annotations.InkTarget, all []annotations.EraseResult) {
-			p.handleResult(a.Ink.EraseStrokes(id, to, all))
+			p.showCommandResult(a.Ink.EraseStrokes(id, to, all))
 		},
 		OnLiveStroke: func(to annotations.InkTarget, s ink.Stroke, from int, points []ink.Point) {
 			a.Ink.SendLiveStroke(id, to, s, from, points)
@@ -74,75 +74,75 @@ func (p *annotator) close() {
 	p.view.Close()
 }
 
-// handleResult updates the screen after a command and shows a refusal, if any.
-func (p *annotator) handleResult(err error) { p.reader.Shell.ShowResult(err) }
+// showCommandResult updates the screen after a command and shows a refusal, if any.
+func (p *annotator) showCommandResult(err error) { p.reader.Shell.ShowCommandResult(err) }
 
 // annotatorState is the visible annotation state, apart from the strokes themselves.
 type annotatorState struct {
-	Drawing                                  bool
-	Pen                                      annotations.PenSettings
-	OnSharedLayer, MayShare                  bool
-	ShareDeniedKey                           string
-	CanUndo, CanRedo, CanUseLaser            bool
-	OpenToAll, Locked, Hidden                bool
-	CanOpenToAll, CanLock, CanHide, CanClear bool
-	OldVersion, SelectedStrokes              int
-	AnnotatedPages                           string
-	Authors                                  string
-	StylusSeen                               bool
-	OrphanedPosition                         agenda.Position // where the strokes are that could not be moved to this version
+	Drawing                                        bool
+	Pen                                            annotations.PenSettings
+	OnSharedLayer, MayShare                        bool
+	ShareDeniedReasonKey                           string
+	CanUndo, CanRedo, CanUseLaser                  bool
+	EveryoneMayDraw, Locked, Hidden                bool
+	CanLetEveryoneDraw, CanLock, CanHide, CanClear bool
+	OldVersion, SelectedStrokeCount                int
+	AnnotatedPages                                 string
+	Authors                                        string
+	StylusDetected                                 bool
+	OldVersionNotesPosition                        agenda.Position // where the strokes are that could not be moved to this version
 }
 
 // model loads and shows the current annotations, and returns the visible state.
 func (p *annotator) model() annotatorState {
 	r := p.reader
-	p.data = annotations.InkView{}
-	if r.doc != nil && r.hash == r.data.Hash {
-		p.data = r.Ink.Ink(r.meetingID)
+	p.inkState = annotations.InkView{}
+	if r.doc != nil && r.documentHash == r.readerView.Hash {
+		p.inkState = r.Ink.Ink(r.meetingID)
 	}
-	p.view.Show(p.data)
+	p.view.Show(p.inkState)
 	p.restoreNoteDraft()
 	r.showAdjacentInk()
-	v := p.data
+	v := p.inkState
 	var pages, people []string
 	for _, n := range v.AnnotatedPages {
-		pages = append(pages, i18n.Number(n))
+		pages = append(pages, i18n.FormatNumber(n))
 	}
 	for _, w := range v.Authors {
 		people = append(people, i18n.T("ink.writer", w.Name, w.StrokeCount))
 	}
-	return annotatorState{p.view.Drawing(), v.Pen, v.Target.IsShared, v.MayShare, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanUseLaser, v.OpenToAll, v.Locked, v.Hidden,
-		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldestSourceVersion, p.view.SelectedCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.StylusSeen(), p.orphanedPosition()}
+	return annotatorState{p.view.IsDrawingEnabled(), v.Pen, v.Target.IsShared, v.MayShare, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanUseLaser, v.OpenToAll, v.Locked, v.Hidden,
+		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldestSourceVersion, p.view.SelectedCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.HasDetectedStylus(), p.positionOfOldVersionNotes()}
 }
 
 // toggleDrawing switches between reading and annotating.
 func (p *annotator) toggleDrawing() {
-	p.setEnabled(!p.view.Drawing())
+	p.setEnabled(!p.view.IsDrawingEnabled())
 }
 
 func (p *annotator) setEnabled(enabled bool) {
 	r := p.reader
-	p.view.SetDrawing(enabled)
+	p.view.SetDrawingEnabled(enabled)
 	r.barsHidden = false
 	if enabled {
 		r.reflow.enabled = false
 		r.panel = noPanel
 		r.Shell.Window.Canvas().Unfocus()
-	} else if p.data.Target.IsShared {
+	} else if p.inkState.Target.IsShared {
 		_ = r.Ink.ShareInk(r.meetingID, false) // only turning it on can fail
 	}
 	r.Shell.Redraw()
 }
 
-// setShared selects the shared or the private layer.
-func (p *annotator) setShared(enabled bool) {
+// selectSharedLayer selects the shared or the private layer.
+func (p *annotator) selectSharedLayer(enabled bool) {
 	r := p.reader
-	if enabled && !p.data.MayShare {
-		r.Shell.Toast(i18n.T(p.data.ShareDeniedKey))
+	if enabled && !p.inkState.MayShare {
+		r.Shell.ShowToast(i18n.T(p.inkState.ShareDeniedKey))
 		r.Shell.Redraw()
 		return
 	}
-	p.handleResult(r.Ink.ShareInk(r.meetingID, enabled))
+	p.showCommandResult(r.Ink.ShareInk(r.meetingID, enabled))
 	r.Shell.Redraw()
 }
 
@@ -157,26 +157,26 @@ func (p *annotator) applySettings(settings annotations.PenSettings) {
 // pageText returns the text of the current page. On a cache miss it starts a background fetch and returns false.
 func (p *annotator) pageText() (protocol.PageText, bool) {
 	r := p.reader
-	key := pageKey{r.hash, r.data.Page}
-	if t, ok := p.textCache[key]; ok {
+	key := pageKey{r.documentHash, r.readerView.Page}
+	if t, ok := p.textByPage[key]; ok {
 		return t, len(t.Lines) > 0
 	}
 	doc := r.doc
-	if doc == nil || p.textLoading[key] {
+	if doc == nil || p.isTextLoadingByPage[key] {
 		return protocol.PageText{}, false
 	}
-	p.textLoading[key] = true
+	p.isTextLoadingByPage[key] = true
 	go func() {
 		t, err := doc.Text(p.ctx, key.page)
 		mainthread.Do(func() {
-			delete(p.textLoading, key)
+			delete(p.isTextLoadingByPage, key)
 			if err != nil {
 				return
 			}
-			if len(p.textCache) >= maxCachedPageTexts {
-				clear(p.textCache)
+			if len(p.textByPage) >= maxCachedPageTexts {
+				clear(p.textByPage)
 			}
-			p.textCache[key] = t
+			p.textByPage[key] = t
 		})
 	}()
 	return protocol.PageText{}, false
@@ -209,27 +209,27 @@ func wrapText(text string, maxRunes int) string {
 
 // withLayerBorder draws a border around the page while the user annotates the shared layer.
 func (p *annotator) withLayerBorder(page fyne.CanvasObject) fyne.CanvasObject {
-	if !p.view.Drawing() || !p.data.Target.IsShared {
+	if !p.view.IsDrawingEnabled() || !p.inkState.Target.IsShared {
 		return page
 	}
 	edge := canvas.NewRectangle(color.Transparent)
-	edge.StrokeColor, edge.StrokeWidth = theme.Color(theme.SharedInk), theme.Scaled(5)
+	edge.StrokeColor, edge.StrokeWidth = theme.Color(theme.SharedAnnotationColor), theme.Scaled(5)
 	return container.NewStack(page, edge)
 }
 
 // layerChip names the active layer, or returns nil if the user is not annotating.
 func (p *annotator) layerChip() fyne.CanvasObject {
 	switch {
-	case !p.view.Drawing():
+	case !p.view.IsDrawingEnabled():
 		return nil
-	case p.data.Target.IsShared:
-		return widget.NewChip(i18n.T("reader.shared_note"), widget.ChipShared)
+	case p.inkState.Target.IsShared:
+		return widget.NewChip(i18n.T("reader.shared_note"), widget.ChipSharedAnnotation)
 	}
 	return widget.NewChip(i18n.T("ink.private_note"), widget.ChipNeutral)
 }
 
-// exportPDF saves the current document as a PDF. An annotated copy is named as a copy, because signatures apply only
-// to the original.
+// exportPDF saves the current document as a PDF. The file name of an annotated PDF says that it is a copy, because
+// digital signatures are valid only for the original.
 func (p *annotator) exportPDF(variant session.DownloadVariant) {
 	r := p.reader
 	if fyne.CurrentDevice().IsBrowser() {
@@ -240,7 +240,7 @@ func (p *annotator) exportPDF(variant session.DownloadVariant) {
 	}
 	save := dialog.NewFileSave(func(to fyne.URIWriteCloser, err error) {
 		if err != nil {
-			r.Shell.ShowResult(err)
+			r.Shell.ShowCommandResult(err)
 			return
 		}
 		if to == nil {
@@ -249,14 +249,14 @@ func (p *annotator) exportPDF(variant session.DownloadVariant) {
 		r.Ink.Download(r.meetingID, variant, to, func(err error) {
 			mainthread.Do(func() {
 				if err != nil {
-					r.Shell.ShowResult(err)
+					r.Shell.ShowCommandResult(err)
 					return
 				}
-				r.Shell.Toast(i18n.T("ink.taken_home"))
+				r.Shell.ShowToast(i18n.T("ink.taken_home"))
 			})
 		})
 	}, r.Shell.Window)
-	save.SetFileName(exportFileName(r.data.Document.Title, variant))
+	save.SetFileName(exportFileName(r.readerView.Document.Title, variant))
 	save.Show()
 }
 
@@ -268,23 +268,24 @@ func exportFileName(title string, variant session.DownloadVariant) string {
 	return name + ".pdf"
 }
 
-// orphanedPosition returns the matching page of an earlier version that has annotations which could not be moved to
-// this version, or the zero value.
-func (p *annotator) orphanedPosition() agenda.Position {
-	if len(p.data.Unanchored) == 0 {
+// positionOfOldVersionNotes returns the matching page of an earlier version that has annotations which could not be
+// moved to this version, or the zero value.
+func (p *annotator) positionOfOldVersionNotes() agenda.Position {
+	if len(p.inkState.Unanchored) == 0 {
 		return agenda.Position{}
 	}
-	return p.data.Unanchored[0].Position
+	return p.inkState.Unanchored[0].Position
 }
 
-// orphanedNotesButton returns the button that opens annotations left on an earlier version, or nil if there are none.
-func (p *annotator) orphanedNotesButton() fyne.CanvasObject {
-	at, r := p.orphanedPosition(), p.reader
+// buildOldVersionNotesButton returns the button that opens annotations left on an earlier version, or nil if there are
+// none.
+func (p *annotator) buildOldVersionNotesButton() fyne.CanvasObject {
+	at, r := p.positionOfOldVersionNotes(), p.reader
 	if at.IsZero() {
 		return nil
 	}
 	return widget.NewIconButton(icons.Pencil, i18n.T("ink.left_on", at.Place.Version), func() {
-		r.Shell.ShowResult(r.Reader.OpenDocument(r.meetingID, at.Item, at.Place.Document, at.Place.Version, at.Place.Page))
+		r.Shell.ShowCommandResult(r.Reader.OpenDocument(r.meetingID, at.Item, at.Place.Document, at.Place.Version, at.Place.Page))
 		r.Shell.Redraw()
 	}).WithLabelBeside()
 }

@@ -54,32 +54,32 @@ func fakeWithAnnotations(t *testing.T) *screentest.Fake {
 	return f
 }
 
-// withOrphanedNotes adds annotations of the previous version that could not be moved to the current one.
-func withOrphanedNotes(f *screentest.Fake) *screentest.Fake {
+// withOldVersionNotes adds annotations of the previous version that could not be moved to the current one.
+func withOldVersionNotes(f *screentest.Fake) *screentest.Fake {
 	f.InkView.Unanchored = []annotations.UnanchoredPage{{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, StrokeCount: 2}}
 	return f
 }
 
-// Annotations left on an earlier version are one tap away, and so is the way back.
+// One tap opens the annotations that remain on an earlier version of the document, and one tap returns.
 func TestNotesOfAnEarlierVersion(t *testing.T) {
-	s := screentest.New(t, withOrphanedNotes(fakeWithAnnotations(t)), screentest.LeftHandOptions(), fyne.NewSize(1280, 800))
-	r := newPage(areaOf(s), "m")
+	s := screentest.New(t, withOldVersionNotes(fakeWithAnnotations(t)), screentest.LeftHandOptions(), fyne.NewSize(1280, 800))
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
-	if !s.TapIcon(i18n.T("ink.left_on", 1)) || !s.HasCommand("document i2 d1 1 5") {
-		t.Errorf("commands: %q", s.Fake.Commands)
+	if !s.TapIcon(i18n.T("ink.left_on", 1)) || !s.HasRecordedCommand("document i2 d1 1 5") {
+		t.Errorf("commands: %q", s.Fake.RecordedCommands)
 	}
 	s.Fake.ReaderView.HasNewerVersion, s.Fake.ReaderView.CanTurnForAll = true, false
 	s.Redraw()
 	s.Tap(i18n.T("reader.open_new"))
-	if !s.HasCommand("newest") {
-		t.Errorf("commands: %q", s.Fake.Commands)
+	if !s.HasRecordedCommand("newest") {
+		t.Errorf("commands: %q", s.Fake.RecordedCommands)
 	}
 }
 
 func TestAnnotationScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	write := func(s *screentest.Harness) *Page {
-		r := newPage(areaOf(s), "m")
+		r := newPage(areaUnderTest(s), "m")
 		s.Push(r)
 		r.annotator.setEnabled(true)
 		return r
@@ -92,7 +92,7 @@ func TestAnnotationScreenshots(t *testing.T) {
 	}
 	tablet, phone := fyne.NewSize(1280, 800), fyne.NewSize(360, 740)
 	pages := func(s *screentest.Harness) {
-		r := newPage(areaOf(s), "m")
+		r := newPage(areaUnderTest(s), "m")
 		s.Push(r)
 		r.togglePanel(pagesPanel)
 	}
@@ -116,12 +116,12 @@ func TestAnnotationScreenshots(t *testing.T) {
 		{"pen-tools-en-phone", func() *screentest.Fake { return fakeWithAnnotations(t) }, en(theme.Light), phone, func(s *screentest.Harness) { write(s).togglePanel(inkPanel) }},
 		{"pen-more-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) { write(s).togglePanel(inkPanel) }},
 		{"notes-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) {
-			r := newPage(areaOf(s), "m")
+			r := newPage(areaUnderTest(s), "m")
 			s.Push(r)
 			r.togglePanel(notesPanel)
 		}},
-		{"notes-left-vi", func() *screentest.Fake { return withOrphanedNotes(fakeWithAnnotations(t)) }, vi(1), tablet, func(s *screentest.Harness) { s.OpenReader("m") }},
-		{"notes-left-vi-phone", func() *screentest.Fake { return withOrphanedNotes(fakeWithAnnotations(t)) }, vi(1), phone, func(s *screentest.Harness) { s.OpenReader("m") }},
+		{"notes-left-vi", func() *screentest.Fake { return withOldVersionNotes(fakeWithAnnotations(t)) }, vi(1), tablet, func(s *screentest.Harness) { s.OpenReader("m") }},
+		{"notes-left-vi-phone", func() *screentest.Fake { return withOldVersionNotes(fakeWithAnnotations(t)) }, vi(1), phone, func(s *screentest.Harness) { s.OpenReader("m") }},
 		{"notes-pages-vi", func() *screentest.Fake {
 			f := fakeWithAnnotations(t)
 			f.InkView.AnnotatedPages, f.ReaderView.BookmarkedPages = []int{2, 3, 6}, []int{3, 5}
@@ -152,12 +152,12 @@ func TestAnnotationScreenshots(t *testing.T) {
 func TestPenDrawsAndLayerSelectorStays(t *testing.T) {
 	f := fakeWithAnnotations(t)
 	s := screentest.New(t, f, shell.Options{}, fyne.NewSize(1280, 800))
-	r := newPage(areaOf(s), "m")
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	for s.RunPending(200 * time.Millisecond) {
 	}
 	touch := func(phase pointer.Phase, x, y float32, ms int) {
-		at := r.pageView.ViewPoint(x, y)
+		at := r.pageView.ToViewPosition(x, y)
 		r.annotator.view.HandlePointer(pointer.Event{ID: 1, Kind: pointer.KindMouse, Phase: phase, X: at.X, Y: at.Y, Time: time.Duration(ms) * time.Millisecond})
 	}
 	line := func() {
@@ -174,17 +174,17 @@ func TestPenDrawsAndLayerSelectorStays(t *testing.T) {
 	if f.InkView.PrivateCount() != 2 {
 		t.Fatalf("%d private strokes", f.InkView.PrivateCount())
 	}
-	r.annotator.setShared(true)
+	r.annotator.selectSharedLayer(true)
 	line()
 	if f.InkView.PrivateCount() != 2 || f.InkView.SharedCount() != 2 {
 		t.Errorf("%d private and %d shared strokes", f.InkView.PrivateCount(), f.InkView.SharedCount())
 	}
-	if !r.Back() || r.annotator.view.Drawing() || f.InkView.Target.IsShared {
+	if !r.Back() || r.annotator.view.IsDrawingEnabled() || f.InkView.Target.IsShared {
 		t.Error("Back does not return to reading mode and the private layer")
 	}
 	f.InkView.MayShare, f.InkView.ShareDeniedKey = false, "ink.why_locked"
 	s.Update()
-	r.annotator.setShared(true)
+	r.annotator.selectSharedLayer(true)
 	if f.InkView.Target.IsShared {
 		t.Error("the shared layer is selected although the chair has locked it")
 	}
@@ -205,8 +205,8 @@ func TestWrapText(t *testing.T) {
 
 func TestEnterAddsLineToNote(t *testing.T) {
 	f := fakeWithAnnotations(t)
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	r := newPage(areaOf(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	r.annotator.setEnabled(true)
 	before := f.InkView.PrivateCount()
@@ -238,7 +238,7 @@ func TestEnterAddsLineToNote(t *testing.T) {
 	}
 }
 
-// Official document numbers contain a slash, which a file name must not.
+// Official document numbers contain a slash, which is not allowed in a file name.
 func TestExportFileName(t *testing.T) {
 	i18n.SetLanguage(i18n.Vietnamese)
 	for which, want := range map[session.DownloadVariant]string{

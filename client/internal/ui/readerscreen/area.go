@@ -25,12 +25,12 @@ type Area struct {
 	Services
 
 	// These callbacks lead to the screens of other packages. Package app sets them.
-	OpenCompare        func(meetingID string, position agenda.Position)
-	OpenServiceCalls   func(meetingID string)
-	OpenHelp           func()
-	ShowChairConsole   func(meetingID string) // opens the chair's console or returns to it; nil if it is not available
-	AnnouncementBanner func(meetingID string) fyne.CanvasObject
-	NewFloorControls   func(meetingID string) display.FloorControls
+	OpenVersionComparison func(meetingID string, position agenda.Position)
+	OpenServiceCalls      func(meetingID string)
+	OpenHelp              func()
+	ShowChairConsole      func(meetingID string) // opens the chair's console or returns to it; nil if it is not available
+	AnnouncementBanner    func(meetingID string) fyne.CanvasObject
+	NewFloorControls      func(meetingID string) display.FloorControls
 
 	tabsByMeeting map[string]*openTabs
 }

@@ -9,27 +9,27 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// barCache caches the top and bottom bars with the model they were built from. A page turn changes only the page
+// toolbarCache caches the top and bottom bars with the model they were built from. A page turn changes only the page
 // number. Rebuilding the bars would take longer than drawing the page, and Fyne retains discarded objects for a
 // minute.
-type barCache struct {
+type toolbarCache struct {
 	model            readerModel
 	pageNumberLength int // length of the page number text, which affects the row width
 	top, bottom      fyne.CanvasObject
-	pagers           []pager
+	pageTurnControls []pageTurnButtons
 }
 
-// pager holds the page buttons of one toolbar variant. number is nil if it does not fit.
-type pager struct {
-	previous, next *widget.IconButton
-	number         *widget.Button
+// pageTurnButtons holds the page buttons of one toolbar variant. number is nil if it does not fit.
+type pageTurnButtons struct {
+	previous, next   *widget.IconButton
+	pageNumberButton *widget.Button
 }
 
-func (t pager) update(r *Page) {
-	t.previous.SetEnabled(r.data.CanPrevious)
-	t.next.SetEnabled(r.data.CanNext)
-	if t.number != nil {
-		t.number.SetLabel(r.pageNumberLabel())
+func (t pageTurnButtons) update(r *Page) {
+	t.previous.SetEnabled(r.readerView.CanPrevious)
+	t.next.SetEnabled(r.readerView.CanNext)
+	if t.pageNumberButton != nil {
+		t.pageNumberButton.SetLabel(r.pageNumberLabel())
 	}
 }
 
@@ -37,16 +37,16 @@ func (t pager) update(r *Page) {
 // changed.
 func (r *Page) drawBars() (top, bottom fyne.CanvasObject) {
 	m, digits := barModel(r.lastModel), len(r.pageNumberLabel())
-	if r.panel == noPanel && digits == r.bars.pageNumberLength && len(r.bars.pagers) > 0 && reflect.DeepEqual(m, r.bars.model) {
-		for _, t := range r.bars.pagers {
+	if r.panel == noPanel && digits == r.bars.pageNumberLength && len(r.bars.pageTurnControls) > 0 && reflect.DeepEqual(m, r.bars.model) {
+		for _, t := range r.bars.pageTurnControls {
 			t.update(r)
 		}
 		return r.bars.top, r.bars.bottom
 	}
-	r.bars = barCache{model: m, pageNumberLength: digits}
+	r.bars = toolbarCache{model: m, pageNumberLength: digits}
 	if !r.barsHidden {
 		r.bars.top = r.topBar()
-		if strip := r.tabs.strip(); strip != nil && r.hasInlineTabs() {
+		if strip := r.tabs.buildStrip(); strip != nil && r.hasInlineTabs() {
 			r.bars.top = r.topBarWithTabs(strip)
 		} else if strip != nil {
 			r.bars.top = widget.Column(0, r.bars.top, strip, widget.Divider())
@@ -67,7 +67,7 @@ func barModel(m readerModel) readerModel {
 	m.TextLayer = textLayerState{}
 	m.Tabs = slices.Clone(m.Tabs)
 	for i := range m.Tabs {
-		if m.Tabs[i].Current {
+		if m.Tabs[i].IsCurrent {
 			m.Tabs[i].Position.Place.Page = 1
 		}
 	}

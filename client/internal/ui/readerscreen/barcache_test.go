@@ -16,10 +16,10 @@ import (
 // A page turn updates only the page number; any other change rebuilds the bars.
 func TestBarsAreReusedOnPageTurn(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.ReaderView = screentest.FollowingView()
+	f.ReaderView = screentest.ViewFollowingPresenter()
 	f.ReaderView.Hash, f.ReaderView.Pages = "", 27 // the page content is irrelevant
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	r := newPage(areaOf(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	leaf := func(page int) {
 		f.ReaderView.Page, f.ReaderView.Position.Place.Page = page, page
@@ -42,7 +42,7 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 		if want := i18n.T("reader.page_short", page, 27); !says(want) {
 			t.Errorf("page %d: the toolbar does not show %q", page, want)
 		}
-		for _, w := range r.bars.pagers {
+		for _, w := range r.bars.pageTurnControls {
 			if w.previous.Enabled() != (page > 1) {
 				t.Errorf("page %d: previous button enabled = %t", page, w.previous.Enabled())
 			}
@@ -78,10 +78,10 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 // Rotating a phone changes how much of the title is shown.
 func TestTitleAdaptsToWidth(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.ReaderView = screentest.FollowingView()
+	f.ReaderView = screentest.ViewFollowingPresenter()
 	f.ReaderView.Hash = ""
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(360, 740))
-	r := newPage(areaOf(s), "m")
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	whole := func() bool {
 		return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(x uitest.Element) bool { return strings.Contains(x.Text, r.barTitle()) })

@@ -17,7 +17,8 @@ import (
 // minWideReaderWidth is the width from which the reader also shows document tabs and the side palette.
 const minWideReaderWidth = 760
 
-// backButtonHeight is between the normal and the tall button height, because the button takes space from the page.
+// backButtonHeight is the height of the back-to-presenter button. It is less than that of a large button, to leave more
+// space for the page.
 const backButtonHeight = 56
 
 // maxPhoneTitleRunes limits the title on a phone to one line, to leave space for the page. The tools panel shows the
@@ -26,8 +27,8 @@ const maxPhoneTitleRunes = 34
 
 // barTitle returns the item number and the document title.
 func (r *Page) barTitle() string {
-	title := r.data.Document.Title
-	if n := r.data.ItemRow.Number; n != "" && title != "" {
+	title := r.readerView.Document.Title
+	if n := r.readerView.ItemRow.Number; n != "" && title != "" {
 		return display.JoinWithDots(i18n.T("agenda.item", n), title)
 	}
 	return title
@@ -36,10 +37,10 @@ func (r *Page) barTitle() string {
 func (r *Page) topBar() fyne.CanvasObject {
 	title := r.barTitle()
 	if r.annotator.usesCompactToolbar() {
-		return widget.NewTopBar(i18n.T("agenda.title"), r.leave, "", r.annotator.layerChip())
+		return widget.NewTopBar(i18n.T("agenda.title"), r.leaveReader, "", r.annotator.layerChip())
 	}
 	if r.isShortWindow && r.isTinyWindow {
-		return widget.NewTopBar(i18n.T("agenda.title"), r.leave, "")
+		return widget.NewTopBar(i18n.T("agenda.title"), r.leaveReader, "")
 	}
 	switch {
 	case r.Shell.IsPhoneWidth():
@@ -47,7 +48,7 @@ func (r *Page) topBar() fyne.CanvasObject {
 	case r.panelCoversPage():
 		title = display.Truncate(title, maxBarTitleRunes)
 	}
-	return widget.NewTopBar(i18n.T("agenda.title"), r.leave, title, r.statusChips()...)
+	return widget.NewTopBar(i18n.T("agenda.title"), r.leaveReader, title, r.statusChips()...)
 }
 
 // panelCoversPage reports whether an open panel replaces the page.
@@ -55,14 +56,14 @@ func (r *Page) panelCoversPage() bool {
 	return r.panel != noPanel && r.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWideWidth)
 }
 
-// lowPanelThreshold is the height at 100 % scale below which a panel that replaces the page also hides the
+// shortPanelHeight is the height at 100 % scale below which a panel that replaces the page also hides the
 // back-to-presenter button.
-const lowPanelThreshold = 600
+const shortPanelHeight = 600
 
 // maxBarTitleRunes limits the title in the bar above a panel and on the back-to-presenter button.
 const maxBarTitleRunes = 80
 
-func (r *Page) leave() {
+func (r *Page) leaveReader() {
 	r.panel = noPanel
 	r.Shell.Pop()
 }
@@ -70,7 +71,7 @@ func (r *Page) leave() {
 // statusChips returns the top bar indicators, such as whether the user is presenting, following or reading alone.
 func (r *Page) statusChips() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	v := r.data
+	v := r.readerView
 	switch {
 	case v.CanTurnForAll:
 		out = append(out, r.presentingChip().WithIcon(icons.Presentation))
@@ -83,7 +84,7 @@ func (r *Page) statusChips() []fyne.CanvasObject {
 	if offer := r.presenterViewportButton(); offer != nil {
 		out = append(out, offer)
 	}
-	if v.HasFollowerCounts && !r.annotator.view.Drawing() && v.Followers.Following+v.Followers.NotFollowing > 0 {
+	if v.HasFollowerCounts && !r.annotator.view.IsDrawingEnabled() && v.Followers.Following+v.Followers.NotFollowing > 0 {
 		out = append(out, widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).WithIcon(icons.Users))
 	}
 	if chip := r.annotator.layerChip(); chip != nil {
@@ -101,7 +102,7 @@ func (r *Page) statusChips() []fyne.CanvasObject {
 	if chip := display.ConnectionChip(v.Status); chip != nil {
 		out = append(out, chip)
 	}
-	if left := r.annotator.orphanedNotesButton(); left != nil {
+	if left := r.annotator.buildOldVersionNotesButton(); left != nil {
 		out = append(out, left)
 	}
 	if requestsButton := r.presenterRequestsButton(); requestsButton != nil {
@@ -112,16 +113,16 @@ func (r *Page) statusChips() []fyne.CanvasObject {
 
 // presentingChip shows that the user is presenting, or that the page turn has not been sent yet.
 func (r *Page) presentingChip() *widget.Chip {
-	if r.data.Presenting.PageTurnUnsent {
+	if r.readerView.Presenting.PageTurnUnsent {
 		return widget.NewChip(i18n.T("presenter.unsent_short"), widget.ChipOffline)
 	}
-	return widget.NewChip(i18n.T("state.presenting"), widget.ChipShared)
+	return widget.NewChip(i18n.T("state.presenting"), widget.ChipSharedAnnotation)
 }
 
 // newVersionBanner announces a newer version of the document. The presenter decides when everybody switches to it.
 func (r *Page) newVersionBanner() fyne.CanvasObject {
-	if r.data.CanTurnForAll {
-		return widget.NewBanner(widget.BannerNotice, i18n.T("presenter.replaced"), i18n.T("presenter.present_new"), func() { r.Shell.ShowResult(r.Reader.PresentNewest(r.meetingID)) })
+	if r.readerView.CanTurnForAll {
+		return widget.NewBanner(widget.BannerNotice, i18n.T("presenter.replaced"), i18n.T("presenter.present_new"), func() { r.Shell.ShowCommandResult(r.Reader.PresentNewest(r.meetingID)) })
 	}
 	return widget.NewBanner(widget.BannerNotice, i18n.T("reader.replaced"), i18n.T("reader.open_new"), r.openNewestVersion)
 }
@@ -130,7 +131,7 @@ func (r *Page) newVersionBanner() fyne.CanvasObject {
 // the bars are hidden.
 func (r *Page) footer() fyne.CanvasObject {
 	var rows []fyne.CanvasObject
-	if line := r.footerLine(); line != nil {
+	if line := r.buildFooterMessage(); line != nil {
 		rows = append(rows, line)
 	}
 	switch {
@@ -146,53 +147,54 @@ func (r *Page) footer() fyne.CanvasObject {
 	return widget.Column(0, rows...)
 }
 
-// footerLine returns the most important line for the footer, or nil. The order is: speaking turn, announcement, search
-// hits, meeting ended, back to presenter, newer version, everybody locked to one page, signatures.
-func (r *Page) footerLine() fyne.CanvasObject {
+// buildFooterMessage returns the most important line for the footer, or nil. The order is: speaking turn,
+// announcement, search hits, meeting ended, back to presenter, newer version, everybody locked to one page,
+// signatures.
+func (r *Page) buildFooterMessage() fyne.CanvasObject {
 	window := r.Shell.Window.Canvas().Size()
 	over := r.panelCoversPage() // messages about the page are hidden while a panel covers it
-	low := r.isTinyWindow || window.Height < theme.Scaled(lowPanelThreshold)
+	low := r.isTinyWindow || window.Height < theme.Scaled(shortPanelHeight)
 	notice := func(key, action string, do func()) fyne.CanvasObject {
 		return widget.Inset(12, 4, widget.NewBanner(widget.BannerNotice, key, action, do))
 	}
 	if mine := r.floorControls.Banner(); mine != nil {
 		return widget.Inset(12, 4, mine)
 	}
-	if n := r.AnnouncementBanner(r.meetingID); n != nil && !r.annotator.view.Drawing() { // the layout must not shift while the user annotates
+	if n := r.AnnouncementBanner(r.meetingID); n != nil && !r.annotator.view.IsDrawingEnabled() { // the layout must not shift while the user annotates
 		return widget.Inset(12, 4, n)
 	}
 	if bar := r.finder.NavigationBar(window.Width < theme.Scaled(minWideReaderWidth)); bar != nil {
 		return widget.Column(0, widget.Divider(), widget.Inset(12, 0, widget.MaxWidth(760, bar)))
 	}
 	switch {
-	case r.tracker.ended(r.data.Phase) && !r.barsHidden && !r.data.Position.IsZero():
-		return notice(endedLabel(r.data.Phase), i18n.T("agenda.title"), r.leave)
-	case r.backFitsInToolbar():
-	case r.data.OffPresentedPage && !(over && low):
-		return r.backButton()
+	case r.tracker.hasMeetingEnded(r.readerView.Phase) && !r.barsHidden && !r.readerView.Position.IsZero():
+		return notice(meetingEndedLabel(r.readerView.Phase), i18n.T("agenda.title"), r.leaveReader)
+	case r.backToPresenterFitsInToolbar():
+	case r.readerView.OffPresentedPage && !(over && low):
+		return r.buildBackToPresenterButton()
 	case over:
-	case r.data.HasNewerVersion && !r.barsHidden:
+	case r.readerView.HasNewerVersion && !r.barsHidden:
 		return widget.Inset(12, 4, r.newVersionBanner())
-	case r.data.FollowersHeld && r.data.MaxPage > 0 && r.canShowLockBanner():
+	case r.readerView.FollowersHeld && r.readerView.MaxPage > 0 && r.canShowLockBanner():
 		return notice(i18n.T("presenter.together"), "", nil)
 	}
 	return r.signatureFooter(low || over)
 }
 
-func (r *Page) backButton() fyne.CanvasObject {
-	back := widget.NewButton(r.backButtonLabel(), widget.Filled, r.backToPresenter).WithHeight(backButtonHeight)
+func (r *Page) buildBackToPresenterButton() fyne.CanvasObject {
+	back := widget.NewButton(r.backToPresenterLabel(), widget.Filled, r.backToPresenter).WithHeight(backButtonHeight)
 	if !r.isTinyWindow {
 		back.SetIcon(icons.CornerUpLeft)
 	}
 	return widget.Inset(12, 6, widget.MaxWidth(560, back))
 }
 
-func (r *Page) backButtonLabel() string {
-	at := r.data.Presenting
+func (r *Page) backToPresenterLabel() string {
+	at := r.readerView.Presenting
 	if r.isTinyWindow {
 		return i18n.T("reader.back_short", at.Position.Place.Page)
 	}
-	if r.data.SameDocument {
+	if r.readerView.SameDocument {
 		return i18n.T("reader.back_to_presenter", at.Position.Place.Page)
 	}
 	return i18n.T("reader.back_to_document", presentedTitle(at), at.Position.Place.Page)
@@ -222,21 +224,21 @@ func presenterStatusText(v reader.View) string {
 }
 
 func (r *Page) openNewestVersion() {
-	r.Shell.ShowResult(r.Reader.OpenNewest(r.meetingID))
+	r.Shell.ShowCommandResult(r.Reader.OpenNewest(r.meetingID))
 }
 
 // toolbar builds the bottom toolbar with as many tools as fit.
 func (r *Page) toolbar() fyne.CanvasObject {
 	if r.isTinyWindow { // only three buttons fit; the pen is in the tools panel
 		row := func() fyne.CanvasObject {
-			return pane.RowForDominantHand(r.buildPager(false, false), r.moreTool().WithoutLabel())
+			return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, false), r.buildMoreToolsButton().WithoutLabel())
 		}
-		return pane.NewFirstFit(withWideMargins(row()), withNarrowMargins(row()))
+		return pane.NewFirstThatFits(withWideMargins(row()), withNarrowMargins(row()))
 	}
-	if r.backFitsInToolbar() {
-		return pane.NewFirstFit(r.toolbarVariantsWithBack()...)
+	if r.backToPresenterFitsInToolbar() {
+		return pane.NewFirstThatFits(r.toolbarVariantsWithBack()...)
 	}
-	return pane.NewFirstFit(r.toolbarVariants()...)
+	return pane.NewFirstThatFits(r.toolbarVariants()...)
 }
 
 // withWideMargins pads a toolbar row with the normal side margins.
@@ -244,24 +246,26 @@ func withWideMargins(row fyne.CanvasObject) fyne.CanvasObject { return widget.In
 
 func withNarrowMargins(row fyne.CanvasObject) fyne.CanvasObject { return widget.Inset(2, 4, row) }
 
-// fullToolbarVariants is how many of the leading toolbarVariants contain all tools.
-const fullToolbarVariants = 2
+// fullToolbarVariantCount is the number of toolbar variants, counted from the widest, that contain all tools.
+const fullToolbarVariantCount = 2
 
 // toolbarVariants returns the toolbar variants from widest to narrowest. They drop, in order: the arrow labels, the
 // tools that are also in the panel, the icon labels, the page number.
 func (r *Page) toolbarVariants() []fyne.CanvasObject {
-	whole := func() fyne.CanvasObject { return widget.Row(8, -1, append(r.wideTools(), r.moreTool())...) }
+	whole := func() fyne.CanvasObject {
+		return widget.Row(8, -1, append(r.buildWideScreenTools(), r.buildMoreToolsButton())...)
+	}
 	few := func() fyne.CanvasObject {
-		return pane.RowForDominantHand(r.buildPager(false, true), r.annotator.modeButton(), r.moreTool())
+		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, true), r.annotator.buildAnnotateToggleButton(), r.buildMoreToolsButton())
 	}
 	speak := func() fyne.CanvasObject {
-		return pane.RowForDominantHand(r.buildPager(false, true), r.annotator.modeButton(), r.floorControls.ToolbarButton(), r.moreTool())
+		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, true), r.annotator.buildAnnotateToggleButton(), r.floorControls.ToolbarButton(), r.buildMoreToolsButton())
 	}
 	plain := func(withNumber bool) fyne.CanvasObject {
-		return pane.RowForDominantHand(r.buildPager(false, withNumber), r.annotator.modeButton().WithoutLabel(), r.moreTool().WithoutLabel())
+		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, withNumber), r.annotator.buildAnnotateToggleButton().WithoutLabel(), r.buildMoreToolsButton().WithoutLabel())
 	}
-	rows := []fyne.CanvasObject{withWideMargins(pane.RowForDominantHand(r.buildPager(true, true), whole())), withWideMargins(pane.RowForDominantHand(r.buildPager(false, true), whole()))}
-	if r.floorControls.HasButton() {
+	rows := []fyne.CanvasObject{withWideMargins(pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(true, true), whole())), withWideMargins(pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false, true), whole()))}
+	if r.floorControls.HasRequestToSpeakButton() {
 		rows = append(rows, withWideMargins(speak()), withNarrowMargins(speak()))
 	}
 	return append(rows,
@@ -274,15 +278,15 @@ func (r *Page) toolbarVariants() []fyne.CanvasObject {
 
 // hasToolOverflow reports whether some tools do not fit in the toolbar and must go in the panel.
 func (r *Page) hasToolOverflow() bool {
-	return pane.FirstFitting(pane.MinSizes(r.toolbarVariants()), r.Shell.Window.Canvas().Size().Width) >= fullToolbarVariants
+	return pane.IndexOfFirstFittingSize(pane.MinSizes(r.toolbarVariants()), r.Shell.Window.Canvas().Size().Width) >= fullToolbarVariantCount
 }
 
-func (r *Page) moreTool() *widget.IconButton {
+func (r *Page) buildMoreToolsButton() *widget.IconButton {
 	return r.panelButton(icons.Ellipsis, "reader.tools", morePanel)
 }
 
-func (r *Page) wideTools() []fyne.CanvasObject {
-	out := []fyne.CanvasObject{r.annotator.modeButton(), r.panelButton(icons.LayoutGrid, "reader.pages", pagesPanel), r.findTool(), r.fitTool(), r.panelButton(icons.Presentation, "reader.presenting", presentPanel)}
+func (r *Page) buildWideScreenTools() []fyne.CanvasObject {
+	out := []fyne.CanvasObject{r.annotator.buildAnnotateToggleButton(), r.panelButton(icons.LayoutGrid, "reader.pages", pagesPanel), r.buildSearchButton(), r.buildFitModeToolbarButton(), r.panelButton(icons.Presentation, "reader.presenting", presentPanel)}
 	if speak := r.floorControls.ToolbarButton(); speak != nil {
 		out = append(out, speak)
 	}
@@ -295,7 +299,7 @@ func (r *Page) panelButton(icon icons.Name, key string, p panel) *widget.IconBut
 	return b
 }
 
-func (r *Page) findTool() *widget.IconButton {
+func (r *Page) buildSearchButton() *widget.IconButton {
 	b := widget.NewIconButton(icons.Search, i18n.T("reader.find"), func() {
 		if r.panel == searchPanel {
 			r.togglePanel(noPanel)
@@ -307,7 +311,7 @@ func (r *Page) findTool() *widget.IconButton {
 	return b
 }
 
-func (r *Page) fitTool() *widget.IconButton {
+func (r *Page) buildFitModeToolbarButton() *widget.IconButton {
 	if r.pageView.Fit() == pageview.FitWidth {
 		return widget.NewIconButton(icons.Minimize, i18n.T("reader.fit_page"), func() { r.setFit(pageview.FitPage) })
 	}
@@ -320,20 +324,20 @@ func (r *Page) setFit(mode pageview.FitMode) {
 	r.Shell.Redraw()
 }
 
-// buildPager builds the previous and next buttons, optionally with labels and the page number between them.
-func (r *Page) buildPager(withLabels, withNumber bool) fyne.CanvasObject {
+// buildPageTurnButtons builds the previous and next buttons, optionally with labels and the page number between them.
+func (r *Page) buildPageTurnButtons(withLabels, withNumber bool) fyne.CanvasObject {
 	previous, next := "", ""
 	if withLabels {
 		previous, next = i18n.T("reader.previous"), i18n.T("reader.next")
 	}
-	t := pager{previous: widget.NewIconButton(icons.ChevronLeft, previous, func() { r.turnPages(-1) }), next: widget.NewIconButton(icons.ChevronRight, next, func() { r.turnPages(1) })}
+	t := pageTurnButtons{previous: widget.NewIconButton(icons.ChevronLeft, previous, func() { r.turnPages(-1) }), next: widget.NewIconButton(icons.ChevronRight, next, func() { r.turnPages(1) })}
 	row := []fyne.CanvasObject{t.previous, t.next}
-	if withNumber && r.data.Pages > 0 {
-		t.number = widget.NewButton("", widget.Outlined, func() { r.togglePanel(pagesPanel) })
-		row = []fyne.CanvasObject{t.previous, t.number, t.next}
+	if withNumber && r.readerView.Pages > 0 {
+		t.pageNumberButton = widget.NewButton("", widget.Outlined, func() { r.togglePanel(pagesPanel) })
+		row = []fyne.CanvasObject{t.previous, t.pageNumberButton, t.next}
 	}
 	t.update(r)
-	r.bars.pagers = append(r.bars.pagers, t)
+	r.bars.pageTurnControls = append(r.bars.pageTurnControls, t)
 	return widget.Row(4, -1, row...)
 }
 
@@ -367,7 +371,7 @@ func (r *Page) panelBody() fyne.CanvasObject {
 	case inkPanel:
 		objects = r.annotator.panelContent()
 	case notesPanel:
-		objects = r.annotator.annotatedPages()
+		objects = r.annotator.buildAnnotatedPageList()
 	case presentPanel:
 		objects = r.presenterPanelContent()
 	case morePanel:
@@ -381,7 +385,7 @@ func (r *Page) panelBody() fyne.CanvasObject {
 
 // presenterPanelContent shows who is presenting and the presenter actions available to the user.
 func (r *Page) presenterPanelContent() []fyne.CanvasObject {
-	v, a, id := r.data, r.Area, r.meetingID
+	v, a, id := r.readerView, r.Area, r.meetingID
 	var out []fyne.CanvasObject
 	switch {
 	case v.Presenting.IsMe:
@@ -419,9 +423,9 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 			out = append(out, widget.NewButton(i18n.T(w.key), widget.Outlined, func() {
 				r.panel = noPanel
 				err := w.do(id)
-				r.Shell.ShowResult(err)
+				r.Shell.ShowCommandResult(err)
 				if err == nil && w.key == "presenter.ask" {
-					r.Shell.Toast(i18n.T(v.Status.ConfirmationKey("presenter.asked")))
+					r.Shell.ShowToast(i18n.T(v.Status.ConfirmationKey("presenter.asked")))
 				}
 				r.Shell.Redraw()
 			}).WithIcon(w.icon))

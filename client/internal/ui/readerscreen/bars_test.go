@@ -23,8 +23,8 @@ func TestToolbarIsNotClipped(t *testing.T) {
 			o.Preferences.Language, o.Preferences.Scale = language, scale
 			f := screentest.SignedInFake()
 			f.ReaderView.Hash = "" // the page content is irrelevant
-			s := screentest.New(t, f, o, screentest.Tablet)
-			r := newPage(areaOf(s), "m")
+			s := screentest.New(t, f, o, screentest.TabletSize)
+			r := newPage(areaUnderTest(s), "m")
 			s.Push(r)
 			r.setFit(pageview.FitPage) // this mode has the longest button label
 			for _, at := range [][2]int{{1, 9}, {11, 77}, {100, 1000}} {
@@ -48,8 +48,8 @@ func TestToolbarIsNotClipped(t *testing.T) {
 func TestToolbarDropsArrowLabelsFirst(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.Pages = 11, 11, 77
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	r := newPage(areaOf(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	r.setFit(pageview.FitPage)
 	for _, x := range []struct {

@@ -55,7 +55,7 @@ func (p *annotator) exportAll(folder annotations.Folder) {
 			p.exportProgress = &t
 			if t.Finished {
 				p.exportProgress = nil
-				a.Shell.Toast(exportSummary(t))
+				a.Shell.ShowToast(exportSummary(t))
 			}
 			a.Shell.Redraw()
 		})
@@ -81,13 +81,13 @@ func exportSummary(progress annotations.DownloadProgress) string {
 // exportFolder is a local folder that receives exported files.
 type exportFolder struct{ fyne.ListableURI }
 
-// maxNameAttempts limits the numbered names tried when a file name is taken.
-const maxNameAttempts = 1000
+// maxFileNameAttempts limits the numbered names tried when a file name is taken.
+const maxFileNameAttempts = 1000
 
 // Create implements annotations.Folder. It appends a number if the name is taken.
 func (d exportFolder) Create(name string) (annotations.OutputFile, error) {
 	stem, extension := strings.TrimSuffix(name, ".pdf"), ".pdf"
-	for n := 1; n <= maxNameAttempts; n++ {
+	for n := 1; n <= maxFileNameAttempts; n++ {
 		if n > 1 {
 			name = fmt.Sprintf("%s (%d)%s", stem, n, extension)
 		}
@@ -106,7 +106,7 @@ func (d exportFolder) Create(name string) (annotations.OutputFile, error) {
 		}
 		return exportFile{w, at}, nil
 	}
-	return nil, fmt.Errorf("%d files already exist with a name like %s", maxNameAttempts, name)
+	return nil, fmt.Errorf("%d files already exist with a name like %s", maxFileNameAttempts, name)
 }
 
 // exportFile is an exported file that is being written.

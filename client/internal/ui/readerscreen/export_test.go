@@ -20,11 +20,11 @@ import (
 func TestExportAll(t *testing.T) {
 	uitest.RequireDesktop(t)
 	f := fakeWithAnnotations(t)
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	r := newPage(areaOf(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	r.togglePanel(notesPanel)
-	if !s.Shows(i18n.T("ink.take_all")) {
+	if !s.ShowsText(i18n.T("ink.take_all")) {
 		t.Errorf("the screen does not show %q", i18n.T("ink.take_all"))
 	}
 	dir := t.TempDir()
@@ -34,20 +34,20 @@ func TestExportAll(t *testing.T) {
 	}
 	r.annotator.exportAll(exportFolder{list})
 	r.annotator.exportAll(exportFolder{list})
-	if n := strings.Count(strings.Join(f.Commands, "\n"), "take all home"); n != 1 {
+	if n := strings.Count(strings.Join(f.RecordedCommands, "\n"), "take all home"); n != 1 {
 		t.Fatalf("the export started %d times", n)
 	}
-	f.ExportProgress(annotations.DownloadProgress{Total: 3, Attempted: 1})
+	f.OnExportProgress(annotations.DownloadProgress{Total: 3, Attempted: 1})
 	s.RunQueuedWork()
-	if !s.Shows(i18n.T("ink.taking_all", 2, 3)) {
+	if !s.ShowsText(i18n.T("ink.taking_all", 2, 3)) {
 		t.Errorf("the screen does not show %q", i18n.T("ink.taking_all", 2, 3))
 	}
-	f.ExportProgress(annotations.DownloadProgress{Total: 3, Attempted: 3, FailedTitles: []string{"Phụ lục 1"}, ErrorCode: "network", Finished: true})
+	f.OnExportProgress(annotations.DownloadProgress{Total: 3, Attempted: 3, FailedTitles: []string{"Phụ lục 1"}, ErrorCode: "network", Finished: true})
 	s.RunQueuedWork()
-	if !s.Shows(i18n.T("ink.take_all")) {
+	if !s.ShowsText(i18n.T("ink.take_all")) {
 		t.Errorf("the screen does not show %q", i18n.T("ink.take_all"))
 	}
-	if !s.Shows(i18n.T("ink.taken_some", 2, 3, "Phụ lục 1", i18n.Refusal("network"))) {
+	if !s.ShowsText(i18n.T("ink.taken_some", 2, 3, "Phụ lục 1", i18n.Refusal("network"))) {
 		t.Errorf("the screen does not show %q", i18n.T("ink.taken_some", 2, 3, "Phụ lục 1", i18n.Refusal("network")))
 	}
 	if r.annotator.exportProgress != nil {

@@ -29,8 +29,8 @@ func (r *Page) applyLayout() {
 	if l != pageview.Continuous && !r.fitsTwoPages() {
 		l = pageview.OnePage
 	}
-	r.pageView.SetLastPage(r.data.MaxPage)
-	r.pageView.SetRotation(r.Reader.DocumentRotation(r.hash))
+	r.pageView.SetLastPage(r.readerView.MaxPage)
+	r.pageView.SetRotation(r.Reader.DocumentRotation(r.documentHash))
 	r.pageView.SetLayout(l)
 }
 
@@ -43,8 +43,8 @@ func (r *Page) fitsTwoPages() bool {
 // initAdjacentPages sets up annotations and highlights for the pages next to the current one.
 func (r *Page) initAdjacentPages() {
 	r.adjacentInk = adjacentInkViews{}
-	r.pageView.OnNewSubview = func(l *pageview.PageView) { r.adjacentInk[l] = inkview.New(l, inkview.Callbacks{}) }
-	r.pageView.OnSubviewsChanged = func() {
+	r.pageView.OnNewAdjacentView = func(l *pageview.PageView) { r.adjacentInk[l] = inkview.New(l, inkview.Callbacks{}) }
+	r.pageView.OnAdjacentViewsChanged = func() {
 		r.updateHighlights()
 		r.showAdjacentInk()
 	}
@@ -52,8 +52,8 @@ func (r *Page) initAdjacentPages() {
 
 // showAdjacentInk shows the annotations of the pages next to the current one.
 func (r *Page) showAdjacentInk() {
-	for _, l := range r.pageView.Subviews() {
-		m := r.annotator.data
+	for _, l := range r.pageView.AdjacentPageViews() {
+		m := r.annotator.inkState
 		m.Target.Page, m.LiveStrokes, m.Laser = l.Page(), nil, nil
 		r.adjacentInk[l].Show(m)
 	}
@@ -88,7 +88,7 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 		}
 		r.Shell.Redraw()
 	})
-	parts := []fyne.CanvasObject{pane.Labelled("reader.layout", choice)}
+	parts := []fyne.CanvasObject{pane.WithLabelAbove("reader.layout", choice)}
 	if r.Shell.Preferences().Layout == pageview.TwoPages && r.fitsTwoPages() {
 		key, icon := "reader.cover_alone", icons.BookOpen
 		if r.Shell.Preferences().Cover {
@@ -107,26 +107,26 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 
 // pageNumberLabel returns the current page or page range, with the page count.
 func (r *Page) pageNumberLabel() string {
-	first, last := r.pageView.Spread()
+	first, last := r.pageView.FacingPages()
 	if first < last && r.doc != nil {
-		return i18n.T("reader.pages_short", first, last, r.data.Pages)
+		return i18n.T("reader.pages_short", first, last, r.readerView.Pages)
 	}
-	return i18n.T("reader.page_short", r.data.Page, r.data.Pages)
+	return i18n.T("reader.page_short", r.readerView.Page, r.readerView.Pages)
 }
 
 // turnPages moves by delta pages. Pages shown side by side turn together.
 func (r *Page) turnPages(delta int) {
-	if first, last := r.pageView.Spread(); r.doc != nil && first < last {
-		r.Shell.ShowResult(r.Reader.ShowPage(r.meetingID, r.pageView.PageAfter(delta)))
+	if first, last := r.pageView.FacingPages(); r.doc != nil && first < last {
+		r.Shell.ShowCommandResult(r.Reader.ShowPage(r.meetingID, r.pageView.PageAfter(delta)))
 		return
 	}
-	r.Shell.ShowResult(r.Reader.TurnPage(r.meetingID, delta))
+	r.Shell.ShowCommandResult(r.Reader.TurnPage(r.meetingID, delta))
 }
 
 // rotateButton returns the button that rotates the document by 90 degrees on this device only.
 func (r *Page) rotateButton() fyne.CanvasObject {
 	b := widget.NewButton(i18n.T("reader.rotate"), widget.Outlined, func() {
-		r.Reader.RotateDocument(r.hash)
+		r.Reader.RotateDocument(r.documentHash)
 		r.Shell.Redraw()
 	}).WithIcon(icons.RotateCw)
 	b.SetEnabled(r.doc != nil)
@@ -135,36 +135,36 @@ func (r *Page) rotateButton() fyne.CanvasObject {
 
 // isPresenterViewportVisible reports whether enough of the presenter's viewport is in view.
 func (r *Page) isPresenterViewportVisible() bool {
-	p := r.data.Viewport
+	p := r.readerView.Viewport
 	if p == nil || r.doc == nil {
 		return true
 	}
-	_, h := r.doc.PageSize(r.data.Page)
+	_, h := r.doc.PageSize(r.readerView.Page)
 	seen := r.pageView.VisibleRect()
 	top := float32(p.Top) * h
 	return top >= seen.Y-0.05*h && top+min(float32(p.Height), 0.2)*h <= seen.Y+seen.H+0.05*h
 }
 
-// onUserMoved handles a manual scroll or zoom. From then on the reader offers the presenter's viewport instead of
-// following it.
-func (r *Page) onUserMoved() {
+// onUserScrolledOrZoomed handles a manual scroll or zoom. The reader then stops scrolling with the presenter and shows
+// a button that jumps to the presenter's position.
+func (r *Page) onUserScrolledOrZoomed() {
 	r.sendViewport()
-	if r.data.Presenting.IsMe || !r.data.Following {
+	if r.readerView.Presenting.IsMe || !r.readerView.Following {
 		return
 	}
-	was := r.viewportOffered
-	r.movedByUser, r.viewportOffered = true, !r.isPresenterViewportVisible()
-	if was != r.viewportOffered {
+	was := r.offersJumpToPresenter
+	r.scrolledByUser, r.offersJumpToPresenter = true, !r.isPresenterViewportVisible()
+	if was != r.offersJumpToPresenter {
 		r.Shell.Refresh()
 	}
 }
 
 // jumpToPresenterViewport scrolls to the presenter's viewport at the current zoom and resumes following it.
 func (r *Page) jumpToPresenterViewport() {
-	r.movedByUser, r.viewportOffered = false, false
+	r.scrolledByUser, r.offersJumpToPresenter = false, false
 	r.viewport = session.Viewport{}
-	if p := r.data.Viewport; p != nil && r.doc != nil {
-		_, h := r.doc.PageSize(r.data.Page)
+	if p := r.readerView.Viewport; p != nil && r.doc != nil {
+		_, h := r.doc.PageSize(r.readerView.Page)
 		r.pageView.ScrollTo(float32(p.Top) * h)
 		r.viewport = *p
 	}
@@ -174,7 +174,7 @@ func (r *Page) jumpToPresenterViewport() {
 // presenterViewportButton returns the button that jumps to the presenter's viewport, or nil if it is visible or
 // followed automatically.
 func (r *Page) presenterViewportButton() fyne.CanvasObject {
-	if !r.viewportOffered || r.data.Viewport == nil || !r.data.Following {
+	if !r.offersJumpToPresenter || r.readerView.Viewport == nil || !r.readerView.Following {
 		return nil
 	}
 	return widget.NewIconButton(icons.Eye, i18n.T("reader.presenter_part"), r.jumpToPresenterViewport).WithLabelBeside()
@@ -183,33 +183,33 @@ func (r *Page) presenterViewportButton() fyne.CanvasObject {
 // shareViewportButton returns the button with which the presenter shares or hides their viewport.
 func (r *Page) shareViewportButton() fyne.CanvasObject {
 	key := "presenter.hide_part"
-	if r.viewportPrivate {
+	if r.isViewportPrivate {
 		key = "presenter.show_part"
 	}
 	return widget.NewButton(i18n.T(key), widget.Outlined, func() {
-		if !r.viewportPrivate {
+		if !r.isViewportPrivate {
 			r.Reader.ShareViewport(r.meetingID, 0, 1) // the whole page
 		}
-		r.viewportPrivate = !r.viewportPrivate
+		r.isViewportPrivate = !r.isViewportPrivate
 		r.sendViewport()
 		r.Shell.Redraw()
 	}).WithIcon(icons.Eye)
 }
 
-// followViewport scrolls to the presenter's viewport in fit-width mode. If the user has moved or zoomed the page, it
-// offers the jump instead.
-func (r *Page) followViewport() {
-	p := r.data.Viewport
-	if p == nil || *p == r.viewport || r.doc == nil || r.data.Presenting.IsMe {
+// followPresenterViewport scrolls to the presenter's viewport in fit-width mode. If the user has scrolled or zoomed,
+// it shows a button that jumps there instead.
+func (r *Page) followPresenterViewport() {
+	p := r.readerView.Viewport
+	if p == nil || *p == r.viewport || r.doc == nil || r.readerView.Presenting.IsMe {
 		return
 	}
 	r.viewport = *p
-	if r.movedByUser || r.pageView.Fit() == pageview.FitFree {
-		r.viewportOffered = !r.isPresenterViewportVisible()
+	if r.scrolledByUser || r.pageView.Fit() == pageview.FitFree {
+		r.offersJumpToPresenter = !r.isPresenterViewportVisible()
 		return
 	}
 	if r.pageView.Fit() == pageview.FitWidth {
-		_, h := r.doc.PageSize(r.data.Page)
+		_, h := r.doc.PageSize(r.readerView.Page)
 		r.pageView.ScrollTo(float32(p.Top) * h)
 	}
 }

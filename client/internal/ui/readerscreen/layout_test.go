@@ -13,7 +13,7 @@ import (
 // withPanel returns a setup that opens the reader with a panel, unless that is noPanel.
 func withPanel(p panel) func(*screentest.Harness) {
 	return func(s *screentest.Harness) {
-		r := newPage(areaOf(s), "m")
+		r := newPage(areaUnderTest(s), "m")
 		s.Push(r)
 		if p != noPanel {
 			r.togglePanel(p)
@@ -31,7 +31,7 @@ func TestExtremeDataIsNotClippedInPanels(t *testing.T) {
 
 func TestReaderFitsSmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	following, alone, presenter := screentest.FollowingView(), screentest.ReadingAloneView(), presenterView()
+	following, alone, presenter := screentest.ViewFollowingPresenter(), screentest.ViewReadingIndependently(), presenterView()
 	asked := following
 	asked.PresenterRequests, asked.CanWithdrawRequest = 2, true
 	for name, c := range map[string]struct {
@@ -51,7 +51,7 @@ func TestReaderFitsSmallPhone(t *testing.T) {
 }
 
 func presenterView() reader.View {
-	v := screentest.FollowingView()
+	v := screentest.ViewFollowingPresenter()
 	v.Presenting.IsMe, v.CanTurnForAll, v.CanRequestPresenter, v.CanRecallFollowers = true, true, false, true
 	v.HasFollowerCounts, v.Followers = true, session.Followers{Following: 15, NotFollowing: 2}
 	return v

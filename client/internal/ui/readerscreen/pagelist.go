@@ -25,7 +25,7 @@ const outlinePageSize = 200
 type pageTab int
 
 const (
-	thumbsTab pageTab = iota
+	thumbnailsTab pageTab = iota
 	outlineTab
 	bookmarksTab
 	documentsTab
@@ -34,14 +34,16 @@ const (
 // pageList is the reader's navigation panel. It offers a page number field, thumbnails, the outline, bookmarks and the
 // item's other documents.
 type pageList struct {
-	reader       *Page
-	shownDoc     display.Document // current source of the page view
-	tab          pageTab
-	outlineLimit int // number of outline entries listed
-	grid         *thumbgrid.Grid
+	reader                  *Page
+	shownDoc                display.Document // current source of the page view
+	tab                     pageTab
+	maxListedOutlineEntries int // number of outline entries listed
+	grid                    *thumbgrid.Grid
 }
 
-func newPageList(r *Page) *pageList { return &pageList{reader: r, outlineLimit: outlinePageSize} }
+func newPageList(r *Page) *pageList {
+	return &pageList{reader: r, maxListedOutlineEntries: outlinePageSize}
+}
 
 // close stops loading thumbnails.
 func (l *pageList) close() {
@@ -55,14 +57,14 @@ func (l *pageList) close() {
 func (l *pageList) draw() fyne.CanvasObject {
 	if l.reader.doc == nil {
 		l.close()
-		return l.inScroll(l.documents())
+		return l.wrapInScroll(l.buildDocumentRows())
 	}
-	if l.tab == documentsTab && len(l.reader.data.ItemRow.Documents) < 2 || l.tab == outlineTab && len(l.reader.doc.Outline()) == 0 {
-		l.tab = thumbsTab
+	if l.tab == documentsTab && len(l.reader.readerView.ItemRow.Documents) < 2 || l.tab == outlineTab && len(l.reader.doc.Outline()) == 0 {
+		l.tab = thumbnailsTab
 	}
 	top := []fyne.CanvasObject{widget.Flow(4, l.tabButtons()...)}
 	switch l.tab {
-	case thumbsTab:
+	case thumbnailsTab:
 		top = append(top, widget.Row(8, 0, l.pageNumberField(), l.bookmarkToggle()))
 	case outlineTab:
 		top = append(top, l.reader.bookmarkButton())
@@ -70,29 +72,29 @@ func (l *pageList) draw() fyne.CanvasObject {
 	// On tiny screens the whole panel scrolls and has no thumbnails.
 	if l.reader.isTinyWindow {
 		l.close()
-		return l.inScroll(append(top, l.tabContent()...))
+		return l.wrapInScroll(append(top, l.tabContent()...))
 	}
 	head := widget.Inset(16, 8, widget.Column(theme.Gap, top...))
-	if l.tab == thumbsTab {
-		return widget.Frame(head, widget.Inset(16, 0, l.thumbs()), nil)
+	if l.tab == thumbnailsTab {
+		return widget.Frame(head, widget.Inset(16, 0, l.buildThumbnails()), nil)
 	}
-	return widget.Frame(head, l.inScroll(l.tabContent()), nil)
+	return widget.Frame(head, l.wrapInScroll(l.tabContent()), nil)
 }
 
 // tabContent returns the list of the selected tab.
 func (l *pageList) tabContent() []fyne.CanvasObject {
 	switch l.tab {
 	case outlineTab:
-		return l.outline()
+		return l.buildOutlineRows()
 	case bookmarksTab:
-		return l.bookmarks()
+		return l.buildBookmarkRows()
 	case documentsTab:
-		return l.documents()
+		return l.buildDocumentRows()
 	}
 	return nil
 }
 
-func (l *pageList) inScroll(objects []fyne.CanvasObject) fyne.CanvasObject {
+func (l *pageList) wrapInScroll(objects []fyne.CanvasObject) fyne.CanvasObject {
 	pane.SetScrollContent(l.reader.scroll, widget.Inset(16, 8, widget.Column(theme.Gap, objects...)))
 	return l.reader.scroll
 }
@@ -106,10 +108,10 @@ func (l *pageList) tabButtons() []fyne.CanvasObject {
 		key  string
 		live bool
 	}{
-		{thumbsTab, icons.LayoutGrid, "reader.tab_pages", true},
+		{thumbnailsTab, icons.LayoutGrid, "reader.tab_pages", true},
 		{outlineTab, icons.List, "reader.tab_outline", len(l.reader.doc.Outline()) > 0},
 		{bookmarksTab, icons.Bookmark, "reader.bookmarks", true},
-		{documentsTab, icons.FileText, "reader.tab_documents", len(l.reader.data.ItemRow.Documents) > 1},
+		{documentsTab, icons.FileText, "reader.tab_documents", len(l.reader.readerView.ItemRow.Documents) > 1},
 	} {
 		if !t.live {
 			continue
@@ -130,27 +132,27 @@ func (l *pageList) coversPage() bool {
 	return l.reader.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWideWidth)
 }
 
-func (l *pageList) goTo(page int) {
+func (l *pageList) goToPage(page int) {
 	r := l.reader
 	if l.coversPage() {
 		r.panel = noPanel
 		l.close()
 	}
-	r.Shell.ShowResult(r.Reader.ShowPage(r.meetingID, page))
+	r.Shell.ShowCommandResult(r.Reader.ShowPage(r.meetingID, page))
 	r.Shell.Redraw()
 }
 
 func (l *pageList) pageNumberField() fyne.CanvasObject {
-	pages := l.reader.data.Pages
-	f := input.NewTextField("", i18n.T("reader.go_to_hint", i18n.Number(pages)))
+	pages := l.reader.readerView.Pages
+	f := input.NewTextField("", i18n.T("reader.go_to_hint", i18n.FormatNumber(pages)))
 	f.OnCancelled = func() { l.reader.togglePanel(pagesPanel) }
 	f.OnSubmitted = func(text string) {
 		n, err := strconv.Atoi(strings.TrimSpace(text))
 		if err != nil || n < 1 || n > pages {
-			f.SetError(i18n.T("reader.go_to_hint", i18n.Number(pages)))
+			f.SetError(i18n.T("reader.go_to_hint", i18n.FormatNumber(pages)))
 			return
 		}
-		l.goTo(n)
+		l.goToPage(n)
 	}
 	return f
 }
@@ -158,59 +160,59 @@ func (l *pageList) pageNumberField() fyne.CanvasObject {
 // bookmarkToggle returns the icon button that toggles the bookmark of the current page.
 func (l *pageList) bookmarkToggle() fyne.CanvasObject {
 	b := widget.NewIconButton(icons.Bookmark, "", l.reader.toggleBookmark)
-	b.SetSelected(l.reader.data.Bookmarked)
+	b.SetSelected(l.reader.readerView.Bookmarked)
 	return b
 }
 
-// thumbs returns the thumbnail grid. It keeps its scroll position unless the current page has changed.
-func (l *pageList) thumbs() fyne.CanvasObject {
+// buildThumbnails returns the thumbnail grid. It keeps its scroll position unless the current page has changed.
+func (l *pageList) buildThumbnails() fyne.CanvasObject {
 	r := l.reader
 	if l.grid == nil || l.grid.Document != r.doc {
 		l.close()
-		l.grid = thumbgrid.New(r.doc, r.data.Page, l.goTo)
-		l.grid.SetBadges(r.annotator.data.AnnotatedPages, r.data.BookmarkedPages)
+		l.grid = thumbgrid.New(r.doc, r.readerView.Page, l.goToPage)
+		l.grid.SetBadges(r.annotator.inkState.AnnotatedPages, r.readerView.BookmarkedPages)
 		return l.grid.GridWrap
 	}
-	l.grid.SetBadges(r.annotator.data.AnnotatedPages, r.data.BookmarkedPages)
-	l.grid.SetCurrent(r.data.Page)
+	l.grid.SetBadges(r.annotator.inkState.AnnotatedPages, r.readerView.BookmarkedPages)
+	l.grid.SetCurrent(r.readerView.Page)
 	return l.grid.GridWrap
 }
 
-func (l *pageList) outline() []fyne.CanvasObject {
+func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
 	entries := l.reader.doc.Outline()
 	var out []fyne.CanvasObject
 	at := -1 // the entry that contains the current page
 	for i, e := range entries {
-		if e.Page > 0 && e.Page <= l.reader.data.Page {
+		if e.Page > 0 && e.Page <= l.reader.readerView.Page {
 			at = i
 		}
 	}
-	for i, e := range entries[:min(len(entries), l.outlineLimit)] {
+	for i, e := range entries[:min(len(entries), l.maxListedOutlineEntries)] {
 		data := widget.CardData{Title: e.Title, Compact: true, Selected: i == at}
 		var tap func()
 		if e.Page > 0 {
-			data.Badge, tap = widget.Badge{Text: strconv.Itoa(e.Page)}, func() { l.goTo(e.Page) }
+			data.Badge, tap = widget.Badge{Text: strconv.Itoa(e.Page)}, func() { l.goToPage(e.Page) }
 		}
-		out = append(out, indented(float32(min(e.Level, 4)*14), widget.NewCard(data, tap)))
+		out = append(out, withIndent(float32(min(e.Level, 4)*14), widget.NewCard(data, tap)))
 	}
-	if left := len(entries) - l.outlineLimit; left > 0 {
+	if left := len(entries) - l.maxListedOutlineEntries; left > 0 {
 		out = append(out, widget.NewButton(i18n.T("search.more", left), widget.Outlined, func() {
-			l.outlineLimit += outlinePageSize
+			l.maxListedOutlineEntries += outlinePageSize
 			l.reader.Shell.Redraw()
 		}))
 	}
 	return out
 }
 
-func indented(indent float32, o fyne.CanvasObject) fyne.CanvasObject {
+func withIndent(indent float32, o fyne.CanvasObject) fyne.CanvasObject {
 	if indent == 0 {
 		return o
 	}
 	return widget.Row(0, 1, widget.NewIcon("", theme.Foreground, indent), o)
 }
 
-// bookmarks lists the user's bookmarks in the meeting.
-func (l *pageList) bookmarks() []fyne.CanvasObject {
+// buildBookmarkRows lists the user's bookmarks in the meeting.
+func (l *pageList) buildBookmarkRows() []fyne.CanvasObject {
 	r := l.reader
 	out := []fyne.CanvasObject{r.bookmarkButton()}
 	all := r.Reader.Bookmarks(r.meetingID)
@@ -220,12 +222,12 @@ func (l *pageList) bookmarks() []fyne.CanvasObject {
 	for _, b := range all {
 		at := b.Position.Place
 		data := widget.CardData{Badge: widget.Badge{Text: strconv.Itoa(at.Page)}, Title: b.Title, Subtitle: bookmarkSubtitle(b), Compact: true,
-			Selected: b.Position == r.data.Position}
+			Selected: b.Position == r.readerView.Position}
 		out = append(out, widget.NewCard(data, func() {
 			if l.coversPage() {
 				r.panel = noPanel
 			}
-			r.Shell.ShowResult(r.Reader.OpenDocument(r.meetingID, b.Position.Item, at.Document, at.Version, at.Page))
+			r.Shell.ShowCommandResult(r.Reader.OpenDocument(r.meetingID, b.Position.Item, at.Document, at.Version, at.Page))
 			r.Shell.Redraw()
 		}))
 	}
@@ -240,17 +242,17 @@ func bookmarkSubtitle(b reader.Bookmark) string {
 	return i18n.T("agenda.item", b.ItemNumber)
 }
 
-// documents lists the documents of the item, if it has several.
-func (l *pageList) documents() []fyne.CanvasObject {
+// buildDocumentRows lists the documents of the item, if it has several.
+func (l *pageList) buildDocumentRows() []fyne.CanvasObject {
 	r := l.reader
-	docs := r.data.ItemRow.Documents
+	docs := r.readerView.ItemRow.Documents
 	if len(docs) < 2 {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.NewText(i18n.T("reader.documents_of", r.data.ItemRow.Number), widget.StyleHeading)}
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("reader.documents_of", r.readerView.ItemRow.Number), widget.StyleHeading)}
 	for _, d := range docs {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: display.JoinWithDots(d.Kind, i18n.N("agenda.pages", d.Pages)),
-			Compact: true, Selected: d.ID == r.data.Document.ID}
+			Compact: true, Selected: d.ID == r.readerView.Document.ID}
 		out = append(out, widget.NewCard(data, func() { l.openDocument(d.ID) }))
 	}
 	return out
@@ -258,10 +260,10 @@ func (l *pageList) documents() []fyne.CanvasObject {
 
 func (l *pageList) openDocument(id meeting.DocumentID) {
 	r := l.reader
-	if id == r.data.Document.ID {
+	if id == r.readerView.Document.ID {
 		return
 	}
-	for _, d := range r.data.ItemRow.Documents {
+	for _, d := range r.readerView.ItemRow.Documents {
 		if d.ID != id {
 			continue
 		}
@@ -271,6 +273,6 @@ func (l *pageList) openDocument(id meeting.DocumentID) {
 			r.Shell.Update()
 			return
 		}
-		r.Shell.ShowResult(r.Reader.OpenDocument(r.meetingID, d.Item, d.ID, 0, r.Reader.LastPage(r.meetingID, d.Item, d.ID)))
+		r.Shell.ShowCommandResult(r.Reader.OpenDocument(r.meetingID, d.Item, d.ID, 0, r.Reader.LastPage(r.meetingID, d.Item, d.ID)))
 	}
 }

@@ -42,15 +42,15 @@ var penTools = []penTool{
 	{annotations.ToolLaser, icons.Crosshair, "ink.laser"},
 }
 
-var penColours = [ink.ColourCount]string{"ink.blue", "ink.red", "ink.black", "ink.green", "ink.violet"}
+var penColourLabelKeys = [ink.ColourCount]string{"ink.blue", "ink.red", "ink.black", "ink.green", "ink.violet"}
 
-var highlighterColours = [ink.ColourCount]string{"ink.yellow", "ink.pink", "ink.grey", "ink.light_green", "ink.orange"}
+var highlighterColourLabelKeys = [ink.ColourCount]string{"ink.yellow", "ink.pink", "ink.grey", "ink.light_green", "ink.orange"}
 
-var penWidths = [ink.WidthCount]string{"ink.thin", "ink.medium", "ink.thick"}
+var penWidthLabelKeys = [ink.WidthCount]string{"ink.thin", "ink.medium", "ink.thick"}
 
-// modeButton returns the button that toggles between reading and annotating.
-func (p *annotator) modeButton() *widget.IconButton {
-	if p.view.Drawing() {
+// buildAnnotateToggleButton returns the button that toggles between reading and annotating.
+func (p *annotator) buildAnnotateToggleButton() *widget.IconButton {
+	if p.view.IsDrawingEnabled() {
 		b := widget.NewIconButton(icons.BookOpen, i18n.T("ink.read"), p.toggleDrawing)
 		b.SetSelected(true)
 		return b
@@ -61,19 +61,19 @@ func (p *annotator) modeButton() *widget.IconButton {
 // layerSelector returns the always-visible choice between the private and the shared layer.
 func (p *annotator) layerSelector() fyne.CanvasObject {
 	chosen := 0
-	if p.data.Target.IsShared {
+	if p.inkState.Target.IsShared {
 		chosen = 1
 	}
-	return input.NewChoice([]string{i18n.T("reader.private_layer"), i18n.T("reader.shared_layer")}, chosen, func(i int) { p.setShared(i == 1) })
+	return input.NewChoice([]string{i18n.T("reader.private_layer"), i18n.T("reader.shared_layer")}, chosen, func(i int) { p.selectSharedLayer(i == 1) })
 }
 
 // layerHint explains the selected layer, or why the shared layer is unavailable.
 func (p *annotator) layerHint() fyne.CanvasObject {
 	switch {
-	case p.data.Target.IsShared:
-		return widget.NewText(i18n.T("reader.shared_note"), widget.StyleSecondary.Colored(theme.SharedInk))
-	case p.data.ShareDeniedKey != "" && p.data.ShareDeniedKey != "ink.why_not_running" && p.data.ShareDeniedKey != "ink.why_not_presenter":
-		return widget.NewText(i18n.T(p.data.ShareDeniedKey), widget.StyleSecondary)
+	case p.inkState.Target.IsShared:
+		return widget.NewText(i18n.T("reader.shared_note"), widget.StyleSecondary.Colored(theme.SharedAnnotationColor))
+	case p.inkState.ShareDeniedKey != "" && p.inkState.ShareDeniedKey != "ink.why_not_running" && p.inkState.ShareDeniedKey != "ink.why_not_presenter":
+		return widget.NewText(i18n.T(p.inkState.ShareDeniedKey), widget.StyleSecondary)
 	}
 	return widget.NewText(i18n.T("ink.private_note"), widget.StyleSecondary)
 }
@@ -81,7 +81,7 @@ func (p *annotator) layerHint() fyne.CanvasObject {
 // palette builds the annotation palette shown beside the page.
 func (p *annotator) palette() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{p.layerSelector()}
-	if p.data.Locked || p.data.Hidden {
+	if p.inkState.Locked || p.inkState.Hidden {
 		objects = append(objects, p.layerHint())
 	}
 	pane.SetScrollContent(p.scroll, widget.Inset(10, 8, widget.Column(6, append(objects, p.toolControls()...)...)))
@@ -102,15 +102,15 @@ func (p *annotator) toolControls() []fyne.CanvasObject {
 func (p *annotator) toolButtons() fyne.CanvasObject {
 	var all []fyne.CanvasObject
 	for _, t := range penTools {
-		if t.tool == annotations.ToolLaser && !p.data.CanUseLaser {
+		if t.tool == annotations.ToolLaser && !p.inkState.CanUseLaser {
 			continue
 		}
 		b := widget.NewIconButton(t.icon, i18n.T(t.labelKey), func() {
-			h := p.data.Pen
+			h := p.inkState.Pen
 			h.Tool = t.tool
 			p.applySettings(h)
 		})
-		b.SetSelected(p.data.Pen.Tool == t.tool)
+		b.SetSelected(p.inkState.Pen.Tool == t.tool)
 		all = append(all, b)
 	}
 	return widget.Flow(4, all...)
@@ -118,16 +118,16 @@ func (p *annotator) toolButtons() fyne.CanvasObject {
 
 // styleControls returns the colour and width choices of the selected tool. An eraser has only widths.
 func (p *annotator) styleControls() []fyne.CanvasObject {
-	h := p.data.Pen
+	h := p.inkState.Pen
 	tool, draws := h.Tool.InkTool()
 	colour, width := h.Style()
 	if h.Tool == annotations.ToolLasso || h.Tool == annotations.ToolLaser {
 		return nil
 	}
 	var out []fyne.CanvasObject
-	names := penColours
+	names := penColourLabelKeys
 	if tool.UsesMultiplyBlend() {
-		names = highlighterColours
+		names = highlighterColourLabelKeys
 	}
 	dark := theme.Color(theme.Foreground)
 	if draws {
@@ -138,7 +138,7 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 		}
 		out = append(out, widget.Flow(2, dots...))
 	}
-	caption := i18n.T(penWidths[width])
+	caption := i18n.T(penWidthLabelKeys[width])
 	if draws {
 		caption = display.JoinWithDots(i18n.T(names[colour]), caption)
 	}
@@ -156,13 +156,13 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 
 func (p *annotator) undoButtons() fyne.CanvasObject {
 	a, id := p.reader.Area, p.reader.meetingID
-	back := widget.NewIconButton(icons.Undo2, i18n.T("ink.undo"), func() { p.handleResult(a.Ink.UndoInk(id)) })
-	if p.data.Target.IsShared {
+	back := widget.NewIconButton(icons.Undo2, i18n.T("ink.undo"), func() { p.showCommandResult(a.Ink.UndoInk(id)) })
+	if p.inkState.Target.IsShared {
 		back.Set(icons.Undo2, i18n.T("ink.withdraw"))
 	}
-	back.SetEnabled(p.data.CanUndo)
-	again := widget.NewIconButton(icons.Redo2, i18n.T("ink.redo"), func() { p.handleResult(a.Ink.RedoInk(id)) })
-	again.SetEnabled(p.data.CanRedo)
+	back.SetEnabled(p.inkState.CanUndo)
+	again := widget.NewIconButton(icons.Redo2, i18n.T("ink.redo"), func() { p.showCommandResult(a.Ink.RedoInk(id)) })
+	again.SetEnabled(p.inkState.CanRedo)
 	if p.reader.panel == inkPanel {
 		return widget.Row(8, -1, back, again)
 	}
@@ -174,15 +174,15 @@ func (p *annotator) undoButtons() fyne.CanvasObject {
 func (p *annotator) compactToolbar() fyne.CanvasObject {
 	tool := penTools[0]
 	for _, t := range penTools {
-		if t.tool == p.data.Pen.Tool {
+		if t.tool == p.inkState.Pen.Tool {
 			tool = t
 		}
 	}
 	now := widget.NewIconButton(tool.icon, i18n.T(tool.labelKey), func() { p.reader.togglePanel(inkPanel) })
 	now.SetSelected(true)
-	back := widget.NewIconButton(icons.Undo2, "", func() { p.handleResult(p.reader.Ink.UndoInk(p.reader.meetingID)) })
-	back.SetEnabled(p.data.CanUndo)
-	row := []fyne.CanvasObject{p.modeButton(), now, widget.Column(0), back, p.pageButton(icons.ChevronLeft, -1, p.reader.data.CanPrevious), p.pageButton(icons.ChevronRight, 1, p.reader.data.CanNext)}
+	back := widget.NewIconButton(icons.Undo2, "", func() { p.showCommandResult(p.reader.Ink.UndoInk(p.reader.meetingID)) })
+	back.SetEnabled(p.inkState.CanUndo)
+	row := []fyne.CanvasObject{p.buildAnnotateToggleButton(), now, widget.Column(0), back, p.pageButton(icons.ChevronLeft, -1, p.reader.readerView.CanPrevious), p.pageButton(icons.ChevronRight, 1, p.reader.readerView.CanNext)}
 	if p.reader.isTinyWindow {
 		row = row[:3]
 	}
@@ -198,7 +198,7 @@ func (p *annotator) pageButton(icon icons.Name, delta int, enabled bool) fyne.Ca
 // usesCompactToolbar reports whether the user is annotating on a narrow screen, where only essential controls are
 // shown.
 func (p *annotator) usesCompactToolbar() bool {
-	return p.view.Drawing() && p.reader.isNarrowReader() && p.reader.panel == noPanel
+	return p.view.IsDrawingEnabled() && p.reader.isNarrowReader() && p.reader.panel == noPanel
 }
 
 // panelContent returns the less frequently used annotation actions. On narrow screens it includes the palette
@@ -210,12 +210,12 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 		out = append(out, p.toolControls()...)
 		out = append(out, widget.Divider())
 	}
-	a, id, v := p.reader.Area, p.reader.meetingID, p.data
+	a, id, v := p.reader.Area, p.reader.meetingID, p.inkState
 	add := func(enabled bool, key string, icon icons.Name, do func() error) {
 		if enabled {
 			out = append(out, widget.NewButton(i18n.T(key), widget.Outlined, func() {
 				p.reader.panel = noPanel
-				p.handleResult(do())
+				p.showCommandResult(do())
 				p.reader.Shell.Redraw()
 			}).WithIcon(icon))
 		}
@@ -230,41 +230,41 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 	add(v.CanHide && !v.Hidden, "ink.hide", icons.EyeOff, func() error { return a.Ink.HideInk(id, true) })
 	add(v.CanHide && v.Hidden, "ink.show", icons.Eye, func() error { return a.Ink.HideInk(id, false) })
 	if v.CanClear {
-		out = append(out, widget.NewButton(i18n.T("ink.clear"), widget.Outlined, p.confirmClear).WithIcon(icons.Trash2))
+		out = append(out, widget.NewButton(i18n.T("ink.clear"), widget.Outlined, p.confirmClearAnnotations).WithIcon(icons.Trash2))
 	}
-	return append(out, p.infoRows()...)
+	return append(out, p.buildLayerInfoRows()...)
 }
 
-func (p *annotator) confirmClear() {
+func (p *annotator) confirmClearAnnotations() {
 	r := p.reader
 	r.Shell.Confirm(widget.Confirmation{Title: i18n.T("ink.clear_ask"), HelpText: i18n.T("ink.clear_help"), YesLabel: i18n.T("ink.clear"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 		func() {
 			r.panel = noPanel
-			p.handleResult(r.Ink.ClearInk(r.meetingID))
+			p.showCommandResult(r.Ink.ClearInk(r.meetingID))
 			r.Shell.Redraw()
 		})
 }
 
-// infoRows lists the authors of the annotations, the version they were made on, and the stylus settings.
-func (p *annotator) infoRows() []fyne.CanvasObject {
+// buildLayerInfoRows lists the authors of the annotations, the version they were made on, and the stylus settings.
+func (p *annotator) buildLayerInfoRows() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	if len(p.data.Authors) > 0 {
+	if len(p.inkState.Authors) > 0 {
 		out = append(out, widget.NewText(i18n.T("ink.writers"), widget.StyleStrong))
-		for _, w := range p.data.Authors {
+		for _, w := range p.inkState.Authors {
 			out = append(out, widget.NewText(i18n.T("ink.writer", w.Name, w.StrokeCount), widget.StyleBody))
 		}
 	}
-	if p.data.OldestSourceVersion > 0 {
-		out = append(out, widget.NewText(i18n.T("ink.old_version", p.data.OldestSourceVersion), widget.StyleSecondary))
+	if p.inkState.OldestSourceVersion > 0 {
+		out = append(out, widget.NewText(i18n.T("ink.old_version", p.inkState.OldestSourceVersion), widget.StyleSecondary))
 	}
-	if p.view.StylusSeen() {
+	if p.view.HasDetectedStylus() {
 		out = append(out, widget.NewText(i18n.T("ink.stylus"), widget.StyleSecondary))
 		press := widget.NewButton(i18n.T("ink.pressure_on"), widget.Outlined, func() {
-			h := p.data.Pen
+			h := p.inkState.Pen
 			h.UsePressure = !h.UsePressure
 			p.applySettings(h)
 		})
-		if p.data.Pen.UsePressure {
+		if p.inkState.Pen.UsePressure {
 			press.SetLabel(i18n.T("ink.pressure_off"))
 		}
 		out = append(out, press)
@@ -272,8 +272,8 @@ func (p *annotator) infoRows() []fyne.CanvasObject {
 	return out
 }
 
-// annotatedPages lists the pages of the meeting that have the user's annotations, with the export buttons.
-func (p *annotator) annotatedPages() []fyne.CanvasObject {
+// buildAnnotatedPageList lists the pages of the meeting that have the user's annotations, with the export buttons.
+func (p *annotator) buildAnnotatedPageList() []fyne.CanvasObject {
 	r := p.reader
 	rows := r.Ink.MyNotes(r.meetingID)
 	out := []fyne.CanvasObject{}
@@ -297,12 +297,12 @@ func (p *annotator) annotatedPages() []fyne.CanvasObject {
 		if n.OnOldVersion {
 			sub = display.JoinWithDots(sub, i18n.T("ink.of_old", at.Version))
 		}
-		data := widget.CardData{Badge: widget.Badge{Text: i18n.Number(at.Page)}, Title: n.DocumentTitle, Subtitle: sub, Compact: true, Selected: n.Position == r.data.Position}
+		data := widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(at.Page)}, Title: n.DocumentTitle, Subtitle: sub, Compact: true, Selected: n.Position == r.readerView.Position}
 		out = append(out, widget.NewCard(data, func() {
 			if r.isNarrowReader() {
 				r.panel = noPanel
 			}
-			r.Shell.ShowResult(r.Reader.OpenDocument(r.meetingID, n.Position.Item, at.Document, at.Version, at.Page))
+			r.Shell.ShowCommandResult(r.Reader.OpenDocument(r.meetingID, n.Position.Item, at.Document, at.Version, at.Page))
 			r.Shell.Redraw()
 		}))
 	}

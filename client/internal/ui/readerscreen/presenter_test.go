@@ -23,7 +23,7 @@ func TestChairSeesPresenterRequestsInReader(t *testing.T) {
 		return screentest.FakeConsole{CanvasObject: widget.Column(0)}
 	}
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, o, screentest.Tablet)
+	s := screentest.New(t, f, o, screentest.TabletSize)
 	s.OpenReader("m")
 	if s.TapIcon(i18n.T("presenter.wishes", 2)) {
 		t.Fatal("the button is shown without any request")
@@ -37,17 +37,17 @@ func TestChairSeesPresenterRequestsInReader(t *testing.T) {
 
 func TestPendingPresenterRequestIsShown(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	r := newPage(areaOf(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	r.togglePanel(presentPanel)
 	s.Tap(i18n.T("presenter.ask"))
-	if !s.Shows(i18n.T("presenter.asked")) {
+	if !s.ShowsText(i18n.T("presenter.asked")) {
 		t.Error("the request is not confirmed")
 	}
 	f.ReaderView.CanRequestPresenter, f.ReaderView.CanWithdrawRequest = false, true
 	s.Update()
-	if !s.Shows(i18n.T("presenter.ask_waits")) {
+	if !s.ShowsText(i18n.T("presenter.ask_waits")) {
 		t.Error("the pending request is not shown")
 	}
 }
@@ -55,21 +55,21 @@ func TestPendingPresenterRequestIsShown(t *testing.T) {
 func TestRecallToastNamesPage(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView.RecallCount = 3
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenReader("m")
 	reported := i18n.T("presenter.recalled", 6)
-	if s.Shows(reported) {
+	if s.ShowsText(reported) {
 		t.Fatal("an old recall is announced again")
 	}
 	f.ReaderView.RecallCount = 4
 	s.Update()
-	if !s.Shows(reported) {
+	if !s.ShowsText(reported) {
 		t.Error("a recall is not announced")
 	}
-	s.Toast("another message")
+	s.ShowToast("another message")
 	f.ReaderView.CanRecallFollowers, f.ReaderView.RecallCount = true, 5
 	s.Update()
-	if s.Shows(reported) {
+	if s.ShowsText(reported) {
 		t.Error("the recall is announced to the user who made it")
 	}
 }
@@ -77,16 +77,16 @@ func TestRecallToastNamesPage(t *testing.T) {
 func TestReaderShowsMeetingEnd(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView.Phase = meeting.Open
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenReader("m")
 	f.ReaderView.Phase, f.ReaderView.Presenting = meeting.Closed, agenda.PresentingView{}
 	s.Update()
-	if !s.Shows(i18n.T("projector.closed")) {
+	if !s.ShowsText(i18n.T("projector.closed")) {
 		t.Error("the end of the meeting is not shown over a page")
 	}
 	f.ReaderView = reader.View{Phase: meeting.Closed}
 	s.Update()
-	if !s.Shows(i18n.T("projector.closed")) || s.Shows(i18n.T("projector.no_page")) || s.Shows("0/0") {
+	if !s.ShowsText(i18n.T("projector.closed")) || s.ShowsText(i18n.T("projector.no_page")) || s.ShowsText("0/0") {
 		t.Error("the end of the meeting is not shown without a page")
 	}
 	s.Tap(i18n.T("agenda.title"))
@@ -95,7 +95,8 @@ func TestReaderShowsMeetingEnd(t *testing.T) {
 	}
 }
 
-// The text describes what the audience sees, not what the presenter sees.
+// The presenter's status text describes what the other participants see, which may differ from the presenter's own
+// screen.
 func TestPresenterStatusText(t *testing.T) {
 	at := agenda.PresentingView{IsMe: true, DocumentTitle: "Tờ trình", Position: agenda.Position{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}}}
 	for _, c := range []struct {
@@ -120,17 +121,18 @@ func modifiedCopy(p agenda.PresentingView, change func(*agenda.PresentingView)) 
 	return p
 }
 
-// A presenter who sees the whole page also sees the projected region, and a tap elsewhere moves it.
+// When the presenter views a whole page, a marker shows which part is on the projector. A tap elsewhere on the page
+// moves that part.
 func TestPresenterTapMovesProjectorViewport(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = presenterView()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280))
-	r := newPage(areaOf(s), "m")
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	s.Update()
 	_, h := f.Doc.PageSize(1)
 	mark := func() float32 {
-		all := r.projectorMarker(r.data.Page)
+		all := r.projectedAreaHighlight(r.readerView.Page)
 		if len(all) != 1 {
 			t.Fatalf("%d projector markers", len(all))
 		}
@@ -139,19 +141,19 @@ func TestPresenterTapMovesProjectorViewport(t *testing.T) {
 	if at := mark(); at != 0 {
 		t.Errorf("the marker starts at %v", at)
 	}
-	f.Commands = nil
-	if r.tappedAt(300, 0.1*h) {
+	f.RecordedCommands = nil
+	if r.handleTapAt(300, 0.1*h) {
 		t.Error("a tap inside the projected region does not toggle the bars")
 	}
-	if !r.tappedAt(300, 0.8*h) || len(f.Commands) != 1 || !strings.HasPrefix(f.Commands[0], "part 0.65 0.35") {
-		t.Errorf("commands: %q", f.Commands)
+	if !r.handleTapAt(300, 0.8*h) || len(f.RecordedCommands) != 1 || !strings.HasPrefix(f.RecordedCommands[0], "part 0.65 0.35") {
+		t.Errorf("commands: %q", f.RecordedCommands)
 	}
-	if at := mark(); at < 0.64 || !s.Shows(i18n.T("presenter.wall_help")) {
-		t.Errorf("marker at %v, hint shown = %t", at, s.Shows(i18n.T("presenter.wall_help")))
+	if at := mark(); at < 0.64 || !s.ShowsText(i18n.T("presenter.wall_help")) {
+		t.Errorf("marker at %v, hint shown = %t", at, s.ShowsText(i18n.T("presenter.wall_help")))
 	}
-	f.ReaderView = screentest.FollowingView()
+	f.ReaderView = screentest.ViewFollowingPresenter()
 	s.Update()
-	if r.tappedAt(300, 0.1*h) || len(r.projectorMarker(r.data.Page)) != 0 {
+	if r.handleTapAt(300, 0.1*h) || len(r.projectedAreaHighlight(r.readerView.Page)) != 0 {
 		t.Error("a follower can move the projected region")
 	}
 }

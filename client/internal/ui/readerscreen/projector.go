@@ -6,7 +6,7 @@ import (
 	"phonghop/client/internal/ui/kit/pageview"
 )
 
-const projectedFraction = reader.ProjectorViewportHeight
+const projectedPageHeightFraction = reader.ProjectorViewportHeight
 
 // sendViewport sends the presenter's viewport to the followers and the projector.
 func (r *Page) sendViewport() {
@@ -16,59 +16,59 @@ func (r *Page) sendViewport() {
 	top, height := r.projectorViewport()
 	r.Reader.ShareViewport(r.meetingID, top, height)
 	r.updateHighlights()
-	if height == projectedFraction && !r.projectorHintShown && !r.isTinyWindow { // on tiny screens only the panel shows the hint
+	if height == projectedPageHeightFraction && !r.projectorHintShown && !r.isTinyWindow { // on tiny screens only the panel shows the hint
 		r.projectorHintShown = true
-		r.Shell.Toast(i18n.T("presenter.wall_help"))
+		r.Shell.ShowToast(i18n.T("presenter.wall_help"))
 	}
 }
 
 // controlsProjector reports whether the user's viewport is shared with the room.
 func (r *Page) controlsProjector() bool {
-	return r.data.CanTurnForAll && r.doc != nil && !r.reflow.isShowing() && !r.viewportPrivate
+	return r.readerView.CanTurnForAll && r.doc != nil && !r.reflow.isShowing() && !r.isViewportPrivate
 }
 
 // projectorViewport returns the region to project, as fractions of the page height. On a portrait page it starts at
 // the presenter's reading position and stays within the presenter's own view.
 func (r *Page) projectorViewport() (top, height float64) {
-	w, h := r.doc.PageSize(r.data.Page)
+	w, h := r.doc.PageSize(r.readerView.Page)
 	part := r.pageView.VisibleRect()
 	from, to := float64(min(max(part.Y/h, 0), 1)), float64(min(max((part.Y+part.H)/h, 0), 1))
-	if w >= h || to-from <= projectedFraction {
+	if w >= h || to-from <= projectedPageHeightFraction {
 		return from, to - from
 	}
-	return min(max(r.readingOffset, from), to-projectedFraction), projectedFraction
+	return min(max(r.readingOffset, from), to-projectedPageHeightFraction), projectedPageHeightFraction
 }
 
-// tappedAt handles taps on links, and moves the projected region when the presenter taps outside it. It returns false
-// for other taps.
-func (r *Page) tappedAt(x, y float32) bool {
-	if r.textLayer.tapped(x, y) {
+// handleTapAt handles taps on links, and moves the projected region when the presenter taps outside it. It returns
+// false for other taps.
+func (r *Page) handleTapAt(x, y float32) bool {
+	if r.textLayer.handleTap(x, y) {
 		return true
 	}
 	if !r.controlsProjector() {
 		return false
 	}
-	_, h := r.doc.PageSize(r.data.Page)
+	_, h := r.doc.PageSize(r.readerView.Page)
 	top, height := r.projectorViewport()
 	at := float64(y / h)
-	if height != projectedFraction || at >= top && at <= top+height {
+	if height != projectedPageHeightFraction || at >= top && at <= top+height {
 		return false
 	}
-	r.readingOffset = min(max(at-projectedFraction/4, 0), 1-projectedFraction)
+	r.readingOffset = min(max(at-projectedPageHeightFraction/4, 0), 1-projectedPageHeightFraction)
 	r.sendViewport()
 	return true
 }
 
-// projectorMarker returns the margin marker that shows the presenter the projected region. It is hidden in annotation
-// mode, where a tap draws.
-func (r *Page) projectorMarker(page int) []pageview.Highlight {
-	if !r.controlsProjector() || page != r.data.Page || r.annotator.view.Drawing() {
+// projectedAreaHighlight returns the margin marker that shows the presenter the projected region. It is hidden in
+// annotation mode, where a tap draws.
+func (r *Page) projectedAreaHighlight(page int) []pageview.Highlight {
+	if !r.controlsProjector() || page != r.readerView.Page || r.annotator.view.IsDrawingEnabled() {
 		return nil
 	}
 	_, h := r.doc.PageSize(page)
 	top, height := r.projectorViewport()
-	if height != projectedFraction {
+	if height != projectedPageHeightFraction {
 		return nil
 	}
-	return []pageview.Highlight{{Rect: pageview.PageRect{X: 6, Y: float32(top) * h, W: 1, H: float32(height) * h}, MarginLine: true}}
+	return []pageview.Highlight{{Rect: pageview.PageRect{X: 6, Y: float32(top) * h, W: 1, H: float32(height) * h}, DrawAsMarginLine: true}}
 }

@@ -26,12 +26,12 @@ func (a *Area) OpenDocument(meetingID string, d agenda.DocumentRow) {
 	if d.PresentedPage > 0 {
 		a.Reader.BackToPresenter(meetingID)
 	} else if err := a.Reader.OpenDocument(meetingID, d.Item, d.ID, 0, a.Reader.LastPage(meetingID, d.Item, d.ID)); err != nil {
-		a.Shell.ShowResult(err)
+		a.Shell.ShowCommandResult(err)
 		return
 	}
 	a.Shell.Push(newPage(a, meetingID))
 	if d.HasUnreadVersion() {
-		a.Shell.Toast(i18n.T("toread.opened_new", d.LastReadPage))
+		a.Shell.ShowToast(i18n.T("toread.opened_new", d.LastReadPage))
 	}
 }
 
@@ -55,147 +55,148 @@ const (
 	signaturesPanel
 )
 
-// lowHeightThreshold is the height at 100 % scale below which the bars omit optional content.
-const lowHeightThreshold = 480
+// shortWindowHeight is the height at 100 % scale below which the bars omit optional content.
+const shortWindowHeight = 480
 
 // Page is the document reader. A tap on the page hides or shows the toolbars.
 type Page struct {
 	*Area
-	meetingID string
-	data      reader.View
-	pageView  *pageview.PageView
-	annotator *annotator
-	reflow    *reflowView
-	textLayer *textLayer
-	tabs      *tabStrip
+	meetingID  string
+	readerView reader.View
+	pageView   *pageview.PageView
+	annotator  *annotator
+	reflow     *reflowView
+	textLayer  *textLayer
+	tabs       *tabStrip
 
-	doc            display.Document
-	hash           string // hash of doc
-	loadErr        error  // set if the document failed to load
-	failedHash     string // hash of the document that failed to load
-	viewport       session.Viewport
-	sharedPosition agenda.Position // the presented position for which the viewport was last sent
-	tracker        meetingTracker
+	doc                display.Document
+	documentHash       string // hash of doc
+	loadErr            error  // set if the document failed to load
+	failedDocumentHash string // hash of the document that failed to load
+	viewport           session.Viewport
+	lastSentPosition   agenda.Position // the presented position for which the viewport was last sent
+	tracker            meetingChangeTracker
 
-	barsHidden    bool
-	isShortWindow bool // the window is short, so the bars are compact
-	isTinyWindow  bool // the window is very narrow, as on a phone at 200 % scale
-	panel         panel
-	pages         *pageList
-	finder        *docsearch.Finder
-	fitChosen     bool // the initial fit mode has been chosen
-	adjacentInk   adjacentInkViews
-	// State of following the presenter's viewport: whether the user has scrolled the page, whether a jump to that
-	// viewport is offered, and whether the user, as presenter, keeps their viewport private.
-	movedByUser, viewportOffered, viewportPrivate bool
-	readingOffset                                 float64 // presenter's position as a fraction of the page height; the projector starts there
-	projectorHintShown                            bool    // the hint on moving the projector view has been shown
-	scroll                                        *widget.Scroll
-	floorControls                                 display.FloorControls
-	lastModel                                     readerModel // the model from which the bars are built
-	bars                                          barCache
+	barsHidden      bool
+	isShortWindow   bool // the window is short, so the bars are compact
+	isTinyWindow    bool // the window is very narrow, as on a phone at 200 % scale
+	panel           panel
+	pages           *pageList
+	finder          *docsearch.Finder
+	isFitModeChosen bool // the initial fit mode has been chosen
+	adjacentInk     adjacentInkViews
+	// scrolledByUser is true if the user has scrolled the page. offersJumpToPresenter is true if a button offers a
+	// jump to the presenter's viewport. isViewportPrivate is true if the user presents but does not share their
+	// viewport.
+	scrolledByUser, offersJumpToPresenter, isViewportPrivate bool
+	readingOffset                                            float64 // presenter's position as a fraction of the page height; the projector starts there
+	projectorHintShown                                       bool    // the hint on moving the projector view has been shown
+	scroll                                                   *widget.Scroll
+	floorControls                                            display.FloorControls
+	lastModel                                                readerModel // the model from which the bars are built
+	bars                                                     toolbarCache
 }
 
 func newPage(a *Area, meetingID string) *Page {
 	r := &Page{Area: a, meetingID: meetingID, pageView: pageview.NewPageView(), scroll: pane.NewScroll(), floorControls: a.NewFloorControls(meetingID)}
 	r.pages = newPageList(r)
-	r.finder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return r.data.Hash }, r.openHit)
+	r.finder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return r.readerView.Hash }, r.openSearchHit)
 	r.annotator = newAnnotator(r)
 	r.reflow, r.textLayer = newReflowView(r), newTextLayer(r)
 	r.tabs = newTabStrip(r)
-	r.pageView.OnTappedAt = r.tappedAt
+	r.pageView.OnTappedAt = r.handleTapAt
 	r.pageView.SetColorMode(a.Shell.Preferences().Paper)
 	r.initAdjacentPages()
-	r.pageView.OnTurn = func(page int) { a.Shell.ShowResult(a.Reader.ShowPage(meetingID, page)) }
+	r.pageView.OnPageTurn = func(page int) { a.Shell.ShowCommandResult(a.Reader.ShowPage(meetingID, page)) }
 	r.pageView.OnTapped = func() {
 		a.Shell.Window.Canvas().Unfocus()
 		r.barsHidden = !r.barsHidden
 		a.Shell.Refresh()
 	}
-	r.pageView.OnMoved = func(pageview.PageRect) { r.onUserMoved() }
+	r.pageView.OnViewportMoved = func(pageview.PageRect) { r.onUserScrolledOrZoomed() }
 	return r
 }
 
 // readerModel is the visible state of the reader.
 type readerModel struct {
-	View                        reader.View
-	DocumentCount               int
-	FailureCode                 string
-	Hash                        string
-	BarsHidden                  bool
-	Panel                       panel
-	Fit                         pageview.FitMode
-	ViewportOffered             bool
-	Bookmarks                   []reader.Bookmark
-	IsShortWindow, IsTinyWindow bool
-	IsNarrow                    bool // see isNarrowReader
-	IsPhone                     bool
-	PageCovered                 bool
-	Search                      reader.SearchView
-	CurrentHit, HitLimit        int
-	Pen                         annotatorState
-	Reflow                      reflowState
-	TextLayer                   textLayerState
-	Tabs                        []tabState
-	FloorState                  any
-	Announcements               []requests.Announcement
-	ToolsOverflow               bool // the tools panel is open and some tools do not fit in the toolbar
-	ShowsSignature              bool // the signature line is shown below the page
+	View                           reader.View
+	DocumentCount                  int
+	FailureCode                    string
+	Hash                           string
+	BarsHidden                     bool
+	Panel                          panel
+	Fit                            pageview.FitMode
+	OffersJumpToPresenter          bool
+	Bookmarks                      []reader.Bookmark
+	IsShortWindow, IsTinyWindow    bool
+	IsNarrow                       bool // see isNarrowReader
+	IsPhone                        bool
+	PanelCoversPage                bool
+	Search                         reader.SearchView
+	CurrentHitIndex, MaxListedHits int
+	Annotator                      annotatorState
+	Reflow                         reflowState
+	TextLayer                      textLayerState
+	Tabs                           []tabState
+	FloorState                     any
+	Announcements                  []requests.Announcement
+	ToolsOverflow                  bool // the tools panel is open and some tools do not fit in the toolbar
+	ShowsSignature                 bool // the signature line is shown below the page
 }
 
 // Model implements shell.View.
 func (r *Page) Model() any {
 	if r.Shell.IsFullRedraw() {
-		r.bars = barCache{} // the language, scale or theme may have changed
+		r.bars = toolbarCache{} // the language, scale or theme may have changed
 	}
-	r.data = r.Reader.View(r.meetingID)
-	r.isShortWindow, r.isTinyWindow = r.Shell.Window.Canvas().Size().Height < theme.Scaled(lowHeightThreshold), r.Shell.IsTinyWidth()
+	r.readerView = r.Reader.View(r.meetingID)
+	r.isShortWindow, r.isTinyWindow = r.Shell.Window.Canvas().Size().Height < theme.Scaled(shortWindowHeight), r.Shell.IsTinyWidth()
 	r.tracker.observe(r)
 	r.loadDocument()
-	m := r.data
+	m := r.readerView
 	m.Status = agenda.Status{ConnState: m.Status.ConnState, PendingCommands: m.Status.PendingCommands}
 	m.ItemRow.UsedTime, m.ItemRow.Overtime = 0, false
 	m.Viewport = nil
 	if r.panel != pagesPanel {
 		m.ItemRow.Documents = nil
 	}
-	m.ItemRow.Documents = display.QuantizeProgress(m.ItemRow.Documents)
+	m.ItemRow.Documents = display.RoundDownloadProgress(m.ItemRow.Documents)
 	m.Document.Progress = session.DownloadProgress{}
-	r.followViewport()
-	r.lastModel = readerModel{m, len(r.data.ItemRow.Documents), device.ErrorCode(r.loadErr), r.hash, r.barsHidden, r.panel, r.pageView.Fit(), r.viewportOffered, r.bookmarks(), r.isShortWindow, r.isTinyWindow, r.isNarrowReader(), r.Shell.IsPhoneWidth(), r.panelCoversPage(), r.finder.Model(), r.finder.CurrentHit, r.finder.MaxListed, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.floorControls.Model(), r.Requests.Announcements(r.meetingID), false, r.showsSignatureLine()}
+	r.followPresenterViewport()
+	r.lastModel = readerModel{m, len(r.readerView.ItemRow.Documents), device.ErrorCode(r.loadErr), r.documentHash, r.barsHidden, r.panel, r.pageView.Fit(), r.offersJumpToPresenter, r.bookmarks(), r.isShortWindow, r.isTinyWindow, r.isNarrowReader(), r.Shell.IsPhoneWidth(), r.panelCoversPage(), r.finder.Model(), r.finder.CurrentHitIndex, r.finder.MaxListedHits, r.annotator.model(), r.reflow.snapshot(), r.textLayer.snapshot(), r.tabs.snapshot(), r.floorControls.Model(), r.Requests.Announcements(r.meetingID), false, r.showsSignatureLine()}
 	r.lastModel.ToolsOverflow = r.panel == morePanel && r.hasToolOverflow()
 	return r.lastModel
 }
 
 // loadDocument loads the document of the page to show.
 func (r *Page) loadDocument() {
-	want := r.data.Hash
+	want := r.readerView.Hash
 	switch {
 	case want == "":
-		r.doc, r.hash, r.loadErr, r.failedHash = nil, "", nil, ""
+		r.doc, r.documentHash, r.loadErr, r.failedDocumentHash = nil, "", nil, ""
 		return
-	case want == r.hash, want == r.failedHash && r.loadErr != nil:
+	case want == r.documentHash, want == r.failedDocumentHash && r.loadErr != nil:
 		return
 	}
 	r.doc, r.loadErr = nil, nil
-	doc, err := r.LoadDocument(r.meetingID, r.data.Position.Item, want)
+	doc, err := r.LoadDocument(r.meetingID, r.readerView.Position.Item, want)
 	switch {
 	case doc != nil:
-		r.doc, r.hash, r.failedHash = doc, want, ""
+		r.doc, r.documentHash, r.failedDocumentHash = doc, want, ""
 	case err != nil:
-		r.hash, r.loadErr, r.failedHash = "", err, want
+		r.documentHash, r.loadErr, r.failedDocumentHash = "", err, want
 	default:
-		r.hash = ""
+		r.documentHash = ""
 	}
 }
 
 func (r *Page) retry() {
-	r.loadErr, r.failedHash = nil, ""
+	r.loadErr, r.failedDocumentHash = nil, ""
 	r.Shell.Redraw()
 }
 
 // Title implements shell.View.
-func (r *Page) Title() string { return r.data.Document.Title }
+func (r *Page) Title() string { return r.readerView.Document.Title }
 
 // Close implements shell.View.
 func (r *Page) Close() {
@@ -213,7 +214,7 @@ func (r *Page) Close() {
 // TypedKey implements shell.View.
 func (r *Page) TypedKey(e *fyne.KeyEvent) {
 	if e.Name == fyne.KeyF3 {
-		r.finder.StepToHit(1)
+		r.finder.GoToAdjacentHit(1)
 		return
 	}
 	if !r.reflow.typedKey(e) {
@@ -264,7 +265,7 @@ func (r *Page) Back() bool {
 	case r.barsHidden:
 		r.barsHidden = false
 		r.Shell.Refresh()
-	case r.annotator.view.Drawing():
+	case r.annotator.view.IsDrawingEnabled():
 		r.annotator.setEnabled(false)
 	case r.reflow.enabled:
 		r.reflow.leave()
@@ -293,7 +294,7 @@ func (r *Page) Draw() fyne.CanvasObject {
 	r.showPage()
 	middle := r.textLayer.withActionBar(r.annotator.withLayerBorder(r.pageView))
 	switch {
-	case r.data.Position.IsZero():
+	case r.readerView.Position.IsZero():
 		middle = r.emptyState()
 	case r.loadErr != nil:
 		again := widget.NewButton(i18n.T("common.retry"), widget.Outlined, r.retry).WithIcon(icons.RefreshCw)
@@ -305,7 +306,7 @@ func (r *Page) Draw() fyne.CanvasObject {
 	}
 	if r.panel != noPanel {
 		middle = r.withPanel(middle)
-	} else if r.annotator.view.Drawing() && !r.isNarrowReader() {
+	} else if r.annotator.view.IsDrawingEnabled() && !r.isNarrowReader() {
 		middle = pane.WithSidebar(middle, r.annotator.palette(), paletteWidth)
 	} else if r.barsHidden {
 		middle = container.NewStack(middle, container.New(cornerLayout{}, r.cornerIndicators()...))
@@ -326,41 +327,41 @@ func (r *Page) showPage() {
 	case r.pages.shownDoc != r.doc:
 		r.tabs.saveViewState()
 		r.pages.shownDoc = r.doc
-		r.chooseFit()
-		r.pageView.SetSource(r.doc, r.data.Page)
+		r.chooseInitialFitMode()
+		r.pageView.SetSource(r.doc, r.readerView.Page)
 		r.tabs.restoreViewState()
-		if hits := r.finder.View.Hits(); r.finder.CurrentHit >= 0 && r.finder.CurrentHit < len(hits) {
-			r.scrollToHit(hits[r.finder.CurrentHit])
+		if hits := r.finder.View.Hits(); r.finder.CurrentHitIndex >= 0 && r.finder.CurrentHitIndex < len(hits) {
+			r.scrollToHit(hits[r.finder.CurrentHitIndex])
 		}
-	case r.pageView.Page() != r.data.Page:
-		r.pageView.SetPage(r.data.Page)
-		r.movedByUser, r.viewportOffered, r.readingOffset = false, false, 0
+	case r.pageView.Page() != r.readerView.Page:
+		r.pageView.SetPage(r.readerView.Page)
+		r.scrolledByUser, r.offersJumpToPresenter, r.readingOffset = false, false, 0
 	}
 	r.sendViewportIfMoved()
 	r.updateHighlights()
 	r.textLayer.show()
 }
 
-// chooseFit fits a portrait page to the width of a landscape window, because the whole page would be too small to
-// read. It runs once per reader.
-func (r *Page) chooseFit() {
-	if r.fitChosen {
+// chooseInitialFitMode fits a portrait page to the width of a landscape window, because the whole page would be too
+// small to read. It runs once per reader.
+func (r *Page) chooseInitialFitMode() {
+	if r.isFitModeChosen {
 		return
 	}
-	r.fitChosen = true
-	w, h := r.doc.PageSize(r.data.Page)
+	r.isFitModeChosen = true
+	w, h := r.doc.PageSize(r.readerView.Page)
 	if window := r.Shell.Window.Canvas().Size(); window.Width > window.Height && h > w {
 		r.pageView.SetFit(pageview.FitWidth)
 	}
 }
 
 func (r *Page) emptyState() fyne.CanvasObject {
-	if ended := endedLabel(r.data.Phase); ended != "" {
-		agenda := widget.NewButton(i18n.T("agenda.title"), widget.Filled, r.leave).WithIcon(icons.List)
+	if ended := meetingEndedLabel(r.readerView.Phase); ended != "" {
+		agenda := widget.NewButton(i18n.T("agenda.title"), widget.Filled, r.leaveReader).WithIcon(icons.List)
 		return pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
 	}
 	title, help := i18n.T("reader.no_document"), ""
-	if r.data.Presenting.Position.IsZero() {
+	if r.readerView.Presenting.Position.IsZero() {
 		title = i18n.T("projector.no_page")
 	}
 	return pane.ScrollBody(r.scroll, pane.ListWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
@@ -369,14 +370,14 @@ func (r *Page) emptyState() fyne.CanvasObject {
 // cornerIndicators returns the indicators that stay visible while the bars are hidden.
 func (r *Page) cornerIndicators() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	if chip := display.ConnectionChip(r.data.Status); chip != nil {
+	if chip := display.ConnectionChip(r.readerView.Status); chip != nil {
 		out = append(out, chip)
 	}
-	if r.data.CanTurnForAll {
+	if r.readerView.CanTurnForAll {
 		out = append(out, r.presentingChip())
 	}
-	if r.tracker.ended(r.data.Phase) {
-		out = append(out, widget.NewChip(endedLabel(r.data.Phase), widget.ChipNeutral))
+	if r.tracker.hasMeetingEnded(r.readerView.Phase) {
+		out = append(out, widget.NewChip(meetingEndedLabel(r.readerView.Phase), widget.ChipNeutral))
 	}
 	if requestsButton := r.presenterRequestsButton(); requestsButton != nil {
 		out = append(out, requestsButton)
@@ -406,11 +407,11 @@ func (cornerLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 // sendViewportIfMoved sends the viewport when the user starts presenting or presents another page or version.
 func (r *Page) sendViewportIfMoved() {
 	at := agenda.Position{}
-	if r.data.CanTurnForAll {
-		at = r.data.Position
+	if r.readerView.CanTurnForAll {
+		at = r.readerView.Position
 	}
-	if r.sharedPosition != at {
-		r.sharedPosition = at
+	if r.lastSentPosition != at {
+		r.lastSentPosition = at
 		r.sendViewport()
 	}
 }
@@ -418,21 +419,22 @@ func (r *Page) sendViewportIfMoved() {
 // MeetingID returns the meeting whose documents the reader shows.
 func (r *Page) MeetingID() string { return r.meetingID }
 
-// OwnPosition returns the page that the user reads alone. It is zero while they follow the presenter.
+// OwnPosition returns the page that the user reads independently of the presenter. It is zero while the user follows
+// the presenter.
 func (r *Page) OwnPosition() agenda.Position {
-	if r.data.Following {
+	if r.readerView.Following {
 		return agenda.Position{}
 	}
-	return r.data.Position
+	return r.readerView.Position
 }
 
 // CopySelection implements shell.Copier.
-func (r *Page) CopySelection() { r.textLayer.copy() }
+func (r *Page) CopySelection() { r.textLayer.copySelection() }
 
-// StepHistory implements shell.HistoryStepper with the reading history.
-func (r *Page) StepHistory(forward bool) bool {
+// GoBackOrForward implements shell.HistoryNavigator with the reading history.
+func (r *Page) GoBackOrForward(forward bool) bool {
 	switch {
-	case !r.data.CanGoBack && !r.data.CanGoForward:
+	case !r.readerView.CanGoBack && !r.readerView.CanGoForward:
 		return false
 	case forward:
 		r.goForward()

@@ -20,10 +20,10 @@ import (
 
 func TestReaderCommands(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.ReaderView = screentest.ReadingAloneView()
+	f.ReaderView = screentest.ViewReadingIndependently()
 	f.ReaderView.CanTakePresenter, f.ReaderView.CanRecallFollowers, f.ReaderView.CanPresentCurrentPage, f.ReaderView.HasNewerVersion = true, true, true, true
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	r := newPage(areaOf(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	s.Tap(i18n.T("reader.back_to_presenter", 6))
 	s.Fake.ReaderView.OffPresentedPage = false // only one line is shown, and the back button has priority
@@ -41,23 +41,23 @@ func TestReaderCommands(t *testing.T) {
 	}
 	f.Err = device.NewError("not_allowed")
 	r.turnPages(1)
-	if !s.Shows(i18n.Refusal("not_allowed")) {
+	if !s.ShowsText(i18n.Refusal("not_allowed")) {
 		t.Error("a refusal is not shown")
 	}
 }
 
 func TestTapTogglesBars(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.ReaderView = screentest.ReadingAloneView()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	r := newPage(areaOf(s), "m")
+	f.ReaderView = screentest.ViewReadingIndependently()
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	r.pageView.OnTapped()
-	if s.Shows(i18n.T("reader.page_short", 4, 27)) || !s.Shows(i18n.T("reader.back_to_presenter", 6)) {
+	if s.ShowsText(i18n.T("reader.page_short", 4, 27)) || !s.ShowsText(i18n.T("reader.back_to_presenter", 6)) {
 		t.Error("a tap must hide the bars but keep the back-to-presenter button")
 	}
 	s.PressKey(fyne.KeyEscape)
-	if !s.Shows(i18n.T("reader.page_short", 4, 27)) {
+	if !s.ShowsText(i18n.T("reader.page_short", 4, 27)) {
 		t.Error("Escape does not bring the bars back")
 	}
 	s.PressKey(fyne.KeyEscape)
@@ -69,15 +69,15 @@ func TestTapTogglesBars(t *testing.T) {
 func TestUnavailableDocument(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.Doc, f.DocErr = nil, device.NewError("network")
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenReader("m")
-	if !s.Shows(i18n.Refusal("network")) {
+	if !s.ShowsText(i18n.Refusal("network")) {
 		t.Fatal("the load error is not shown")
 	}
 	f.Doc = &screentest.FakeDocument{PageCount: 27}
 	s.Update()
 	s.Tap(i18n.T("common.retry"))
-	if s.Shows(i18n.Refusal("network")) {
+	if s.ShowsText(i18n.Refusal("network")) {
 		t.Error("retrying does not show the page")
 	}
 }
@@ -85,15 +85,15 @@ func TestUnavailableDocument(t *testing.T) {
 func TestPresenterSendsViewport(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = presenterView()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	r := newPage(areaOf(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	r.setFit(pageview.FitWidth)
-	if len(f.Commands) == 0 || !strings.HasPrefix(f.Commands[len(f.Commands)-1], "part 0.00 0.") {
-		t.Errorf("commands: %q", f.Commands)
+	if len(f.RecordedCommands) == 0 || !strings.HasPrefix(f.RecordedCommands[len(f.RecordedCommands)-1], "part 0.00 0.") {
+		t.Errorf("commands: %q", f.RecordedCommands)
 	}
-	f.Commands = nil
-	f.ReaderView = screentest.FollowingView()
+	f.RecordedCommands = nil
+	f.ReaderView = screentest.ViewFollowingPresenter()
 	s.Update()
 	r.setFit(pageview.FitPage)
 	s.ExpectCommands()
@@ -101,8 +101,8 @@ func TestPresenterSendsViewport(t *testing.T) {
 
 func TestFollowersScrollWithPresenter(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	r := newPage(areaOf(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	r.setFit(pageview.FitWidth)
 	f.ReaderView.Viewport = &session.Viewport{Page: f.ReaderView.Position.Place, Top: 0.4, Height: 0.3}
@@ -116,7 +116,7 @@ func TestFollowersScrollWithPresenter(t *testing.T) {
 // resumes following.
 func TestPresenterViewportIsOfferedAfterManualScroll(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), shell.Options{}, fyne.NewSize(1280, 800))
-	r := newPage(areaOf(s), "m")
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	for s.RunPending(100 * time.Millisecond) {
 	}
@@ -140,10 +140,10 @@ func TestPresenterViewportIsOfferedAfterManualScroll(t *testing.T) {
 	if r.pageView.Zoom() != zoom || r.pageView.VisibleRect().Y < 400 || r.presenterViewportButton() != nil {
 		t.Errorf("at %v, zoom %v", r.pageView.VisibleRect(), r.pageView.Zoom())
 	}
-	r.movedByUser, r.viewportOffered = true, true
+	r.scrolledByUser, r.offersJumpToPresenter = true, true
 	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page, s.Fake.ReaderView.Viewport = 7, 7, nil
 	s.Update()
-	if r.movedByUser || r.viewportOffered {
+	if r.scrolledByUser || r.offersJumpToPresenter {
 		t.Error("a page turn does not resume following")
 	}
 }
@@ -152,12 +152,12 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView.CanGoBack, f.ReaderView.CanGoForward = true, true
 	f.BookmarkRows = []reader.Bookmark{{Position: agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}}, ItemNumber: "1", Title: "Báo cáo"}}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	f.LastPageRead = 12
-	areaOf(s).OpenDocument("m", agenda.DocumentRow{Item: "i2", ID: "d2"})
-	if !s.HasCommand("document i2 d2 0 12") {
-		t.Errorf("the document did not open at the last page read; commands: %v", f.Commands)
+	areaUnderTest(s).OpenDocument("m", agenda.DocumentRow{Item: "i2", ID: "d2"})
+	if !s.HasRecordedCommand("document i2 d2 0 12") {
+		t.Errorf("the document did not open at the last page read; commands: %v", f.RecordedCommands)
 	}
 	r, ok := s.Top().(*Page)
 	if !ok {
@@ -167,16 +167,16 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 	s.PressShortcut(fyne.KeyRight, fyne.KeyModifierAlt)
 	r.TypedRune('B')
 	for _, did := range []string{"go back", "go forward", "bookmark"} {
-		if !s.HasCommand(did) {
-			t.Errorf("missing command %q in %v", did, f.Commands)
+		if !s.HasRecordedCommand(did) {
+			t.Errorf("missing command %q in %v", did, f.RecordedCommands)
 		}
 	}
 	r.TypedRune('g')
 	r.pages.tab = bookmarksTab
 	s.Redraw()
 	s.Tap("Báo cáo")
-	if !s.HasCommand("document i1 d7 2 9") {
-		t.Errorf("the bookmark does not open its page; commands: %v", f.Commands)
+	if !s.HasRecordedCommand("document i1 d7 2 9") {
+		t.Errorf("the bookmark does not open its page; commands: %v", f.RecordedCommands)
 	}
 	f.ReaderView.CanGoBack, f.ReaderView.CanGoForward = false, false
 	s.Update()
@@ -192,9 +192,9 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 }
 
 func TestOneVersionIsNotCompared(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Fake.VersionRows = screentest.SampleVersions()[:1]
-	r := newPage(areaOf(s), "m")
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	if r.compareButton() != nil {
 		t.Error("a document with one version has a compare button")
@@ -206,8 +206,8 @@ func TestOneVersionIsNotCompared(t *testing.T) {
 }
 
 func TestClosingPagesPanelReleasesThumbnails(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
-	r := newPage(areaOf(s), "m")
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	if r.togglePanel(pagesPanel); r.pages.grid == nil {
 		t.Fatal("the pages panel has no thumbnails")

@@ -19,18 +19,18 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// textSizes lists the font scales of the reflow view, relative to the UI font.
-var textSizes = []float32{1, 1.2, 1.45, 1.75, 2.1}
+// reflowTextScales lists the font scales of the reflow view, relative to the UI font.
+var reflowTextScales = []float32{1, 1.2, 1.45, 1.75, 2.1}
 
-const defaultTextSize = 1
+const defaultTextScaleIndex = 1
 
 // reflowView shows the text of a page reflowed in large type, for screens on which the page is too small to read.
 // Tables and figures are shown as image clips, and one tap returns to the page.
 type reflowView struct {
-	reader    *Page
-	enabled   bool
-	sizeIndex int // index into textSizes
-	scroll    *widget.Scroll
+	reader         *Page
+	enabled        bool
+	textScaleIndex int // index into reflowTextScales
+	scroll         *widget.Scroll
 
 	loadedPage pageKey            // the page that is loaded or loading
 	colorMode  pageview.ColorMode // colour mode of the image clips
@@ -42,9 +42,9 @@ type reflowView struct {
 
 // reflowedPage is the reflowed content of a page.
 type reflowedPage struct {
-	blocks []reflow.Block
-	clips  []*pageview.CroppedImage // one per block; nil for text blocks
-	err    error                    // set if loading failed
+	blocks        []reflow.Block
+	croppedImages []*pageview.CroppedImage // one per block; nil for text blocks
+	err           error                    // set if loading failed
 }
 
 // isBlank reports whether the page has no text to reflow.
@@ -58,7 +58,7 @@ func (p *reflowedPage) isBlank() bool {
 }
 
 func newReflowView(r *Page) *reflowView {
-	return &reflowView{reader: r, sizeIndex: defaultTextSize, scroll: pane.NewScroll(), cancelLoad: func() {}}
+	return &reflowView{reader: r, textScaleIndex: defaultTextScaleIndex, scroll: pane.NewScroll(), cancelLoad: func() {}}
 }
 
 func (v *reflowView) close() { v.cancelLoad() }
@@ -73,9 +73,9 @@ type reflowState struct {
 func (v *reflowView) snapshot() reflowState {
 	if !v.enabled {
 		v.reset()
-		return reflowState{SizeIndex: v.sizeIndex}
+		return reflowState{SizeIndex: v.textScaleIndex}
 	}
-	l := reflowState{Enabled: true, SizeIndex: v.sizeIndex}
+	l := reflowState{Enabled: true, SizeIndex: v.textScaleIndex}
 	v.load()
 	if v.page != nil {
 		l.Loaded, l.ErrorCode = true, device.ErrorCode(v.page.err)
@@ -99,7 +99,7 @@ func (v *reflowView) toggle() {
 	r := v.reader
 	v.enabled = !v.enabled
 	r.barsHidden = false
-	if v.enabled && r.annotator.view.Drawing() {
+	if v.enabled && r.annotator.view.IsDrawingEnabled() {
 		r.annotator.setEnabled(false)
 	}
 	if r.panel != noPanel {
@@ -116,8 +116,8 @@ func (v *reflowView) leave() {
 	}
 }
 
-func (v *reflowView) changeSize(delta int) {
-	v.sizeIndex = min(max(v.sizeIndex+delta, 0), len(textSizes)-1)
+func (v *reflowView) changeTextSize(delta int) {
+	v.textScaleIndex = min(max(v.textScaleIndex+delta, 0), len(reflowTextScales)-1)
 	v.content = nil
 	v.reader.Shell.Redraw()
 }
@@ -125,7 +125,7 @@ func (v *reflowView) changeSize(delta int) {
 // load starts loading the current page unless it is already loading or loaded.
 func (v *reflowView) load() {
 	r := v.reader
-	want := pageKey{r.hash, r.data.Page}
+	want := pageKey{r.documentHash, r.readerView.Page}
 	if r.doc == nil || want == v.loadedPage && v.colorMode == r.Shell.Preferences().Paper {
 		return
 	}
@@ -168,13 +168,13 @@ func reflowPage(t protocol.PageText, img *image.RGBA, w, h float32, colorMode pa
 	b := img.Bounds()
 	figures := reflow.FindFigures(reflow.Image{Pix: img.Pix, Stride: img.Stride, W: b.Dx(), H: b.Dy()}, t, float64(w), float64(h))
 	out := &reflowedPage{blocks: reflow.Page(t, float64(w), float64(h), figures)}
-	out.clips = make([]*pageview.CroppedImage, len(out.blocks))
+	out.croppedImages = make([]*pageview.CroppedImage, len(out.blocks))
 	if out.isBlank() {
 		return out // the page is shown instead
 	}
 	for i, k := range out.blocks {
 		if k.Kind == reflow.ImageRegion {
-			out.clips[i] = pageview.NewCroppedImage(img, boxToRect(k.Box), w, h, colorMode)
+			out.croppedImages[i] = pageview.NewCroppedImage(img, boxToRect(k.Box), w, h, colorMode)
 		}
 	}
 	return out
@@ -191,7 +191,7 @@ func (v *reflowView) draw(page fyne.CanvasObject) fyne.CanvasObject {
 		return widget.Frame(v.header(i18n.T("reader.text_none")), page, nil)
 	}
 	if v.content == nil {
-		v.content = v.blocks()
+		v.content = v.buildBlocks()
 	}
 	column := widget.MaxWidth(pane.ListWidth, widget.Inset(16, 16, widget.Column(theme.Gap, v.content...)))
 	strip := v.header(i18n.T("reader.text_notice"), v.sizeButtons()...)
@@ -200,7 +200,7 @@ func (v *reflowView) draw(page fyne.CanvasObject) fyne.CanvasObject {
 	}
 	if v.shownPage != v.loadedPage {
 		v.shownPage = v.loadedPage
-		v.scroll.SetColumn(column)
+		v.scroll.SetContentAndScrollToTop(column)
 	} else {
 		pane.SetScrollContent(v.scroll, column)
 	}
@@ -229,19 +229,19 @@ func (v *reflowView) retryButton() fyne.CanvasObject {
 
 // sizeButtons returns the buttons that decrease and increase the font size.
 func (v *reflowView) sizeButtons() []fyne.CanvasObject {
-	smaller := widget.NewIconButton(icons.ZoomOut, "", func() { v.changeSize(-1) })
-	smaller.SetEnabled(v.sizeIndex > 0)
-	larger := widget.NewIconButton(icons.ZoomIn, "", func() { v.changeSize(1) })
-	larger.SetEnabled(v.sizeIndex < len(textSizes)-1)
+	smaller := widget.NewIconButton(icons.ZoomOut, "", func() { v.changeTextSize(-1) })
+	smaller.SetEnabled(v.textScaleIndex > 0)
+	larger := widget.NewIconButton(icons.ZoomIn, "", func() { v.changeTextSize(1) })
+	larger.SetEnabled(v.textScaleIndex < len(reflowTextScales)-1)
 	return []fyne.CanvasObject{smaller, larger}
 }
 
-// blocks builds the widgets for the blocks of the page.
-func (v *reflowView) blocks() []fyne.CanvasObject {
+// buildBlocks builds the widgets for the blocks of the page.
+func (v *reflowView) buildBlocks() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	by := textSizes[v.sizeIndex]
+	by := reflowTextScales[v.textScaleIndex]
 	for i, b := range v.page.blocks {
-		if o := v.block(i, b, by); o != nil {
+		if o := v.buildBlock(i, b, by); o != nil {
 			out = append(out, o)
 		}
 	}
@@ -249,13 +249,13 @@ func (v *reflowView) blocks() []fyne.CanvasObject {
 	if r.isTinyWindow {
 		out = append(out, widget.Flow(4, v.sizeButtons()...))
 	}
-	if r.data.Page < r.data.Pages {
+	if r.readerView.Page < r.readerView.Pages {
 		out = append(out, widget.Inset(0, 12, widget.NewButton(i18n.T("reader.next"), widget.Outlined, func() { r.turnPages(1) }).WithIcon(icons.ChevronRight)))
 	}
 	return out
 }
 
-func (v *reflowView) block(i int, b reflow.Block, scale float32) fyne.CanvasObject {
+func (v *reflowView) buildBlock(i int, b reflow.Block, scale float32) fyne.CanvasObject {
 	switch b.Kind {
 	case reflow.Heading:
 		style := widget.StyleLead
@@ -264,13 +264,13 @@ func (v *reflowView) block(i int, b reflow.Block, scale float32) fyne.CanvasObje
 		}
 		return widget.Inset(0, 4, widget.NewText(b.Text, style.Scaled(scale)))
 	case reflow.ListItem:
-		return indented(float32(b.Level)*16, widget.HangingIndent(8, listMarker(b.Marker, scale), widget.NewText(b.Text, widget.StyleBody.Scaled(scale))))
+		return withIndent(float32(b.Level)*16, widget.HangingIndent(8, listMarker(b.Marker, scale), widget.NewText(b.Text, widget.StyleBody.Scaled(scale))))
 	case reflow.Margin:
 		return widget.NewText(b.Text, widget.StyleSecondary)
 	case reflow.ImageRegion:
 		const zoom = 1.2 // scales 11-point table text to about the size of small UI text
-		if p := v.page.clips[i]; p != nil {
-			return pageview.NewCropView(p, zoom*max(scale/textSizes[defaultTextSize], 1), v.scroll, v.leave)
+		if p := v.page.croppedImages[i]; p != nil {
+			return pageview.NewCropView(p, zoom*max(scale/reflowTextScales[defaultTextScaleIndex], 1), v.scroll, v.leave)
 		}
 		return nil
 	}
@@ -303,17 +303,17 @@ func (v *reflowView) typedKey(e *fyne.KeyEvent) bool {
 	case fyne.KeyUp:
 		v.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, step*0.2)})
 	case fyne.KeyPageDown, fyne.KeySpace:
-		v.scrollOrTurn(-step*0.85, 1)
+		v.scrollOrTurnPage(-step*0.85, 1)
 	case fyne.KeyPageUp:
-		v.scrollOrTurn(step*0.85, -1)
+		v.scrollOrTurnPage(step*0.85, -1)
 	default:
 		return false
 	}
 	return true
 }
 
-// scrollOrTurn scrolls the text, or turns the page if it cannot scroll further.
-func (v *reflowView) scrollOrTurn(dy float32, pageDelta int) {
+// scrollOrTurnPage scrolls the text, or turns the page if it cannot scroll further.
+func (v *reflowView) scrollOrTurnPage(dy float32, pageDelta int) {
 	before := v.scroll.Offset
 	v.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, dy)})
 	if v.scroll.Offset == before {
@@ -333,7 +333,7 @@ func (v *reflowView) toggleButton() fyne.CanvasObject {
 
 // topBarButton returns the reflow button for the top bar of narrow screens, where it is needed most, or nil.
 func (v *reflowView) topBarButton() fyne.CanvasObject {
-	if v.enabled || v.reader.doc == nil || v.reader.panel != noPanel || v.reader.isTinyWindow || !v.reader.isNarrowReader() || v.reader.annotator.view.Drawing() {
+	if v.enabled || v.reader.doc == nil || v.reader.panel != noPanel || v.reader.isTinyWindow || !v.reader.isNarrowReader() || v.reader.annotator.view.IsDrawingEnabled() {
 		return nil
 	}
 	return widget.NewIconButton(icons.ScanText, i18n.T("reader.text_short"), v.toggle).WithLabelBeside()

@@ -80,11 +80,11 @@ func sampleTextDocument() *fakeTextDocument {
 func newReflowHarness(t *testing.T, doc *fakeTextDocument, o shell.Options, size fyne.Size) (*screentest.Harness, *Page) {
 	t.Helper()
 	s := screentest.New(t, screentest.SignedInFake(), o, size)
-	s.Fake.Documents = func(hash string) display.Document {
+	s.Fake.DocumentByHash = func(hash string) display.Document {
 		doc.ContentHash = hash
 		return doc
 	}
-	r := newPage(areaOf(s), "m")
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	return s, r
 }
@@ -114,12 +114,12 @@ func TestReflowScreenshots(t *testing.T) {
 		size    fyne.Size
 		then    func(*Page)
 	}{
-		{"text-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.Phone, nil},
-		{"text-table-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.Phone, func(r *Page) { r.reflow.scroll.Scrolled(scrollDown(420)) }},
-		{"text-en-dark-phone", sampleTextDocument(), screentest.EnglishOptions(theme.Dark), screentest.Phone, nil},
-		{"text-vi-phone-200", sampleTextDocument(), screentest.VietnameseOptions(2), screentest.Phone, nil},
-		{"text-night-vi", sampleTextDocument(), tinted, screentest.Tablet, func(r *Page) { r.reflow.changeSize(2) }},
-		{"text-none-vi-phone", none, screentest.VietnameseOptions(1), screentest.Phone, nil},
+		{"text-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
+		{"text-table-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize, func(r *Page) { r.reflow.scroll.Scrolled(scrollDown(420)) }},
+		{"text-en-dark-phone", sampleTextDocument(), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, nil},
+		{"text-vi-phone-200", sampleTextDocument(), screentest.VietnameseOptions(2), screentest.PhoneSize, nil},
+		{"text-night-vi", sampleTextDocument(), tinted, screentest.TabletSize, func(r *Page) { r.reflow.changeTextSize(2) }},
+		{"text-none-vi-phone", none, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s, r := newReflowHarness(t, c.paper, c.options, c.size)
@@ -137,9 +137,10 @@ func scrollDown(by float32) *fyne.ScrollEvent {
 	return &fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -by)}
 }
 
-// Keys scroll and turn the reflowed text. The pen, a search hit and going back return to the page.
+// Keys scroll the reflowed text and turn its pages. Selecting the pen, opening a search hit or going back shows the
+// original page again.
 func TestReflowFollowsPage(t *testing.T) {
-	s, r := newReflowHarness(t, sampleTextDocument(), screentest.VietnameseOptions(1), screentest.Phone)
+	s, r := newReflowHarness(t, sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize)
 	s.Window.Canvas().OnTypedRune()('t')
 	if !r.reflow.enabled {
 		t.Fatal("the key does not enable reflow")
@@ -161,14 +162,14 @@ func TestReflowFollowsPage(t *testing.T) {
 	for _, k := range []fyne.KeyName{fyne.KeyRight, fyne.KeyLeft} {
 		r.TypedKey(&fyne.KeyEvent{Name: k})
 	}
-	if !s.HasCommand("turn +1") || !s.HasCommand("turn -1") {
-		t.Errorf("commands: %v", s.Fake.Commands)
+	if !s.HasRecordedCommand("turn +1") || !s.HasRecordedCommand("turn -1") {
+		t.Errorf("commands: %v", s.Fake.RecordedCommands)
 	}
-	s.Fake.Commands = nil
+	s.Fake.RecordedCommands = nil
 	for range 40 {
 		r.TypedKey(&fyne.KeyEvent{Name: fyne.KeyPageDown})
 	}
-	if !s.HasCommand("turn +1") {
+	if !s.HasRecordedCommand("turn +1") {
 		t.Error("Page Down at the end of the text does not turn the page")
 	}
 	if !r.Back() || r.reflow.enabled {
@@ -180,10 +181,10 @@ func TestReflowFollowsPage(t *testing.T) {
 		t.Error("annotation mode does not end reflow")
 	}
 	r.reflow.toggle()
-	if r.annotator.view.Drawing() {
+	if r.annotator.view.IsDrawingEnabled() {
 		t.Error("reflow does not end annotation mode")
 	}
-	r.openHit(0, screentest.SampleSearchResults().Hits()[0])
+	r.openSearchHit(0, screentest.SampleSearchResults().Hits()[0])
 	if r.reflow.enabled {
 		t.Error("opening a hit does not end reflow")
 	}
@@ -193,7 +194,7 @@ func TestReflowFollowsPage(t *testing.T) {
 func TestReflowLoadFailure(t *testing.T) {
 	paper := sampleTextDocument()
 	paper.err = &session.Error{Code: session.CodeNetwork}
-	s, r := newReflowHarness(t, paper, screentest.VietnameseOptions(1), screentest.Phone)
+	s, r := newReflowHarness(t, paper, screentest.VietnameseOptions(1), screentest.PhoneSize)
 	enableReflow(s, r)
 	if r.reflow.page.err == nil || r.reflow.isShowing() {
 		t.Fatalf("%+v", r.reflow.page)

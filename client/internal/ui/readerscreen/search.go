@@ -26,24 +26,24 @@ func newSearchScreen(a *Area, meetingID string) *searchScreen {
 	v.finder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return "" }, func(index int, h reader.SearchHit) {
 		at := h.Position.Place
 		if err := a.Reader.OpenDocument(meetingID, h.Position.Item, at.Document, at.Version, at.Page); err != nil {
-			a.Shell.ShowResult(err)
+			a.Shell.ShowCommandResult(err)
 			return
 		}
 		r := newPage(a, meetingID)
-		r.finder.CurrentHit = index
+		r.finder.CurrentHitIndex = index
 		a.Shell.Push(r)
 	})
-	v.finder.AllDocuments = true
+	v.finder.SearchAllDocuments = true
 	return v
 }
 
 type searchModel struct {
-	View           reader.SearchView
-	Current, Limit int
+	View                           reader.SearchView
+	CurrentHitIndex, MaxListedHits int
 }
 
 func (v *searchScreen) Model() any {
-	return searchModel{v.finder.Model(), v.finder.CurrentHit, v.finder.MaxListed}
+	return searchModel{v.finder.Model(), v.finder.CurrentHitIndex, v.finder.MaxListedHits}
 }
 
 func (v *searchScreen) Title() string { return i18n.T("search.title") }
@@ -52,7 +52,7 @@ func (v *searchScreen) Close() { v.finder.Close() }
 
 func (v *searchScreen) TypedRune(r rune) {
 	v.finder.Focus()
-	v.finder.Field.Focusable().TypedRune(r)
+	v.finder.QueryField.Focusable().TypedRune(r)
 }
 
 func (v *searchScreen) Draw() fyne.CanvasObject {
@@ -68,8 +68,8 @@ func (r *Page) StartSearch() {
 	r.finder.Focus()
 }
 
-// openHit navigates to a search hit. In a narrow window it closes the panel to show the page.
-func (r *Page) openHit(_ int, h reader.SearchHit) {
+// openSearchHit navigates to a search hit. In a narrow window it closes the panel to show the page.
+func (r *Page) openSearchHit(_ int, h reader.SearchHit) {
 	a := r.Area
 	if r.panel == searchPanel && a.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWideWidth) {
 		r.panel = noPanel
@@ -78,33 +78,33 @@ func (r *Page) openHit(_ int, h reader.SearchHit) {
 	at := h.Position.Place
 	var err error
 	switch {
-	case h.Hash != r.data.Hash:
+	case h.Hash != r.readerView.Hash:
 		err = a.Reader.OpenDocument(r.meetingID, h.Position.Item, at.Document, at.Version, at.Page)
-	case at.Page != r.data.Page:
+	case at.Page != r.readerView.Page:
 		err = a.Reader.ShowPage(r.meetingID, at.Page)
 	}
-	a.Shell.ShowResult(err)
+	a.Shell.ShowCommandResult(err)
 	a.Shell.Redraw()
 	r.scrollToHit(h)
 }
 
 // updateHighlights highlights the search hits on the visible pages.
 func (r *Page) updateHighlights() {
-	r.pageView.SetHighlights(r.data.Page, r.highlightsOn(r.data.Page))
-	for _, l := range r.pageView.Subviews() {
-		l.SetHighlights(l.Page(), r.highlightsOn(l.Page()))
+	r.pageView.SetHighlights(r.readerView.Page, r.highlightsOnPage(r.readerView.Page))
+	for _, l := range r.pageView.AdjacentPageViews() {
+		l.SetHighlights(l.Page(), r.highlightsOnPage(l.Page()))
 	}
 }
 
-// highlightsOn returns the search highlights and the projector marker of a page.
-func (r *Page) highlightsOn(page int) []pageview.Highlight {
-	marks := r.projectorMarker(page)
+// highlightsOnPage returns the search highlights and the projector marker of a page.
+func (r *Page) highlightsOnPage(page int) []pageview.Highlight {
+	marks := r.projectedAreaHighlight(page)
 	for i, h := range r.finder.View.Hits() {
-		if h.Hash != r.hash || h.Position.Place.Page != page {
+		if h.Hash != r.documentHash || h.Position.Place.Page != page {
 			continue
 		}
 		for _, b := range h.Boxes {
-			marks = append(marks, pageview.Highlight{Rect: boxToRect(b), IsCurrent: i == r.finder.CurrentHit})
+			marks = append(marks, pageview.Highlight{Rect: boxToRect(b), IsCurrent: i == r.finder.CurrentHitIndex})
 		}
 	}
 	return marks
@@ -112,8 +112,8 @@ func (r *Page) highlightsOn(page int) []pageview.Highlight {
 
 // scrollToHit scrolls a hit into view if its page is shown.
 func (r *Page) scrollToHit(h reader.SearchHit) {
-	if h.Hash == r.hash && h.Position.Place.Page == r.pageView.Page() && len(h.Boxes) > 0 {
-		r.pageView.Reveal(boxToRect(h.Boxes[0]))
+	if h.Hash == r.documentHash && h.Position.Place.Page == r.pageView.Page() && len(h.Boxes) > 0 {
+		r.pageView.ScrollIntoView(boxToRect(h.Boxes[0]))
 	}
 }
 

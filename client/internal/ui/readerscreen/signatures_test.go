@@ -33,9 +33,9 @@ func TestSignatureScreenshots(t *testing.T) {
 		size    fyne.Size
 		open    bool
 	}{
-		{"signed-vi", screentest.VietnameseOptions(1), screentest.Tablet, false},
-		{"signed-phone-vi-200", screentest.VietnameseOptions(2), screentest.Phone, true},
-		{"signed-told-en", screentest.EnglishOptions(theme.Dark), screentest.Tablet, true},
+		{"signed-vi", screentest.VietnameseOptions(1), screentest.TabletSize, false},
+		{"signed-phone-vi-200", screentest.VietnameseOptions(2), screentest.PhoneSize, true},
+		{"signed-told-en", screentest.EnglishOptions(theme.Dark), screentest.TabletSize, true},
 	} {
 		t.Run(p.name, func(t *testing.T) {
 			f := fakeWithSignedDocument()
@@ -43,7 +43,7 @@ func TestSignatureScreenshots(t *testing.T) {
 				f.Doc.SignatureList[0].State, f.Doc.SignatureList[0].Trusted, f.Doc.SignatureList[0].Expired = protocol.SignatureChanged, false, true
 			}
 			s := screentest.New(t, f, p.options, p.size)
-			r := newPage(areaOf(s), "m")
+			r := newPage(areaUnderTest(s), "m")
 			s.Push(r)
 			if p.open {
 				r.togglePanel(signaturesPanel)
@@ -55,24 +55,24 @@ func TestSignatureScreenshots(t *testing.T) {
 
 func TestSignersShownOnFirstPageOnly(t *testing.T) {
 	f := fakeWithSignedDocument()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	r := newPage(areaOf(s), "m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	const line = "Đã ký số: Nguyễn Văn Minh, Ủy ban nhân dân tỉnh · 20/11/2026 09:55 · còn nguyên vẹn"
-	if !s.Shows(line) {
+	if !s.ShowsText(line) {
 		t.Errorf("the screen does not show %q", line)
 	}
 	f.ReaderView.Page, f.ReaderView.Position.Place.Page = 2, 2
 	s.Update()
-	if s.Shows(line) {
+	if s.ShowsText(line) {
 		t.Error("the signers are also shown on page 2")
 	}
 	r.togglePanel(morePanel)
-	if !s.Shows(line) {
+	if !s.ShowsText(line) {
 		t.Error("the signers are missing from the tools panel")
 	}
 	s.Tap(line)
-	if r.panel != signaturesPanel || !s.Shows(i18n.T("signed.offline")) || !s.Shows(i18n.T("ink.take_original")) {
+	if r.panel != signaturesPanel || !s.ShowsText(i18n.T("signed.offline")) || !s.ShowsText(i18n.T("ink.take_original")) {
 		t.Error("a tap does not show the signature details")
 	}
 }

@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// areaOf returns the Area that the harness runs.
-func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaUnderTest returns the Area that the harness runs.
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases(t)) }
 
@@ -41,7 +41,7 @@ func screenCases(t *testing.T) []screentest.Case {
 	}
 	onTab := func(tab pageTab) func(*screentest.Harness) {
 		return func(s *screentest.Harness) {
-			r := newPage(areaOf(s), "m")
+			r := newPage(areaUnderTest(s), "m")
 			s.Push(r)
 			r.pages.tab = tab
 			r.togglePanel(pagesPanel)
@@ -67,55 +67,55 @@ func screenCases(t *testing.T) []screentest.Case {
 		return o
 	}
 	wandered := func() reader.View {
-		v := screentest.FollowingView()
+		v := screentest.ViewFollowingPresenter()
 		v.CanGoBack = true
 		return v
 	}
 	return []screentest.Case{
-		{"reader-left-hand-vi", with(screentest.ReadingAloneView()), screentest.LeftHandOptions(), screentest.Tablet, withPanel(pagesPanel)},
-		{"reader-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.Tablet, toReader},
-		{"reader-apart-en", with(screentest.ReadingAloneView()), screentest.EnglishOptions(theme.Light), screentest.Tablet, toReader},
-		{"reader-pages-vi", with(screentest.ReadingAloneView()), screentest.VietnameseOptions(1), screentest.Tablet, withPanel(pagesPanel)},
-		{"reader-presenting-en", with(presenterView()), screentest.EnglishOptions(theme.Dark), screentest.Tablet, withPanel(presentPanel)},
-		{"search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Push(newSearchScreen(areaOf(s), "m")) }},
-		{"search-offline-en-phone", looked(offlineSearchResults()), screentest.EnglishOptions(theme.Dark), screentest.Phone, func(s *screentest.Harness) { s.Push(newSearchScreen(areaOf(s), "m")) }},
-		{"search-none-vi", looked(reader.SearchView{Phrase: "đâu tư", MatchDiacritics: true}), screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Push(newSearchScreen(areaOf(s), "m")) }},
-		{"reader-search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) {
-			r := newPage(areaOf(s), "m")
+		{"reader-left-hand-vi", with(screentest.ViewReadingIndependently()), screentest.LeftHandOptions(), screentest.TabletSize, withPanel(pagesPanel)},
+		{"reader-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
+		{"reader-apart-en", with(screentest.ViewReadingIndependently()), screentest.EnglishOptions(theme.Light), screentest.TabletSize, toReader},
+		{"reader-pages-vi", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(1), screentest.TabletSize, withPanel(pagesPanel)},
+		{"reader-presenting-en", with(presenterView()), screentest.EnglishOptions(theme.Dark), screentest.TabletSize, withPanel(presentPanel)},
+		{"search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Push(newSearchScreen(areaUnderTest(s), "m")) }},
+		{"search-offline-en-phone", looked(offlineSearchResults()), screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(s *screentest.Harness) { s.Push(newSearchScreen(areaUnderTest(s), "m")) }},
+		{"search-none-vi", looked(reader.SearchView{Phrase: "đâu tư", MatchDiacritics: true}), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Push(newSearchScreen(areaUnderTest(s), "m")) }},
+		{"reader-search-vi", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
+			r := newPage(areaUnderTest(s), "m")
 			s.Push(r)
 			r.togglePanel(searchPanel)
-			r.finder.StepToHit(1)
+			r.finder.GoToAdjacentHit(1)
 		}},
-		{"reader-hit-vi-phone", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.Phone, func(s *screentest.Harness) {
-			r := newPage(areaOf(s), "m")
+		{"reader-hit-vi-phone", looked(screentest.SampleSearchResults()), screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) {
+			r := newPage(areaUnderTest(s), "m")
 			s.Push(r)
-			r.finder.StepToHit(1)
+			r.finder.GoToAdjacentHit(1)
 		}},
-		{"reader-outline-en", screentest.SignedInFake, screentest.EnglishOptions(theme.Light), screentest.Tablet, onTab(outlineTab)},
-		{"reader-marks-vi", marked, screentest.VietnameseOptions(1), screentest.Tablet, onTab(bookmarksTab)},
-		{"reader-tools-cream-vi", with(wandered()), paper(pageview.ColorModeSepia), screentest.Tablet, withPanel(morePanel)},
-		{"reader-night-vi", with(screentest.ReadingAloneView()), paper(pageview.ColorModeNight), screentest.Tablet, toReader},
-		{"reader-vi-200", with(screentest.ReadingAloneView()), screentest.VietnameseOptions(2), screentest.Tablet, toReader},
-		{"reader-phone-vi", with(screentest.ReadingAloneView()), screentest.VietnameseOptions(1), screentest.Phone, toReader},
-		{"reader-phone-tools-en", with(screentest.ReadingAloneView()), screentest.EnglishOptions(theme.Light), screentest.Phone, withPanel(morePanel)},
-		{"reader-bare-vi-phone", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.Phone, func(s *screentest.Harness) {
+		{"reader-outline-en", screentest.SignedInFake, screentest.EnglishOptions(theme.Light), screentest.TabletSize, onTab(outlineTab)},
+		{"reader-marks-vi", marked, screentest.VietnameseOptions(1), screentest.TabletSize, onTab(bookmarksTab)},
+		{"reader-tools-cream-vi", with(wandered()), paper(pageview.ColorModeSepia), screentest.TabletSize, withPanel(morePanel)},
+		{"reader-night-vi", with(screentest.ViewReadingIndependently()), paper(pageview.ColorModeNight), screentest.TabletSize, toReader},
+		{"reader-vi-200", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(2), screentest.TabletSize, toReader},
+		{"reader-phone-vi", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(1), screentest.PhoneSize, toReader},
+		{"reader-phone-tools-en", with(screentest.ViewReadingIndependently()), screentest.EnglishOptions(theme.Light), screentest.PhoneSize, withPanel(morePanel)},
+		{"reader-bare-vi-phone", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness) {
 			toReader(s)
 			s.Top().(*Page).pageView.OnTapped()
 		}},
-		{"reader-phone-vi-200", with(screentest.ReadingAloneView()), screentest.VietnameseOptions(2), screentest.Phone, toReader},
-		{"pages-phone-vi-200", with(screentest.ReadingAloneView()), screentest.VietnameseOptions(2), screentest.Phone, withPanel(pagesPanel)},
-		{"reader-ended-vi", with(reader.View{Phase: meeting.Closed}), screentest.VietnameseOptions(1), screentest.Tablet, toReader},
+		{"reader-phone-vi-200", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(2), screentest.PhoneSize, toReader},
+		{"pages-phone-vi-200", with(screentest.ViewReadingIndependently()), screentest.VietnameseOptions(2), screentest.PhoneSize, withPanel(pagesPanel)},
+		{"reader-ended-vi", with(reader.View{Phase: meeting.Closed}), screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
 		{"reader-wishes-vi-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ReaderView.PresenterRequests, f.ReaderView.CanWithdrawRequest = 2, true
 			return f
-		}, screentest.VietnameseOptions(1), screentest.Phone, toReader},
+		}, screentest.VietnameseOptions(1), screentest.PhoneSize, toReader},
 		{"reader-two-vi", func() *screentest.Fake {
 			f := fakeWithAnnotations(t) // on page 6, which is not the current page
 			f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.InkView.Target.Page = 5, 5, 5
 			return f
 		}, layout(pageview.TwoPages), fyne.NewSize(1280, 800), func(s *screentest.Harness) {
-			r := newPage(areaOf(s), "m")
+			r := newPage(areaUnderTest(s), "m")
 			r.projectorHintShown = true // the toast would disappear after a while
 			s.Push(r)
 			r.setFit(pageview.FitPage)
@@ -125,39 +125,39 @@ func screenCases(t *testing.T) []screentest.Case {
 			f.Rotation = 1
 			return f
 		}, screentest.VietnameseOptions(1), fyne.NewSize(1280, 800), withPanel(presentPanel)},
-		{"reader-part-vi", with(screentest.FollowingView()), screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) {
-			r := newPage(areaOf(s), "m")
+		{"reader-part-vi", with(screentest.ViewFollowingPresenter()), screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
+			r := newPage(areaUnderTest(s), "m")
 			s.Push(r)
 			for s.RunPending(100 * time.Millisecond) {
 			}
 			s.Fake.ReaderView.Viewport = &session.Viewport{Page: s.Fake.ReaderView.Position.Place, Top: 0.6, Height: 0.3}
-			r.movedByUser = true
+			r.scrolledByUser = true
 			s.Refresh()
 		}},
-		{"reader-rolling-vi", with(screentest.FollowingView()), layout(pageview.Continuous), fyne.NewSize(1280, 800), func(s *screentest.Harness) {
-			r := newPage(areaOf(s), "m")
+		{"reader-rolling-vi", with(screentest.ViewFollowingPresenter()), layout(pageview.Continuous), fyne.NewSize(1280, 800), func(s *screentest.Harness) {
+			r := newPage(areaUnderTest(s), "m")
 			s.Push(r)
 			for s.RunPending(100 * time.Millisecond) {
 			}
 			r.pageView.ScrollTo(700)
 		}},
-		{"reader-tools-two-vi", with(screentest.FollowingView()), layout(pageview.TwoPages), fyne.NewSize(1280, 800), withPanel(morePanel)},
+		{"reader-tools-two-vi", with(screentest.ViewFollowingPresenter()), layout(pageview.TwoPages), fyne.NewSize(1280, 800), withPanel(morePanel)},
 		{"reader-together-vi", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ReaderView.FollowersHeld, f.ReaderView.MaxPage = true, 6
 			return f
-		}, screentest.VietnameseOptions(1), screentest.Tablet, toReader},
+		}, screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
 		{"reader-together-en-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.ReaderView = screentest.ReadingAloneView()
+			f.ReaderView = screentest.ViewReadingIndependently()
 			f.ReaderView.FollowersHeld, f.ReaderView.MaxPage = true, 6
 			return f
-		}, screentest.EnglishOptions(theme.Dark), screentest.Phone, toReader},
+		}, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, toReader},
 		{"reader-hold-vi", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ReaderView = presenterView()
 			f.ReaderView.CanHoldFollowers = true
 			return f
-		}, screentest.VietnameseOptions(1), screentest.Tablet, withPanel(presentPanel)},
+		}, screentest.VietnameseOptions(1), screentest.TabletSize, withPanel(presentPanel)},
 	}
 }

@@ -17,12 +17,12 @@ const maxTabs = 6
 
 // openTab is an open document with its reading position and zoom. Its pages are in memory only while it is shown.
 type openTab struct {
-	position  agenda.Position
-	viewState pageview.ViewportState
-	lastUsed  int // value of the visit counter at the last visit
+	position        agenda.Position
+	viewState       pageview.ViewportState
+	lastVisitNumber int // value of the visit counter at the last visit
 }
 
-func (t openTab) isFor(position agenda.Position) bool {
+func (t openTab) showsDocumentAt(position agenda.Position) bool {
 	return t.position.Item == position.Item && t.position.Place.Document == position.Place.Document
 }
 
@@ -32,21 +32,21 @@ type openTabs struct {
 	visitCount int
 }
 
-// visit records the reading position, adding a tab and evicting the least recently used one if needed.
-func (t *openTabs) visit(position agenda.Position) {
+// recordVisit records the reading position, adding a tab and evicting the least recently used one if needed.
+func (t *openTabs) recordVisit(position agenda.Position) {
 	if position.IsZero() {
 		return
 	}
 	t.visitCount++
 	if at := t.find(position); at >= 0 {
-		t.tabs[at].position, t.tabs[at].lastUsed = position, t.visitCount
+		t.tabs[at].position, t.tabs[at].lastVisitNumber = position, t.visitCount
 		return
 	}
-	t.tabs = append(t.tabs, openTab{position: position, lastUsed: t.visitCount})
+	t.tabs = append(t.tabs, openTab{position: position, lastVisitNumber: t.visitCount})
 	if len(t.tabs) > maxTabs {
 		oldest := 0
 		for i, o := range t.tabs {
-			if o.lastUsed < t.tabs[oldest].lastUsed {
+			if o.lastVisitNumber < t.tabs[oldest].lastVisitNumber {
 				oldest = i
 			}
 		}
@@ -57,7 +57,7 @@ func (t *openTabs) visit(position agenda.Position) {
 // find returns the index of a document's tab, or -1 if it is not open.
 func (t *openTabs) find(position agenda.Position) int {
 	for i, o := range t.tabs {
-		if o.isFor(position) {
+		if o.showsDocumentAt(position) {
 			return i
 		}
 	}
@@ -99,19 +99,19 @@ func (a *Area) tabsOf(meetingID string) *openTabs {
 
 // tabState is the visible state of a tab.
 type tabState struct {
-	Position  agenda.Position
-	Title     string
-	Current   bool
-	Presented bool
+	Position         agenda.Position
+	Title            string
+	IsCurrent        bool
+	IsBeingPresented bool
 }
 
 // tabStrip shows the open documents of a reader as tabs.
 type tabStrip struct {
-	reader         *Page
-	openTabs       *openTabs
-	current        agenda.Position // position of the document in the page view
-	closedPosition agenda.Position // position of the closed document, until another one is shown
-	shownTabs      []tabState
+	reader                *Page
+	openTabs              *openTabs
+	current               agenda.Position // position of the document in the page view
+	lastClosedTabPosition agenda.Position // position of the closed document, until another one is shown
+	shownTabs             []tabState
 }
 
 func newTabStrip(r *Page) *tabStrip { return &tabStrip{reader: r, openTabs: r.tabsOf(r.meetingID)} }
@@ -119,9 +119,9 @@ func newTabStrip(r *Page) *tabStrip { return &tabStrip{reader: r, openTabs: r.ta
 // snapshot records the reading position and returns the open tabs, or nil if there are fewer than two.
 func (t *tabStrip) snapshot() []tabState {
 	r := t.reader
-	if was := (openTab{position: t.closedPosition}); t.closedPosition.IsZero() || !was.isFor(r.data.Position) {
-		t.closedPosition = agenda.Position{}
-		t.openTabs.visit(r.data.Position)
+	if was := (openTab{position: t.lastClosedTabPosition}); t.lastClosedTabPosition.IsZero() || !was.showsDocumentAt(r.readerView.Position) {
+		t.lastClosedTabPosition = agenda.Position{}
+		t.openTabs.recordVisit(r.readerView.Position)
 	}
 	if t.shownTabs = nil; len(t.openTabs.tabs) < 2 {
 		return nil
@@ -139,7 +139,7 @@ func (t *tabStrip) snapshot() []tabState {
 	t.openTabs.retain(func(s agenda.Position) bool { _, ok := name(s); return ok })
 	for _, o := range t.openTabs.tabs {
 		title, _ := name(o.position)
-		t.shownTabs = append(t.shownTabs, tabState{o.position, title, o.isFor(r.data.Position), o.isFor(r.data.Presenting.Position)})
+		t.shownTabs = append(t.shownTabs, tabState{o.position, title, o.showsDocumentAt(r.readerView.Position), o.showsDocumentAt(r.readerView.Presenting.Position)})
 	}
 	if len(t.shownTabs) < 2 {
 		t.shownTabs = nil
@@ -156,7 +156,7 @@ func (t *tabStrip) saveViewState() {
 
 // restoreViewState restores the saved zoom and scroll state of the newly shown document.
 func (t *tabStrip) restoreViewState() {
-	t.current = t.reader.data.Position
+	t.current = t.reader.readerView.Position
 	if i := t.openTabs.find(t.current); i >= 0 {
 		t.reader.pageView.RestoreViewport(t.openTabs.tabs[i].viewState)
 	}
@@ -168,12 +168,12 @@ func (t *tabStrip) selectTab(tab tabState) {
 	r := t.reader
 	r.panel = noPanel
 	switch at := tab.Position.Place; {
-	case tab.Current:
-	case tab.Presented:
+	case tab.IsCurrent:
+	case tab.IsBeingPresented:
 		r.Reader.BackToPresenter(r.meetingID)
 	default:
 		if err := r.Reader.OpenDocument(r.meetingID, tab.Position.Item, at.Document, at.Version, at.Page); err != nil {
-			r.Shell.ShowResult(err)
+			r.Shell.ShowCommandResult(err)
 		}
 	}
 	r.Shell.Redraw()
@@ -185,16 +185,16 @@ func (t *tabStrip) closeTab(tab tabState) {
 	if at := t.openTabs.find(tab.Position); at >= 0 {
 		t.openTabs.remove(at)
 	}
-	if tab.Current {
+	if tab.IsCurrent {
 		var next *tabState
 		for i := range t.shownTabs {
 			o := &t.shownTabs[i]
-			if !o.Current && (next == nil || t.lastUsed(o.Position) > t.lastUsed(next.Position)) {
+			if !o.IsCurrent && (next == nil || t.lastUsed(o.Position) > t.lastUsed(next.Position)) {
 				next = o
 			}
 		}
 		if next != nil {
-			t.current, t.closedPosition = agenda.Position{}, tab.Position
+			t.current, t.lastClosedTabPosition = agenda.Position{}, tab.Position
 			t.selectTab(*next)
 			return
 		}
@@ -204,7 +204,7 @@ func (t *tabStrip) closeTab(tab tabState) {
 
 func (t *tabStrip) lastUsed(s agenda.Position) int {
 	if i := t.openTabs.find(s); i >= 0 {
-		return t.openTabs.tabs[i].lastUsed
+		return t.openTabs.tabs[i].lastVisitNumber
 	}
 	return 0
 }
@@ -214,25 +214,25 @@ func (t *tabStrip) rows() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, l := range t.shownTabs {
 		mark, subtitle := widget.Badge{Icon: icons.FileText}, ""
-		if l.Presented {
+		if l.IsBeingPresented {
 			mark, subtitle = widget.Badge{Icon: icons.Presentation}, i18n.T("reader.tab_presented")
 		}
-		card := widget.NewCard(widget.CardData{Badge: mark, Title: l.Title, Subtitle: subtitle, Compact: true, Selected: l.Current}, func() { t.selectTab(l) })
+		card := widget.NewCard(widget.CardData{Badge: mark, Title: l.Title, Subtitle: subtitle, Compact: true, Selected: l.IsCurrent}, func() { t.selectTab(l) })
 		out = append(out, widget.Row(0, 0, card, widget.NewIconButton(icons.X, "", func() { t.closeTab(l) })))
 	}
 	return out
 }
 
-// strip lays out the tabs horizontally. It returns nil on narrow screens or with fewer than two tabs.
-func (t *tabStrip) strip() fyne.CanvasObject {
+// buildStrip lays out the tabs horizontally. It returns nil on narrow screens or with fewer than two tabs.
+func (t *tabStrip) buildStrip() fyne.CanvasObject {
 	if len(t.shownTabs) < 2 || t.reader.isNarrowReader() {
 		return nil
 	}
 	return widget.EqualWidths(420, t.rows()...)
 }
 
-// list returns the tabs as a list for the tools panel of narrow screens.
-func (t *tabStrip) list() []fyne.CanvasObject {
+// buildTabList returns the tabs as a list for the tools panel of narrow screens.
+func (t *tabStrip) buildTabList() []fyne.CanvasObject {
 	if len(t.shownTabs) < 2 || !t.reader.isNarrowReader() {
 		return nil
 	}

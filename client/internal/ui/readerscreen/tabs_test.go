@@ -17,63 +17,64 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// secondDocumentView returns the view of a user who reads the item's second document alone.
+// secondDocumentView returns the view of a user who reads the item's second document instead of following the
+// presenter.
 func secondDocumentView() reader.View {
-	v := screentest.FollowingView()
+	v := screentest.ViewFollowingPresenter()
 	v.Position.Place, v.Document, v.Hash, v.Page, v.Pages = meeting.PageRef{Document: "d2", Version: 1, Page: 3}, v.ItemRow.Documents[1], "h2", 3, 12
 	v.Following, v.OffPresentedPage, v.SameDocument = false, true, false
 	return v
 }
 
 func TestTabsPersistUntilClosed(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Fake.UseSeparateDocuments()
-	r := newPage(areaOf(s), "m")
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
-	if r.tabs.strip() != nil {
+	if r.tabs.buildStrip() != nil {
 		t.Error("a single document has a tab strip")
 	}
 	s.Fake.ReaderView = secondDocumentView()
 	s.Update()
 	r.pageView.ZoomBy(2)
 	zoom := r.pageView.Zoom()
-	if len(r.tabs.shownTabs) != 2 || !r.tabs.shownTabs[1].Current || !r.tabs.shownTabs[0].Presented || r.tabs.strip() == nil {
+	if len(r.tabs.shownTabs) != 2 || !r.tabs.shownTabs[1].IsCurrent || !r.tabs.shownTabs[0].IsBeingPresented || r.tabs.buildStrip() == nil {
 		t.Fatalf("tabs %+v", r.tabs.shownTabs)
 	}
 	r.tabs.selectTab(r.tabs.shownTabs[0])
-	if !s.HasCommand("back to presenter") {
-		t.Errorf("commands after selecting the presented tab: %v", s.Fake.Commands)
+	if !s.HasRecordedCommand("back to presenter") {
+		t.Errorf("commands after selecting the presented tab: %v", s.Fake.RecordedCommands)
 	}
-	s.Fake.ReaderView = screentest.FollowingView()
+	s.Fake.ReaderView = screentest.ViewFollowingPresenter()
 	s.Update()
 	s.Pop()
-	r = newPage(areaOf(s), "m")
+	r = newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	if len(r.tabs.shownTabs) != 2 {
 		t.Fatalf("after leaving the reader: %+v", r.tabs.shownTabs)
 	}
 	r.tabs.selectTab(r.tabs.shownTabs[1])
-	if !s.HasCommand("document i2 d2 1 3") {
-		t.Errorf("commands: %v", s.Fake.Commands)
+	if !s.HasRecordedCommand("document i2 d2 1 3") {
+		t.Errorf("commands: %v", s.Fake.RecordedCommands)
 	}
 	s.Fake.ReaderView = secondDocumentView()
 	s.Update()
 	if got := r.pageView.Zoom(); got < zoom*0.99 || got > zoom*1.01 {
 		t.Errorf("restored zoom = %v, want %v", got, zoom)
 	}
-	s.Fake.Commands = nil
+	s.Fake.RecordedCommands = nil
 	r.tabs.closeTab(r.tabs.shownTabs[1])
-	if !s.HasCommand("back to presenter") {
-		t.Errorf("commands after closing the current tab: %v", s.Fake.Commands)
+	if !s.HasRecordedCommand("back to presenter") {
+		t.Errorf("commands after closing the current tab: %v", s.Fake.RecordedCommands)
 	}
-	s.Fake.ReaderView = screentest.FollowingView()
+	s.Fake.ReaderView = screentest.ViewFollowingPresenter()
 	s.Update()
 	if len(r.tabs.shownTabs) != 0 || r.tabs.openTabs.find(secondDocumentView().Position) >= 0 {
 		t.Errorf("the closed tab remains: %+v", r.tabs.openTabs.tabs)
 	}
 	s.Fake.CurrentStage = device.StageSignIn
 	s.Update()
-	if areaOf(s).tabsByMeeting != nil {
+	if areaUnderTest(s).tabsByMeeting != nil {
 		t.Error("the tabs survive a sign-out")
 	}
 }
@@ -84,11 +85,11 @@ func TestTabsAreBounded(t *testing.T) {
 		return agenda.Position{Item: "i", Place: meeting.PageRef{Document: meeting.DocumentID(fmt.Sprint(n)), Version: 1, Page: 1}}
 	}
 	for n := range maxTabs {
-		tabs.visit(at(n))
+		tabs.recordVisit(at(n))
 	}
-	tabs.visit(agenda.Position{})
-	tabs.visit(at(0))
-	tabs.visit(at(99))
+	tabs.recordVisit(agenda.Position{})
+	tabs.recordVisit(at(0))
+	tabs.recordVisit(at(99))
 	if len(tabs.tabs) != maxTabs || tabs.find(at(0)) < 0 || tabs.find(at(1)) >= 0 {
 		t.Errorf("open tabs: %+v", tabs.tabs)
 	}
@@ -108,12 +109,12 @@ func TestTabScreenshots(t *testing.T) {
 		size    fyne.Size
 		panel   panel
 	}{
-		{"tabs-vi", screentest.VietnameseOptions(1), screentest.Tablet, noPanel},
-		{"tabs-en-dark-phone", screentest.EnglishOptions(theme.Dark), screentest.Phone, morePanel},
+		{"tabs-vi", screentest.VietnameseOptions(1), screentest.TabletSize, noPanel},
+		{"tabs-en-dark-phone", screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, morePanel},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := screentest.New(t, screentest.SignedInFake(), c.options, c.size)
-			r := newPage(areaOf(s), "m")
+			r := newPage(areaUnderTest(s), "m")
 			s.Push(r)
 			s.Fake.ReaderView = secondDocumentView()
 			s.Update()

@@ -34,7 +34,7 @@ type textLayer struct {
 
 func newTextLayer(r *Page) *textLayer {
 	w := &textLayer{reader: r, cancelFetch: func() {}}
-	r.pageView.OnSelectionChanged, r.pageView.OnTappedAt = r.Shell.Refresh, w.tapped
+	r.pageView.OnSelectionChanged, r.pageView.OnTappedAt = r.Shell.Refresh, w.handleTap
 	return w
 }
 
@@ -51,7 +51,7 @@ type textLayerState struct {
 // until the page is shown again, because the text is optional.
 func (w *textLayer) snapshot() textLayerState {
 	r := w.reader
-	want := pageKey{r.hash, r.data.Page}
+	want := pageKey{r.documentHash, r.readerView.Page}
 	if r.doc == nil {
 		want = pageKey{}
 	}
@@ -62,7 +62,7 @@ func (w *textLayer) snapshot() textLayerState {
 			w.fetch(want)
 		}
 	}
-	if p := r.data.Page; p != w.linkTargetPage && p != w.linkSourcePage {
+	if p := r.readerView.Page; p != w.linkTargetPage && p != w.linkSourcePage {
 		w.linkSourcePage, w.linkTargetPage = 0, 0
 	}
 	_, _, chosen := r.pageView.Selection()
@@ -115,15 +115,15 @@ func (w *textLayer) show() {
 		}
 	}
 	r.pageView.SetLinks(r.pageView.Page(), links)
-	if r.annotator.view.Drawing() || w.loadedPage.page != r.pageView.Page() {
+	if r.annotator.view.IsDrawingEnabled() || w.loadedPage.page != r.pageView.Page() {
 		r.pageView.SetWords(r.pageView.Page(), nil)
 		return
 	}
 	r.pageView.SetWords(w.loadedPage.page, w.words)
 }
 
-// copy copies the selected words to the clipboard if the document allows copying.
-func (w *textLayer) copy() {
+// copySelection copies the selected words to the clipboard if the document allows copying.
+func (w *textLayer) copySelection() {
 	r := w.reader
 	first, last, ok := r.pageView.Selection()
 	if !ok || r.doc == nil || !r.doc.MayCopy() {
@@ -132,7 +132,7 @@ func (w *textLayer) copy() {
 	width, height := r.doc.PageSize(w.loadedPage.page)
 	input.CopyText(reflow.SelectedText(w.text, float64(width), float64(height), first, last))
 	r.pageView.ClearSelection()
-	r.Shell.Toast(i18n.T("reader.copied"))
+	r.Shell.ShowToast(i18n.T("reader.copied"))
 }
 
 // actionBar returns the actions for the selection or the tapped link, or nil if there are none.
@@ -141,7 +141,7 @@ func (w *textLayer) actionBar() fyne.CanvasObject {
 	if w.tappedURL != "" {
 		return w.linkBar()
 	}
-	if w.linkSourcePage > 0 && w.linkTargetPage == r.data.Page {
+	if w.linkSourcePage > 0 && w.linkTargetPage == r.readerView.Page {
 		return w.backButton()
 	}
 	if _, _, ok := r.pageView.Selection(); !ok || r.reflow.isShowing() || r.doc == nil {
@@ -151,7 +151,7 @@ func (w *textLayer) actionBar() fyne.CanvasObject {
 	if !r.doc.MayCopy() {
 		return widget.Flow(8, widget.NewText(i18n.T("reader.no_copy"), widget.StyleBody), closeButton)
 	}
-	take := widget.NewButton(i18n.T("reader.copy"), widget.Filled, w.copy)
+	take := widget.NewButton(i18n.T("reader.copy"), widget.Filled, w.copySelection)
 	if !r.isTinyWindow {
 		take.SetIcon(icons.Copy)
 	}
@@ -169,7 +169,7 @@ func (w *textLayer) linkBar() fyne.CanvasObject {
 	copying := widget.NewButton(i18n.T("reader.copy_link"), widget.Filled, func() {
 		input.CopyText(address)
 		w.tappedURL = ""
-		w.reader.Shell.Toast(i18n.T("reader.copied"))
+		w.reader.Shell.ShowToast(i18n.T("reader.copied"))
 		w.reader.Shell.Redraw()
 	}).WithIcon(icons.Copy)
 	return widget.Column(theme.Gap/2, widget.NewText(truncateURL(address), widget.StyleBody),
@@ -189,12 +189,12 @@ func truncateURL(address string) string {
 // followLink goes to the target page of a link. A back button stays visible until the user turns to another page.
 func (w *textLayer) followLink(page int) {
 	r := w.reader
-	from := r.data.Page
+	from := r.readerView.Page
 	if page == from {
 		return
 	}
 	if err := r.Reader.ShowPage(r.meetingID, page); err != nil {
-		r.Shell.ShowResult(err)
+		r.Shell.ShowCommandResult(err)
 		return
 	}
 	w.linkSourcePage, w.linkTargetPage = from, page
@@ -206,7 +206,7 @@ func (w *textLayer) backButton() fyne.CanvasObject {
 	r, from := w.reader, w.linkSourcePage
 	back := widget.NewButton(i18n.T("reader.back_from_link", from), widget.Outlined, func() {
 		w.linkSourcePage, w.linkTargetPage = 0, 0
-		r.Shell.ShowResult(r.Reader.ShowPage(r.meetingID, from))
+		r.Shell.ShowCommandResult(r.Reader.ShowPage(r.meetingID, from))
 	}).WithIcon(icons.Undo2)
 	return back
 }
@@ -244,10 +244,10 @@ func (bottomOverlayLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	bar.Move(fyne.NewPos((size.Width-w)/2, size.Height-h-gap))
 }
 
-// tapped handles a tap on a link and reports whether there was one.
-func (w *textLayer) tapped(x, y float32) bool {
+// handleTap handles a tap on a link and reports whether there was one.
+func (w *textLayer) handleTap(x, y float32) bool {
 	r := w.reader
-	if w.loadedPage.page != r.pageView.Page() || r.annotator.view.Drawing() {
+	if w.loadedPage.page != r.pageView.Page() || r.annotator.view.IsDrawingEnabled() {
 		return false
 	}
 	const around = 3 // tolerance in points

@@ -31,7 +31,7 @@ func waitForTextLayer(s *screentest.Harness, r *Page) {
 func selectWords(s *screentest.Harness, r *Page, from, to int) {
 	place := func(n int) fyne.Position {
 		p := r.textLayer.words[n].Rect
-		return r.pageView.ViewPoint(p.X+p.W/2, p.Y+p.H/2)
+		return r.pageView.ToViewPosition(p.X+p.W/2, p.Y+p.H/2)
 	}
 	a, b := place(from), place(to)
 	move := func(p fyne.Position) {
@@ -50,7 +50,7 @@ func selectWords(s *screentest.Harness, r *Page, from, to int) {
 
 func TestCopyFromThePage(t *testing.T) {
 	uitest.RequireDesktop(t)
-	s, r := newReflowHarness(t, sampleTextDocument(), screentest.VietnameseOptions(1), screentest.Tablet)
+	s, r := newReflowHarness(t, sampleTextDocument(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	waitForTextLayer(s, r)
 	selectWords(s, r, 9, 12)
 	if first, last, ok := r.pageView.Selection(); !ok || first != 9 || last != 12 {
@@ -81,11 +81,11 @@ func TestCopyFromThePage(t *testing.T) {
 func TestNothingIsCopiedFromALockedDocument(t *testing.T) {
 	paper := sampleTextDocument()
 	paper.CopyForbidden = true
-	s, r := newReflowHarness(t, paper, screentest.VietnameseOptions(1), screentest.Tablet)
+	s, r := newReflowHarness(t, paper, screentest.VietnameseOptions(1), screentest.TabletSize)
 	waitForTextLayer(s, r)
 	fyne.CurrentApp().Clipboard().SetContent("before")
 	selectWords(s, r, 9, 12)
-	r.textLayer.copy()
+	r.textLayer.copySelection()
 	s.Window.Canvas().(fyne.Shortcutable).TypedShortcut(&fyne.ShortcutCopy{})
 	if got := fyne.CurrentApp().Clipboard().Content(); got != "before" {
 		t.Errorf("copied %q", got)
@@ -99,13 +99,13 @@ func documentWithLinks() *fakeTextDocument {
 }
 
 func TestLinks(t *testing.T) {
-	s, r := newReflowHarness(t, documentWithLinks(), screentest.VietnameseOptions(1), screentest.Tablet)
+	s, r := newReflowHarness(t, documentWithLinks(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	waitForTextLayer(s, r)
-	if r.textLayer.tapped(130, 600) {
+	if r.textLayer.handleTap(130, 600) {
 		t.Error("a tap outside any link is handled as a link")
 	}
-	if !r.textLayer.tapped(130, 215) || !s.HasCommand("page 14") {
-		t.Errorf("commands: %v", s.Fake.Commands)
+	if !r.textLayer.handleTap(130, 215) || !s.HasRecordedCommand("page 14") {
+		t.Errorf("commands: %v", s.Fake.RecordedCommands)
 	}
 	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 14, 14
 	s.Update()
@@ -119,11 +119,11 @@ func TestLinks(t *testing.T) {
 	}
 	s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 6, 6
 	waitForTextLayer(s, r)
-	if !r.textLayer.tapped(130, 240) || r.textLayer.tappedURL == "" || r.textLayer.actionBar() == nil {
+	if !r.textLayer.handleTap(130, 240) || r.textLayer.tappedURL == "" || r.textLayer.actionBar() == nil {
 		t.Errorf("the address is not shown")
 	}
 	r.annotator.setEnabled(true)
-	if r.textLayer.tapped(130, 215) {
+	if r.textLayer.handleTap(130, 215) {
 		t.Error("a link is followed in annotation mode")
 	}
 }
@@ -149,12 +149,12 @@ func TestTextSelectionScreenshots(t *testing.T) {
 		size    fyne.Size
 		then    func(*screentest.Harness, *Page)
 	}{
-		{"choose-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.Phone, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
-		{"choose-locked-en-dark", locked, screentest.EnglishOptions(theme.Dark), screentest.Phone, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
-		{"choose-vi-phone-200", sampleTextDocument(), screentest.VietnameseOptions(2), screentest.Phone, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
-		{"link-vi", documentWithLinks(), screentest.VietnameseOptions(1), screentest.Tablet, func(_ *screentest.Harness, r *Page) { r.textLayer.tapped(130, 240) }},
-		{"link-followed-vi-phone", documentWithLinks(), screentest.VietnameseOptions(1), screentest.Phone, func(s *screentest.Harness, r *Page) {
-			r.textLayer.tapped(130, 215)
+		{"choose-vi-phone", sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
+		{"choose-locked-en-dark", locked, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
+		{"choose-vi-phone-200", sampleTextDocument(), screentest.VietnameseOptions(2), screentest.PhoneSize, func(s *screentest.Harness, r *Page) { selectWords(s, r, 9, 30) }},
+		{"link-vi", documentWithLinks(), screentest.VietnameseOptions(1), screentest.TabletSize, func(_ *screentest.Harness, r *Page) { r.textLayer.handleTap(130, 240) }},
+		{"link-followed-vi-phone", documentWithLinks(), screentest.VietnameseOptions(1), screentest.PhoneSize, func(s *screentest.Harness, r *Page) {
+			r.textLayer.handleTap(130, 215)
 			s.Fake.ReaderView.Page, s.Fake.ReaderView.Position.Place.Page = 14, 14
 			s.Update()
 			waitForTextLayer(s, r)

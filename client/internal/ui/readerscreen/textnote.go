@@ -42,12 +42,12 @@ func (p *annotator) saveNoteDraft(n noteDraft) {
 // restoreNoteDraft reopens a note draft left by the previous run, once its document is shown.
 func (p *annotator) restoreNoteDraft() {
 	r := p.reader
-	if r.doc == nil || r.hash == p.draftCheckedHash || p.data.Target.Layer == (meeting.LayerID{}) {
+	if r.doc == nil || r.documentHash == p.hashCheckedForNoteDraft || p.inkState.Target.Layer == (meeting.LayerID{}) {
 		return
 	}
-	p.draftCheckedHash = r.hash
+	p.hashCheckedForNoteDraft = r.documentHash
 	var n noteDraft
-	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey())), &n) != nil || n.To.Layer != p.data.Target.Layer || n.To.Version != p.data.Target.Version {
+	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey())), &n) != nil || n.To.Layer != p.inkState.Target.Layer || n.To.Version != p.inkState.Target.Version {
 		return
 	}
 	mainthread.Do(func() { // defer until the current draw has finished
@@ -85,7 +85,7 @@ func (p *annotator) editNote(n noteDraft) {
 		if r.doc != nil {
 			w, _ = r.doc.PageSize(n.To.Page)
 		}
-		s, ok := inkview.NewNote(p.data.Pen, n.To, n.X, n.Y, wrapText(text, noteRunesPerLine(p.data.Pen, float64(w)-n.X)))
+		s, ok := inkview.NewNote(p.inkState.Pen, n.To, n.X, n.Y, wrapText(text, noteRunesPerLine(p.inkState.Pen, float64(w)-n.X)))
 		if !ok {
 			field.SetError(i18n.T("ink.note_long"))
 			return
@@ -95,7 +95,7 @@ func (p *annotator) editNote(n noteDraft) {
 			return
 		}
 		drop()
-		p.handleResult(nil)
+		p.showCommandResult(nil)
 	}
 	field.OnSubmitted = func(string) { done() }
 	field.OnCancelled = func() {

@@ -18,7 +18,7 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 	before := f.InkView.PrivateCount()
 	s.TypeText("Hỏi lại ngu")
 	again := func() *screentest.Harness {
-		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Phone)
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
 		s.OpenReader("m")
 		s.RunQueuedWork()
 		return s
@@ -38,7 +38,7 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 	s.TypeText("ồn")
 	f.Err = device.NewError("unavailable")
 	top.Tapped(&fyne.PointEvent{})
-	if len(f.Texts) == 0 || s.Window.Canvas().Overlays().Top() == nil {
+	if len(f.TextsByName) == 0 || s.Window.Canvas().Overlays().Top() == nil {
 		t.Error("the note is lost after a refusal")
 	}
 	f.Err = nil
@@ -47,8 +47,8 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 	if f.InkView.PrivateCount() != before+1 || page[len(page)-1].Text != "Hỏi lại nguồn" {
 		t.Errorf("%d notes, the last is %q", f.InkView.PrivateCount()-before, page[len(page)-1].Text)
 	}
-	if len(f.Texts) != 0 || again().Shell.Window.Canvas().Overlays().Top() != nil {
-		t.Errorf("drafts remain after saving: %v", f.Texts)
+	if len(f.TextsByName) != 0 || again().Shell.Window.Canvas().Overlays().Top() != nil {
+		t.Errorf("drafts remain after saving: %v", f.TextsByName)
 	}
 }
 
@@ -56,15 +56,16 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 func openNoteDialog(t *testing.T) (s *screentest.Harness, f *screentest.Fake) {
 	t.Helper()
 	f = fakeWithAnnotations(t)
-	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	r := newPage(areaOf(s), "m")
+	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	r.annotator.setEnabled(true)
 	r.annotator.startNote(f.InkView.Target, 100, 300)
 	return s, f
 }
 
-// Any click removes the focus from other widgets, including the click that placed the note.
+// Fyne clears the focus after every click, including the click that placed the note. The dialog's field must still get
+// the focus.
 func TestNoteDialogKeepsFocus(t *testing.T) {
 	s, f := openNoteDialog(t)
 	before := f.InkView.PrivateCount()

@@ -15,22 +15,22 @@ import (
 
 // compareButton returns the button that compares versions of the document, or nil if there is only one version.
 func (r *Page) compareButton() fyne.CanvasObject {
-	if r.data.Position.IsZero() {
+	if r.readerView.Position.IsZero() {
 		return nil
 	}
-	if _, all := r.Reader.Versions(r.meetingID, r.data.Position.Item, r.data.Position.Place.Document); len(all) < 2 {
+	if _, all := r.Reader.Versions(r.meetingID, r.readerView.Position.Item, r.readerView.Position.Place.Document); len(all) < 2 {
 		return nil
 	}
 	return widget.NewButton(i18n.T("compare.open"), widget.Outlined, func() {
 		r.panel = noPanel
-		r.OpenCompare(r.meetingID, r.data.Position)
+		r.OpenVersionComparison(r.meetingID, r.readerView.Position)
 	}).WithIcon(icons.PanelLeft)
 }
 
 // showsSignatureLine reports whether the signers are shown below the page. They appear only on the first page, to save
 // space on the others.
 func (r *Page) showsSignatureLine() bool {
-	return r.doc != nil && r.data.Page == 1 && r.panel != signaturesPanel && !r.annotator.view.Drawing() && len(r.doc.Signatures()) > 0
+	return r.doc != nil && r.readerView.Page == 1 && r.panel != signaturesPanel && !r.annotator.view.IsDrawingEnabled() && len(r.doc.Signatures()) > 0
 }
 
 // signatureFooter returns the signature line for the footer, or nil if there is none or no space for it.
@@ -66,7 +66,7 @@ func (r *Page) toolsPanelContent() []fyne.CanvasObject {
 		out = append(out, widget.NewText(title, widget.StyleStrong))
 	}
 	if r.isTinyWindow {
-		out = append(out, widget.Flow(8, r.annotator.modeButton().WithLabelBeside()))
+		out = append(out, widget.Flow(8, r.annotator.buildAnnotateToggleButton().WithLabelBeside()))
 	}
 	if speak := r.floorControls.Button(); speak != nil && r.hasToolOverflow() {
 		out = append(out, speak)
@@ -74,7 +74,7 @@ func (r *Page) toolsPanelContent() []fyne.CanvasObject {
 	if line := r.signatureButton(); line != nil {
 		out = append(out, line)
 	}
-	out = append(out, r.tabs.list()...)
+	out = append(out, r.tabs.buildTabList()...)
 	out = append(out, r.reflow.toggleButton())
 	if b := r.compareButton(); b != nil {
 		out = append(out, b)
@@ -91,7 +91,7 @@ func (r *Page) toolsPanelContent() []fyne.CanvasObject {
 	}
 	out = append(out, r.bookmarkButton(), widget.NewButton(i18n.T("ink.my_notes"), widget.Outlined, func() { r.togglePanel(notesPanel) }).WithIcon(icons.List))
 	out = append(out, r.historyButtons()...)
-	out = append(out, r.layoutSelector(), r.rotateButton(), pane.Labelled("reader.paper", r.colourModeSelector()),
+	out = append(out, r.layoutSelector(), r.rotateButton(), pane.WithLabelAbove("reader.paper", r.colourModeSelector()),
 		widget.NewButton(i18n.T("help.inside"), widget.Outlined, r.OpenHelp).WithIcon(icons.Info))
 	if short {
 		out = append(out, widget.Inset(0, 8, widget.Divider()))
@@ -114,34 +114,34 @@ func (r *Page) fitButton() fyne.CanvasObject {
 // bookmarkButton returns the button that toggles the bookmark of the current page.
 func (r *Page) bookmarkButton() fyne.CanvasObject {
 	key := "reader.mark_page"
-	if r.data.Bookmarked {
+	if r.readerView.Bookmarked {
 		key = "reader.unmark_page"
 	}
-	b := widget.NewButton(i18n.T(key, r.data.Page), widget.Outlined, r.toggleBookmark).WithIcon(icons.Bookmark)
-	b.SetEnabled(!r.data.Position.IsZero())
+	b := widget.NewButton(i18n.T(key, r.readerView.Page), widget.Outlined, r.toggleBookmark).WithIcon(icons.Bookmark)
+	b.SetEnabled(!r.readerView.Position.IsZero())
 	return b
 }
 
 func (r *Page) toggleBookmark() {
-	r.Shell.ShowResult(r.Reader.ToggleBookmark(r.meetingID))
+	r.Shell.ShowCommandResult(r.Reader.ToggleBookmark(r.meetingID))
 	r.Shell.Redraw()
 }
 
 // historyButtons returns the back and forward buttons of the reading history.
 func (r *Page) historyButtons() []fyne.CanvasObject {
-	if !r.data.CanGoBack && !r.data.CanGoForward {
+	if !r.readerView.CanGoBack && !r.readerView.CanGoForward {
 		return nil
 	}
 	back := widget.NewButton(i18n.T("reader.go_back"), widget.Outlined, r.goBack).WithIcon(icons.Undo2)
-	back.SetEnabled(r.data.CanGoBack)
+	back.SetEnabled(r.readerView.CanGoBack)
 	on := widget.NewButton(i18n.T("reader.go_forward"), widget.Outlined, r.goForward).WithIcon(icons.Redo2)
-	on.SetEnabled(r.data.CanGoForward)
+	on.SetEnabled(r.readerView.CanGoForward)
 	return []fyne.CanvasObject{widget.Flow(8, back, on)}
 }
 
-func (r *Page) goBack() { r.Shell.ShowResult(r.Reader.GoBack(r.meetingID)) }
+func (r *Page) goBack() { r.Shell.ShowCommandResult(r.Reader.GoBack(r.meetingID)) }
 
-func (r *Page) goForward() { r.Shell.ShowResult(r.Reader.GoForward(r.meetingID)) }
+func (r *Page) goForward() { r.Shell.ShowCommandResult(r.Reader.GoForward(r.meetingID)) }
 
 // colourModeSelector builds the choice of page colour mode, which applies to all documents on this device.
 func (r *Page) colourModeSelector() fyne.CanvasObject {

@@ -9,40 +9,42 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// meetingTracker remembers the meeting state that the reader last saw, in order to detect changes.
-type meetingTracker struct {
-	initialized bool
-	wasOpen     bool // the meeting was in progress while the reader was open
-	item        meeting.ItemID
-	recallCount int
+// meetingChangeTracker remembers the meeting state that the reader last saw, in order to detect changes.
+type meetingChangeTracker struct {
+	initialized                bool
+	meetingWasOpen             bool // the meeting was in progress while the reader was open
+	item                       meeting.ItemID
+	returnToPresenterCallCount int
 	// lockedToPresenter is true if the chair had locked this reader to the presenter at the last update.
 	lockedToPresenter bool
 }
 
-// observe records the current state. It shows a toast when the user has just been recalled or locked to the presented
-// page.
-func (c *meetingTracker) observe(r *Page) {
-	v := r.data
+// observe records the current state. It shows a toast when the chair has just moved everybody back to the presented
+// page, or locked them to it.
+func (c *meetingChangeTracker) observe(r *Page) {
+	v := r.readerView
 	item := v.Presenting.Position.Item
-	if c.initialized && item == c.item && v.RecallCount > c.recallCount && item != "" && !v.Presenting.IsMe && !v.CanRecallFollowers {
-		r.Shell.Toast(i18n.T("presenter.recalled", v.Presenting.Position.Place.Page))
+	if c.initialized && item == c.item && v.RecallCount > c.returnToPresenterCallCount && item != "" && !v.Presenting.IsMe && !v.CanRecallFollowers {
+		r.Shell.ShowToast(i18n.T("presenter.recalled", v.Presenting.Position.Place.Page))
 	}
 	if v.MaxPage > 0 && !c.lockedToPresenter && !r.canShowLockBanner() {
-		r.Shell.Toast(i18n.T("presenter.together"))
+		r.Shell.ShowToast(i18n.T("presenter.together"))
 	}
 	c.lockedToPresenter = v.MaxPage > 0
-	c.initialized, c.item, c.recallCount = true, item, v.RecallCount
-	c.wasOpen = c.wasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
+	c.initialized, c.item, c.returnToPresenterCallCount = true, item, v.RecallCount
+	c.meetingWasOpen = c.meetingWasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
 }
 
 // canShowLockBanner reports whether the bars have space for the banner that says everybody is locked to the presenter.
 func (r *Page) canShowLockBanner() bool { return !(r.barsHidden || r.isShortWindow || r.isTinyWindow) }
 
-// ended reports whether the meeting ended while the reader was open.
-func (c *meetingTracker) ended(phase meeting.Phase) bool { return c.wasOpen && endedLabel(phase) != "" }
+// hasMeetingEnded reports whether the meeting ended while the reader was open.
+func (c *meetingChangeTracker) hasMeetingEnded(phase meeting.Phase) bool {
+	return c.meetingWasOpen && meetingEndedLabel(phase) != ""
+}
 
-// endedLabel returns the message for a closed or adjourned meeting, or "" for other phases.
-func endedLabel(p meeting.Phase) string {
+// meetingEndedLabel returns the message for a closed or adjourned meeting, or "" for other phases.
+func meetingEndedLabel(p meeting.Phase) string {
 	switch p {
 	case meeting.Closed:
 		return i18n.T("projector.closed")
@@ -55,10 +57,10 @@ func endedLabel(p meeting.Phase) string {
 // presenterRequestsButton returns a button that counts pending requests to present and opens the chair's console, or
 // nil if the user has none to answer.
 func (r *Page) presenterRequestsButton() fyne.CanvasObject {
-	if r.data.PresenterRequests == 0 || r.ShowChairConsole == nil {
+	if r.readerView.PresenterRequests == 0 || r.ShowChairConsole == nil {
 		return nil
 	}
-	b := widget.NewIconButton(icons.Hand, i18n.T("presenter.wishes", r.data.PresenterRequests), r.goToChairConsole).WithLabelBeside()
+	b := widget.NewIconButton(icons.Hand, i18n.T("presenter.wishes", r.readerView.PresenterRequests), r.goToChairConsole).WithLabelBeside()
 	b.SetSelected(true)
 	return b
 }

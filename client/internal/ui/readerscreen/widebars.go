@@ -22,7 +22,7 @@ func (r *Page) hasInlineTabs() bool {
 
 // topBarWithTabs builds the top bar with the document tabs in place of the title.
 func (r *Page) topBarWithTabs(strip fyne.CanvasObject) fyne.CanvasObject {
-	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("agenda.title"), r.leave).WithLabelBeside()
+	back := widget.NewIconButton(icons.ChevronLeft, i18n.T("agenda.title"), r.leaveReader).WithLabelBeside()
 	row := widget.Row(12, 1, append([]fyne.CanvasObject{back, strip}, r.statusChips()...)...)
 	return widget.Column(0, widget.Inset(8, 4, row), widget.Divider())
 }
@@ -31,18 +31,18 @@ func (r *Page) topBarWithTabs(strip fyne.CanvasObject) fyne.CanvasObject {
 func (r *Page) toolbarVariantsWithBack() []fyne.CanvasObject {
 	row := func(withLabels bool) fyne.CanvasObject {
 		label := i18n.T("reader.back_to_other")
-		if r.data.SameDocument {
-			label = i18n.T("reader.back_to_presenter", r.data.Presenting.Position.Place.Page)
+		if r.readerView.SameDocument {
+			label = i18n.T("reader.back_to_presenter", r.readerView.Presenting.Position.Place.Page)
 		}
 		back := widget.NewButton(label, widget.Filled, r.backToPresenter).WithIcon(icons.CornerUpLeft)
-		return withWideMargins(pane.RowForDominantHand(widget.Row(16, -1, back, r.buildPager(withLabels, true)), widget.Row(8, -1, append(r.wideTools(), r.moreTool())...)))
+		return withWideMargins(pane.ToolbarRowForDominantHand(widget.Row(16, -1, back, r.buildPageTurnButtons(withLabels, true)), widget.Row(8, -1, append(r.buildWideScreenTools(), r.buildMoreToolsButton())...)))
 	}
 	return []fyne.CanvasObject{row(true), row(false)}
 }
 
-// backFitsInToolbar reports whether the back-to-presenter button is needed and fits in the toolbar.
-func (r *Page) backFitsInToolbar() bool {
-	if !r.data.OffPresentedPage || r.barsHidden || r.isTinyWindow || r.isNarrowReader() {
+// backToPresenterFitsInToolbar reports whether the back-to-presenter button is needed and fits in the toolbar.
+func (r *Page) backToPresenterFitsInToolbar() bool {
+	if !r.readerView.OffPresentedPage || r.barsHidden || r.isTinyWindow || r.isNarrowReader() {
 		return false
 	}
 	rows := pane.MinSizes(r.toolbarVariantsWithBack())

@@ -36,7 +36,9 @@ func newPassageEditor(preview *reportPreview, p protocol.Passage) *passageEditor
 
 func (v *passageEditor) Title() string { return i18n.T("papers.passage") }
 
-func (v *passageEditor) Model() any { return []any{v.passage, v.busy, i18n.Current(), theme.Scale()} }
+func (v *passageEditor) Model() any {
+	return []any{v.passage, v.busy, i18n.CurrentLanguage(), theme.Scale()}
+}
 
 func (v *passageEditor) Draw() fyne.CanvasObject {
 	a, before := v.preview.Area, v.Field
@@ -48,7 +50,7 @@ func (v *passageEditor) Draw() fyne.CanvasObject {
 	if fixed {
 		objects = append(objects, widget.NewText(i18n.T("papers.table"), widget.StyleBody))
 	} else {
-		v.EnsureField(a.Shell, "paper/"+v.preview.list.meetingID+"/"+v.preview.kind+"/"+string(v.preview.item)+"/"+v.passage.ID, func() *input.TextField {
+		v.EnsureField(a.Shell, "paper/"+v.preview.reportsPage.meetingID+"/"+v.preview.kind+"/"+string(v.preview.item)+"/"+v.passage.ID, func() *input.TextField {
 			lines := passageFieldLines
 			if a.Shell.IsTinyWidth() {
 				lines = 4
@@ -67,15 +69,15 @@ func (v *passageEditor) Draw() fyne.CanvasObject {
 		if v.passage.SourceChanged {
 			caption = i18n.T("papers.source_news")
 		}
-		back := widget.NewButton(i18n.T("papers.undo"), widget.Outlined, func() { v.send(protocol.PassageChange{Undo: true}) }).WithIcon(icons.Undo2)
+		back := widget.NewButton(i18n.T("papers.undo"), widget.Outlined, func() { v.sendChange(protocol.PassageChange{Undo: true}) }).WithIcon(icons.Undo2)
 		objects = append(objects, widget.NewPanel(widget.Column(theme.Gap, widget.NewText(caption, widget.StyleStrong), widget.NewText(v.passage.GeneratedText, widget.StyleBody), widget.Flow(theme.Gap, back))))
 	}
 	var actions []fyne.CanvasObject
 	if v.passage.CanAppend {
-		actions = append(actions, widget.NewButton(i18n.T("papers.add"), widget.Outlined, v.addAfter).WithIcon(icons.Plus))
+		actions = append(actions, widget.NewButton(i18n.T("papers.add"), widget.Outlined, v.addPassageAfter).WithIcon(icons.Plus))
 	}
 	if v.passage.Text != "" {
-		actions = append(actions, widget.NewButton(i18n.T("papers.leave_out"), widget.Outlined, func() { v.send(protocol.PassageChange{}) }).WithIcon(icons.Trash2))
+		actions = append(actions, widget.NewButton(i18n.T("papers.leave_out"), widget.Outlined, func() { v.sendChange(protocol.PassageChange{}) }).WithIcon(icons.Trash2))
 	}
 	if len(actions) > 0 {
 		objects = append(objects, widget.Flow(theme.Gap, actions...))
@@ -89,8 +91,9 @@ func (v *passageEditor) Draw() fyne.CanvasObject {
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), a.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, pane.ReadingWidth, objects...), foot)
 }
 
-// addAfter opens an editor for text after this passage, continuing any text already added there.
-func (v *passageEditor) addAfter() {
+// addPassageAfter opens an editor for adding text after this passage. If text was already added there, the editor
+// continues it.
+func (v *passageEditor) addPassageAfter() {
 	next := protocol.Passage{ID: protocol.AppendedPassageID(v.passage.ID), Style: "text"}
 	if p, exists := v.findPassage(next.ID); exists {
 		next = p
@@ -111,19 +114,19 @@ func (v *passageEditor) findPassage(passageID string) (protocol.Passage, bool) {
 
 func (v *passageEditor) save() {
 	v.SubmitText(protocol.MaxPassage, func(text string) error {
-		v.send(protocol.PassageChange{Text: text})
+		v.sendChange(protocol.PassageChange{Text: text})
 		return nil
 	})
 }
 
-// send sends an edit of this passage. The draft stays on the device and on screen until the server accepts it.
-func (v *passageEditor) send(c protocol.PassageChange) {
+// sendChange sends an edit of this passage. The draft stays on the device and on screen until the server accepts it.
+func (v *passageEditor) sendChange(c protocol.PassageChange) {
 	if v.busy {
 		return
 	}
 	v.busy = true
 	c.ID, c.ETag = v.passage.ID, v.passage.ETag
-	v.preview.change(c, func(err error) {
+	v.preview.changePassage(c, func(err error) {
 		v.busy = false
 		switch device.ErrorCode(err) {
 		case "":
@@ -137,11 +140,11 @@ func (v *passageEditor) send(c protocol.PassageChange) {
 				if p, exists := v.findPassage(v.passage.ID); exists {
 					v.passage = p
 				}
-				v.preview.Shell.ShowResult(err)
+				v.preview.Shell.ShowCommandResult(err)
 			})
 			return
 		}
-		v.preview.Shell.ShowResult(err)
+		v.preview.Shell.ShowCommandResult(err)
 	})
 	v.preview.Shell.Update()
 }

@@ -55,9 +55,9 @@ func openPassageEditor(s *screentest.Harness) {
 
 func TestEditPassageInPlace(t *testing.T) {
 	f := fakeWithMinutesText()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	openPassageEditor(s)
-	f.Commands = nil
+	f.RecordedCommands = nil
 	settle := func() {
 		s.RunQueuedWork()
 	}
@@ -70,7 +70,7 @@ func TestEditPassageInPlace(t *testing.T) {
 	f.ReportText.Passages[5].Text, f.ReportText.Passages[5].ETag = "Địa điểm: Tầng 2.", "m-2"
 	s.Tap(i18n.T("common.save"))
 	settle()
-	if field().Text() != "Địa điểm: Hội trường." || !s.Shows("Địa điểm: Tầng 2.") {
+	if field().Text() != "Địa điểm: Hội trường." || !s.ShowsText("Địa điểm: Tầng 2.") {
 		t.Error("the user's text or the concurrent edit is missing")
 	}
 	f.Err = nil
@@ -100,14 +100,14 @@ func TestLongReadOnlyReportIsPaginated(t *testing.T) {
 		f.ReportText.Passages = append(f.ReportText.Passages, protocol.Passage{ID: "x", Style: "text", Text: "Một đoạn"})
 	}
 	f.ReportText.Passages = append(f.ReportText.Passages, protocol.Passage{ID: "end", Style: "text", Text: "Hết./."})
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	openReportPreview(s)
 	tapPassage(s, "BIÊN BẢN")
-	if s.Shows(i18n.T("papers.passage")) || s.Shows("Hết./.") {
+	if s.ShowsText(i18n.T("papers.passage")) || s.ShowsText("Hết./.") {
 		t.Error("the report is editable or not paginated")
 	}
 	s.Tap(i18n.T("list.next"))
-	if !s.Shows("Hết./.") {
+	if !s.ShowsText("Hết./.") {
 		t.Error("the last page does not show the end")
 	}
 }

@@ -24,22 +24,22 @@ import (
 type reportPreview struct {
 	shell.BaseView
 	*Area
-	list          *reportsPage
-	kind          string
-	item          meeting.ItemID
-	title         string
-	scroll        *widget.Scroll
-	text          protocol.ReportText
-	responseCount int // number of responses received; 0 while loading
-	err           error
-	firstShown    int // index of the first passage shown
+	reportsPage            *reportsPage
+	kind                   string
+	item                   meeting.ItemID
+	title                  string
+	scroll                 *widget.Scroll
+	text                   protocol.ReportText
+	responseCount          int // number of responses received; 0 while loading
+	err                    error
+	firstShownPassageIndex int // index of the first passage shown
 }
 
 // passagesPerPage is how many passages are shown at once. Longer documents are paginated.
 const passagesPerPage = 150
 
 func newReportPreview(list *reportsPage, kind string, item meeting.ItemID, title string) *reportPreview {
-	v := &reportPreview{Area: list.Area, list: list, kind: kind, item: item, title: title, scroll: pane.NewScroll()}
+	v := &reportPreview{Area: list.Area, reportsPage: list, kind: kind, item: item, title: title, scroll: pane.NewScroll()}
 	v.load()
 	return v
 }
@@ -49,16 +49,16 @@ func (v *reportPreview) load() { v.reload(func() {}) }
 // reload fetches the text again and calls done after success or failure.
 func (v *reportPreview) reload(done func()) {
 	v.err = nil
-	v.Reports.GeneratedText(v.list.meetingID, v.kind, v.item, func(t protocol.ReportText, err error) {
+	v.Reports.GeneratedText(v.reportsPage.meetingID, v.kind, v.item, func(t protocol.ReportText, err error) {
 		mainthread.Do(func() {
-			v.handleText(t, err)
+			v.handleTextResponse(t, err)
 			done()
 		})
 	})
 }
 
-// handleText shows the fetched text or the error.
-func (v *reportPreview) handleText(t protocol.ReportText, err error) {
+// handleTextResponse shows the fetched text or the error.
+func (v *reportPreview) handleTextResponse(t protocol.ReportText, err error) {
 	if v.err = err; err == nil {
 		v.text = t
 		v.responseCount++
@@ -67,7 +67,7 @@ func (v *reportPreview) handleText(t protocol.ReportText, err error) {
 }
 
 func (v *reportPreview) Model() any {
-	return []any{v.responseCount, device.ErrorCode(v.err), v.firstShown, v.list.templates, i18n.Current()}
+	return []any{v.responseCount, device.ErrorCode(v.err), v.firstShownPassageIndex, v.reportsPage.templates, i18n.CurrentLanguage()}
 }
 
 func (v *reportPreview) Title() string { return v.title }
@@ -86,14 +86,14 @@ func (v *reportPreview) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewText(i18n.T("papers.tap"), widget.StyleSecondary))
 	}
 	all := v.text.Passages
-	to := min(v.firstShown+passagesPerPage, len(all))
-	lines := make([]fyne.CanvasObject, 0, to-v.firstShown)
-	for _, p := range all[v.firstShown:to] {
-		lines = append(lines, v.passage(p))
+	to := min(v.firstShownPassageIndex+passagesPerPage, len(all))
+	lines := make([]fyne.CanvasObject, 0, to-v.firstShownPassageIndex)
+	for _, p := range all[v.firstShownPassageIndex:to] {
+		lines = append(lines, v.buildPassage(p))
 	}
 	objects = append(objects, widget.NewPanel(widget.Column(0, lines...)))
 	if len(all) > passagesPerPage {
-		objects = append(objects, v.pager(to))
+		objects = append(objects, v.buildPaginationButtons(to))
 	}
 	objects, actions := append(objects, v.orphanedPassages()...), v.exportButtons()
 	if v.Shell.IsTinyWidth() { // a footer would leave no space for the text
@@ -102,19 +102,19 @@ func (v *reportPreview) Draw() fyne.CanvasObject {
 	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, objects...), widget.Column(0, widget.Divider(), widget.Inset(16, 10, widget.Flow(theme.Gap, actions...))))
 }
 
-// pager returns the pagination controls of a long document.
-func (v *reportPreview) pager(endIndex int) fyne.CanvasObject {
+// buildPaginationButtons returns the pagination controls of a long document.
+func (v *reportPreview) buildPaginationButtons(endIndex int) fyne.CanvasObject {
 	turn := func(key string, icon icons.Name, from int) fyne.CanvasObject {
 		b := widget.NewButton(i18n.T(key), widget.Outlined, func() {
-			v.firstShown = from
+			v.firstShownPassageIndex = from
 			v.Shell.Redraw()
 			v.scroll.ScrollToTop()
 		}).WithIcon(icon)
 		b.SetEnabled(from >= 0 && from < len(v.text.Passages))
 		return b
 	}
-	return widget.Flow(theme.Gap, widget.NewText(i18n.T("list.part", v.firstShown+1, endIndex, len(v.text.Passages)), widget.StyleStrong),
-		turn("list.before", icons.ChevronLeft, v.firstShown-passagesPerPage), turn("list.next", icons.ChevronRight, v.firstShown+passagesPerPage))
+	return widget.Flow(theme.Gap, widget.NewText(i18n.T("list.part", v.firstShownPassageIndex+1, endIndex, len(v.text.Passages)), widget.StyleStrong),
+		turn("list.before", icons.ChevronLeft, v.firstShownPassageIndex-passagesPerPage), turn("list.next", icons.ChevronRight, v.firstShownPassageIndex+passagesPerPage))
 }
 
 // passageStyle returns the text style for a kind of passage.
@@ -135,10 +135,10 @@ func passageStyle(kind string) widget.Style {
 // blankPlaceholder marks a passage that is to be filled in by hand.
 const blankPlaceholder = "………………………………"
 
-func (v *reportPreview) passage(p protocol.Passage) fyne.CanvasObject {
+func (v *reportPreview) buildPassage(p protocol.Passage) fyne.CanvasObject {
 	text, style, note := cmp.Or(display.PassageText(p), blankPlaceholder), passageStyle(p.Style), ""
 	if !p.At.IsZero() {
-		note = i18n.T("papers.changed", cmp.Or(p.By, "?"), i18n.Clock(p.At.Local()), i18n.ShortDate(p.At.Local()))
+		note = i18n.T("papers.changed", cmp.Or(p.By, "?"), i18n.FormatTimeOfDay(p.At.Local()), i18n.FormatShortDate(p.At.Local()))
 		if p.Text == "" {
 			text, note, style = p.GeneratedText, i18n.T("papers.left_out")+" · "+note, style.Colored(theme.Secondary)
 		}
@@ -163,7 +163,7 @@ func (v *reportPreview) orphanedPassages() (out []fyne.CanvasObject) {
 		objects := []fyne.CanvasObject{widget.NewText(p.Text, widget.StyleBody)}
 		if v.text.MayEdit {
 			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("papers.forget"), widget.Outlined, func() {
-				v.change(protocol.PassageChange{ID: p.ID, Undo: true}, v.Shell.ShowResult)
+				v.changePassage(protocol.PassageChange{ID: p.ID, Undo: true}, v.Shell.ShowCommandResult)
 			}).WithIcon(icons.Trash2)))
 		}
 		out = append(out, widget.NewPanel(widget.Column(theme.Gap, objects...)))
@@ -171,12 +171,12 @@ func (v *reportPreview) orphanedPassages() (out []fyne.CanvasObject) {
 	return out
 }
 
-// change sends an edit. done receives the result on the main goroutine, after the text has been updated.
-func (v *reportPreview) change(c protocol.PassageChange, done func(error)) {
-	v.Reports.EditGeneratedText(v.list.meetingID, v.kind, v.item, c, func(t protocol.ReportText, err error) {
+// changePassage sends an edit. done receives the result on the main goroutine, after the text has been updated.
+func (v *reportPreview) changePassage(c protocol.PassageChange, done func(error)) {
+	v.Reports.EditGeneratedText(v.reportsPage.meetingID, v.kind, v.item, c, func(t protocol.ReportText, err error) {
 		mainthread.Do(func() {
 			if err == nil {
-				v.handleText(t, nil)
+				v.handleTextResponse(t, nil)
 			}
 			done(err)
 		})
@@ -186,10 +186,10 @@ func (v *reportPreview) change(c protocol.PassageChange, done func(error)) {
 // exportButtons returns the buttons that download the document, including all edits.
 func (v *reportPreview) exportButtons() []fyne.CanvasObject {
 	get := func(key, format string, kind widget.ButtonKind) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), kind, func() { v.list.export(v.kind, format, v.item) }).WithIcon(icons.Download)
+		return widget.NewButton(i18n.T(key), kind, func() { v.reportsPage.export(v.kind, format, v.item) }).WithIcon(icons.Download)
 	}
 	actions := []fyne.CanvasObject{get("papers.pdf", "pdf", widget.Filled), get("papers.word", "docx", widget.Outlined)}
-	if slices.ContainsFunc(v.list.templates, func(f protocol.ReportTemplate) bool { return f.Report == v.kind }) {
+	if slices.ContainsFunc(v.reportsPage.templates, func(f protocol.ReportTemplate) bool { return f.Report == v.kind }) {
 		actions = append(actions, get("papers.word_own", session.FormatCustomTemplate, widget.Outlined))
 	}
 	return actions

@@ -44,7 +44,7 @@ type reportsModel struct {
 
 func (v *reportsPage) Model() any {
 	v.view = v.Agenda.Meeting(v.meetingID)
-	return reportsModel{v.view.Title, v.view.Items, v.view.Status, v.templates, i18n.Current()}
+	return reportsModel{v.view.Title, v.view.Items, v.view.Status, v.templates, i18n.CurrentLanguage()}
 }
 
 func (v *reportsPage) Title() string { return i18n.T("papers.title") }
@@ -52,13 +52,13 @@ func (v *reportsPage) Title() string { return i18n.T("papers.title") }
 func (v *reportsPage) Draw() fyne.CanvasObject {
 	objects := append(v.Shell.StatusBanners(v.view.Status), widget.NewText(v.view.Title, widget.StyleHeading), widget.NewText(i18n.T("papers.help"), widget.StyleSecondary))
 	for _, report := range protocol.ReportKinds() {
-		objects = append(objects, v.row(i18n.T("papers.kind."+report), report, ""))
+		objects = append(objects, v.buildReportRow(i18n.T("papers.kind."+report), report, ""))
 		if report != protocol.ReportMinutes {
 			continue
 		}
 		for _, i := range v.view.Items { // a restricted item has separate minutes
 			if i.Restricted && i.Readable {
-				objects = append(objects, v.row(i18n.T("papers.apart", i.Number, i.Title), report, i.ID))
+				objects = append(objects, v.buildReportRow(i18n.T("papers.apart", i.Number, i.Title), report, i.ID))
 			}
 		}
 	}
@@ -88,7 +88,7 @@ func (v *reportsPage) customTemplate(kind string) (protocol.ReportTemplate, bool
 	return v.templates[at], true
 }
 
-func (v *reportsPage) row(title, kind string, item meeting.ItemID) fyne.CanvasObject {
+func (v *reportsPage) buildReportRow(title, kind string, item meeting.ItemID) fyne.CanvasObject {
 	get := func(key, format string) fyne.CanvasObject {
 		return widget.NewButton(i18n.T(key), widget.Outlined, func() { v.export(kind, format, item) }).WithIcon(icons.Download)
 	}

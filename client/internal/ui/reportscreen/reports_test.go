@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// areaOf returns the Area that the harness runs.
-func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaUnderTest returns the Area that the harness runs.
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 // fakeClosedMeeting returns a fake whose user is the secretary of a closed meeting.
 func fakeClosedMeeting() *screentest.Fake {
@@ -30,7 +30,7 @@ func fakeClosedMeeting() *screentest.Fake {
 func openReports(s *screentest.Harness) {
 	s.Options.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
 	s.Options.PickFiles = func(fyne.Window, func([]admin.File)) {}
-	areaOf(s).Open("m")
+	areaUnderTest(s).Open("m")
 	s.RunQueuedWork()
 }
 
@@ -43,7 +43,7 @@ func openTemplates(s *screentest.Harness) {
 // The secretary can download each document with two taps from the agenda.
 func TestExportGeneratedDocuments(t *testing.T) {
 	f := fakeClosedMeeting()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	var saved []string
 	s.Options.SaveFile = func(_ fyne.Window, name string, data []byte, done func(error)) {
 		saved = append(saved, name+" "+string(data))
@@ -52,28 +52,28 @@ func TestExportGeneratedDocuments(t *testing.T) {
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("papers.title"))
 	for _, paper := range protocol.ReportKinds() {
-		if !s.Shows(i18n.T("papers.kind." + paper)) {
+		if !s.ShowsText(i18n.T("papers.kind." + paper)) {
 			t.Errorf("no %s", paper)
 		}
 	}
-	f.Commands = nil
+	f.RecordedCommands = nil
 	s.Tap(i18n.T("papers.word"))
 	s.RunQueuedWork()
 	s.ExpectCommands("minutes of m as docx")
 	if len(saved) != 1 || saved[0] != "bien-ban.docx docx" {
 		t.Errorf("saved file: %q", saved)
 	}
-	if i := f.MeetingView.Items[1]; !s.Shows(i18n.T("papers.apart", i.Number, i.Title)) {
+	if i := f.MeetingView.Items[1]; !s.ShowsText(i18n.T("papers.apart", i.Number, i.Title)) {
 		t.Error("a restricted item has no minutes of its own")
 	}
-	f.Commands = nil
+	f.RecordedCommands = nil
 	s.Tap(i18n.T("papers.word_own"))
 	s.RunQueuedWork()
 	s.ExpectCommands("minutes of m as own")
 	s.Pop()
 	f.MeetingView.IsSecretary, f.MeetingView.IsChair = false, false
 	s.Update()
-	if s.Shows(i18n.T("papers.title")) {
+	if s.ShowsText(i18n.T("papers.title")) {
 		t.Error("a delegate is offered the generated documents")
 	}
 }
@@ -81,27 +81,27 @@ func TestExportGeneratedDocuments(t *testing.T) {
 // A secretary can upload, replace and delete a template.
 func TestManageCustomTemplates(t *testing.T) {
 	f := fakeClosedMeeting()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	openTemplates(s)
 	s.Options.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Mẫu.docx"}}) }
-	f.Commands = nil
+	f.RecordedCommands = nil
 	s.Tap(i18n.T("papers.own_replace"))
 	s.Tap(i18n.T("papers.own_choose"))
 	f.TemplateRows = nil
 	s.Tap(i18n.T("papers.own_drop"))
 	s.RunQueuedWork()
 	s.ExpectCommands("keep Mẫu.docx for minutes", "keep Mẫu.docx for notice", "drop the form of minutes")
-	if s.Shows(i18n.T("papers.own_drop")) {
+	if s.ShowsText(i18n.T("papers.own_drop")) {
 		t.Error("the deleted template is still listed")
 	}
 	s.Pop()
-	if s.Shows(i18n.T("papers.word_own")) {
+	if s.ShowsText(i18n.T("papers.word_own")) {
 		t.Error("a deleted template is offered for export")
 	}
 	f.MeetingsView.CanCreate = false
 	s.Update()
 	s.Redraw()
-	if s.Shows(i18n.T("papers.own")) {
+	if s.ShowsText(i18n.T("papers.own")) {
 		t.Error("a user who cannot create meetings is offered the templates")
 	}
 }

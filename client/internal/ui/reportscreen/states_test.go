@@ -19,10 +19,10 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 func screenCases() []screentest.Case {
 	return []screentest.Case{
 		{"papers-vi", fakeClosedMeeting, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openReports},
-		{"papers-en-phone", fakeClosedMeeting, screentest.EnglishOptions(theme.Dark), screentest.Phone, openReports},
+		{"papers-en-phone", fakeClosedMeeting, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, openReports},
 		{"papers-text", fakeWithMinutesText, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openReportPreview},
-		{"papers-text-en-phone-200", fakeWithMinutesText, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.Phone, openReportPreview},
-		{"papers-passage-phone", fakeWithMinutesText, screentest.VietnameseOptions(1), screentest.Phone, openPassageEditor},
+		{"papers-text-en-phone-200", fakeWithMinutesText, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.PhoneSize, openReportPreview},
+		{"papers-passage-phone", fakeWithMinutesText, screentest.VietnameseOptions(1), screentest.PhoneSize, openPassageEditor},
 		{"papers-forms", fakeClosedMeeting, screentest.VietnameseOptions(1), fyne.NewSize(800, 1280), openTemplates},
 	}
 }

@@ -27,48 +27,48 @@ type templatesPage struct {
 	scroll  *widget.Scroll
 }
 
-func (v *templatesPage) Model() any { return []any{v.reports.templates, i18n.Current()} }
+func (v *templatesPage) Model() any { return []any{v.reports.templates, i18n.CurrentLanguage()} }
 
 func (v *templatesPage) Title() string { return i18n.T("papers.own") }
 
 func (v *templatesPage) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("papers.own_help", templatePlaceholders), widget.StyleBody)}
 	for _, report := range protocol.ReportKinds() {
-		objects = append(objects, v.row(report))
+		objects = append(objects, v.buildTemplateRow(report))
 	}
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, pane.ListWidth, objects...), nil)
 }
 
-func (v *templatesPage) row(kind string) fyne.CanvasObject {
+func (v *templatesPage) buildTemplateRow(kind string) fyne.CanvasObject {
 	f, own := v.reports.customTemplate(kind)
 	caption, word, actions := i18n.T("papers.own_usual"), "papers.own_choose", []fyne.CanvasObject{}
 	if own {
-		caption, word = display.JoinWithDots(f.Name, f.By, i18n.ShortDate(f.At.Local())), "papers.own_replace"
-		actions = append(actions, widget.NewButton(i18n.T("papers.own_drop"), widget.Outlined, func() { v.Reports.DeleteTemplate(kind, v.handleResult) }).WithIcon(icons.Trash2))
+		caption, word = display.JoinWithDots(f.Name, f.By, i18n.FormatShortDate(f.At.Local())), "papers.own_replace"
+		actions = append(actions, widget.NewButton(i18n.T("papers.own_drop"), widget.Outlined, func() { v.Reports.DeleteTemplate(kind, v.showTemplateChangeResult) }).WithIcon(icons.Trash2))
 	}
-	choose := widget.NewButton(i18n.T(word), widget.Outlined, func() { v.choose(kind) }).WithIcon(icons.Upload)
+	choose := widget.NewButton(i18n.T(word), widget.Outlined, func() { v.chooseTemplateFile(kind) }).WithIcon(icons.Upload)
 	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("papers.kind."+kind), widget.StyleHeading), widget.NewText(caption, widget.StyleBody),
 		widget.Flow(theme.Gap, append([]fyne.CanvasObject{choose}, actions...)...)))
 }
 
-func (v *templatesPage) choose(kind string) {
+func (v *templatesPage) chooseTemplateFile(kind string) {
 	v.Shell.Options.PickFiles(v.Shell.Window, func(files []admin.File) {
 		if len(files) > 0 {
-			v.Reports.SaveTemplate(kind, files[0].Name, files[0].Open, v.handleResult)
+			v.Reports.SaveTemplate(kind, files[0].Name, files[0].Open, v.showTemplateChangeResult)
 		}
 	})
 }
 
-// handleResult shows the result of a template change. It is safe to call from any goroutine.
-func (v *templatesPage) handleResult(err error) {
+// showTemplateChangeResult shows the result of a template change. It is safe to call from any goroutine.
+func (v *templatesPage) showTemplateChangeResult(err error) {
 	mainthread.Do(func() {
 		switch device.ErrorCode(err) {
 		case "":
 			v.reports.loadTemplates()
 		case protocol.CodeInvalid:
-			v.Shell.Toast(i18n.T("papers.own_none"))
+			v.Shell.ShowToast(i18n.T("papers.own_none"))
 		default:
-			v.Shell.ShowResult(err)
+			v.Shell.ShowCommandResult(err)
 		}
 		v.Shell.Update()
 	})

@@ -17,9 +17,9 @@ type Area struct {
 	Services
 }
 
-// Open shows the service calls of a meeting.
+// Open shows the assistance requests of a meeting.
 func (a *Area) Open(meetingID string) {
-	a.Shell.Push(&serviceCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()})
+	a.Shell.Push(&serviceRequestPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()})
 }
 
 // Services holds the feature services that this package uses. No method blocks on the network or the disk.

@@ -17,8 +17,8 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// ServiceCallCard returns the card that opens the service call screen, or nil if the user can neither make nor serve
-// calls.
+// ServiceCallCard returns the card that opens the screen for assistance requests, or nil if the user can neither make
+// nor handle them.
 func (a *Area) ServiceCallCard(meetingID string) fyne.CanvasObject {
 	v := a.Requests.AssistanceRequests(meetingID)
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Bell}, Title: i18n.T("call.title"), Subtitle: i18n.T("call.lead"), ShowChevron: true, Compact: true}
@@ -31,14 +31,16 @@ func (a *Area) ServiceCallCard(meetingID string) fyne.CanvasObject {
 		return nil
 	case len(v.OwnRequests) > 0:
 		last := v.OwnRequests[len(v.OwnRequests)-1]
-		data.Subtitle = display.JoinWithDots(callKindLabel(last.Kind), callStateLabel(last))
+		data.Subtitle = display.JoinWithDots(serviceRequestKindLabel(last.Kind), serviceRequestStateLabel(last))
 	}
-	return widget.NewCard(data, func() { a.Shell.Push(&serviceCallPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}) })
+	return widget.NewCard(data, func() { a.Shell.Push(&serviceRequestPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()}) })
 }
 
-func callKindLabel(kind secretariat.ServiceKind) string { return i18n.T("call.kind." + string(kind)) }
+func serviceRequestKindLabel(kind secretariat.ServiceKind) string {
+	return i18n.T("call.kind." + string(kind))
+}
 
-func callStateLabel(c secretariat.ServiceRequest) string {
+func serviceRequestStateLabel(c secretariat.ServiceRequest) string {
 	if c.State == secretariat.Requested {
 		return i18n.T("call.state.called")
 	}
@@ -58,49 +60,49 @@ func (a *Area) AnnouncementBanner(meetingID string) fyne.CanvasObject {
 	})
 }
 
-// serviceCallPage is the service call screen, with one button per kind of request. Secretaries also see the pending
-// calls above the buttons.
-type serviceCallPage struct {
+// serviceRequestPage is the screen for assistance requests, with one button per kind of request. Secretaries also see
+// the pending requests above the buttons.
+type serviceRequestPage struct {
 	shell.BaseView
 	shell.DraftField // a question to the secretary
 	*Area
-	meetingID string
-	data      requests.View
-	scroll    *widget.Scroll
+	meetingID    string
+	requestsView requests.View
+	scroll       *widget.Scroll
 }
 
-func (v *serviceCallPage) Title() string { return i18n.T("call.title") }
+func (v *serviceRequestPage) Title() string { return i18n.T("call.title") }
 
-func (v *serviceCallPage) Model() any {
-	v.data = v.Requests.AssistanceRequests(v.meetingID)
-	return []any{v.data, i18n.Current()}
+func (v *serviceRequestPage) Model() any {
+	v.requestsView = v.Requests.AssistanceRequests(v.meetingID)
+	return []any{v.requestsView, i18n.CurrentLanguage()}
 }
 
-func (v *serviceCallPage) Draw() fyne.CanvasObject {
+func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	if v.data.CanAnnounce { // placed first because the list of calls may be long
+	if v.requestsView.CanAnnounce { // placed first because the list of calls may be long
 		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("notice.title"), widget.Outlined, func() {
-			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, item: v.data.Item, scroll: pane.NewScroll()})
+			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, item: v.requestsView.Item, scroll: pane.NewScroll()})
 		}).WithIcon(icons.Send), widget.NewButton(i18n.T("notice.alone"), widget.Outlined, func() {
 			v.Shell.Push(&recipientPicker{Area: v.Area, meetingID: v.meetingID, scroll: pane.NewScroll()})
 		}).WithIcon(icons.User)))
 	}
-	if v.data.CanHandle && len(v.data.OpenRequests) == 0 {
+	if v.requestsView.CanHandle && len(v.requestsView.OpenRequests) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("call.nobody"), widget.StyleLead))
 	}
-	for _, c := range v.data.OpenRequests {
-		objects = append(objects, v.pendingCallPanel(c))
+	for _, c := range v.requestsView.OpenRequests {
+		objects = append(objects, v.buildPendingRequestPanel(c))
 	}
-	if v.data.CanRequest {
-		objects = append(objects, v.ownCallsSection()...)
+	if v.requestsView.CanRequest {
+		objects = append(objects, v.buildOwnRequestsSection()...)
 	}
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
 }
 
-// pendingCallPanel shows a pending call with the buttons to handle it.
-func (v *serviceCallPage) pendingCallPanel(c requests.Request) fyne.CanvasObject {
+// buildPendingRequestPanel shows a pending assistance request with the buttons to handle it.
+func (v *serviceRequestPage) buildPendingRequestPanel(c requests.Request) fyne.CanvasObject {
 	mark := func(key string, kind widget.ButtonKind, to secretariat.ServiceState) fyne.CanvasObject {
-		return widget.NewButton(i18n.T(key), kind, func() { v.Shell.ShowResult(v.Requests.SetRequestState(v.meetingID, c.ID, to)) }).WithHeight(widget.HeightLarge)
+		return widget.NewButton(i18n.T(key), kind, func() { v.Shell.ShowCommandResult(v.Requests.SetRequestState(v.meetingID, c.ID, to)) }).WithHeight(widget.HeightLarge)
 	}
 	seat := ""
 	if c.Seat > 0 {
@@ -108,10 +110,10 @@ func (v *serviceCallPage) pendingCallPanel(c requests.Request) fyne.CanvasObject
 	}
 	seen := ""
 	if c.State == secretariat.Seen {
-		seen = callStateLabel(c.ServiceRequest)
+		seen = serviceRequestStateLabel(c.ServiceRequest)
 	}
-	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(callKindLabel(c.Kind), c.Requester.Name), widget.StyleHeading),
-		widget.NewText(display.JoinWithDots(i18n.Clock(c.Since.Local()), seat, c.Requester.Position, seen), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(serviceRequestKindLabel(c.Kind), c.Requester.Name), widget.StyleHeading),
+		widget.NewText(display.JoinWithDots(i18n.FormatTimeOfDay(c.Since.Local()), seat, c.Requester.Position, seen), widget.StyleSecondary)}
 	if c.Text != "" {
 		objects = append(objects, widget.NewText(c.Text, widget.StyleBody))
 	}
@@ -127,21 +129,23 @@ func (v *serviceCallPage) pendingCallPanel(c requests.Request) fyne.CanvasObject
 	return widget.NewPanel(widget.Column(8, append(objects, widget.Flow(theme.Gap, buttons...))...))
 }
 
-// ownCallsSection returns the status of the user's own calls and the controls to make a new one.
-func (v *serviceCallPage) ownCallsSection() []fyne.CanvasObject {
+// buildOwnRequestsSection returns the status of the user's own assistance requests and the controls to make a new one.
+func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("call.need"), widget.StyleHeading)}
-	for _, c := range v.data.OwnRequests {
-		caption := widget.NewText(display.JoinWithDots(callKindLabel(c.Kind), callStateLabel(c)), widget.StyleBody)
+	for _, c := range v.requestsView.OwnRequests {
+		caption := widget.NewText(display.JoinWithDots(serviceRequestKindLabel(c.Kind), serviceRequestStateLabel(c)), widget.StyleBody)
 		if !c.IsPending() {
 			objects = append(objects, caption)
 			continue
 		}
-		objects = append(objects, widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("call.withdraw"), widget.Outlined, func() { v.Shell.ShowResult(v.Requests.SetRequestState(v.meetingID, c.ID, secretariat.Withdrawn)) })))
+		objects = append(objects, widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("call.withdraw"), widget.Outlined, func() {
+			v.Shell.ShowCommandResult(v.Requests.SetRequestState(v.meetingID, c.ID, secretariat.Withdrawn))
+		})))
 	}
 	var buttons []fyne.CanvasObject
 	for _, kind := range secretariat.ServiceKinds {
 		if kind != secretariat.Question {
-			buttons = append(buttons, widget.NewButton(callKindLabel(kind), widget.Outlined, func() { v.Shell.ShowResult(v.Requests.RequestAssistance(v.meetingID, kind, "")) }).WithHeight(widget.HeightLarge))
+			buttons = append(buttons, widget.NewButton(serviceRequestKindLabel(kind), widget.Outlined, func() { v.Shell.ShowCommandResult(v.Requests.RequestAssistance(v.meetingID, kind, "")) }).WithHeight(widget.HeightLarge))
 		}
 	}
 	v.EnsureField(v.Shell, "call/"+v.meetingID, func() *input.TextField {
@@ -152,7 +156,7 @@ func (v *serviceCallPage) ownCallsSection() []fyne.CanvasObject {
 	return append(objects, widget.Flow(theme.Gap, buttons...), v.Field, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.send"), widget.Outlined, v.sendQuestion).WithIcon(icons.Send)))
 }
 
-func (v *serviceCallPage) sendQuestion() {
+func (v *serviceRequestPage) sendQuestion() {
 	if v.Field.Text() == "" {
 		return // an empty question is an accidental tap
 	}
@@ -174,14 +178,14 @@ type announcementForm struct {
 	item             meeting.ItemID // the running item, or "" if there is none
 	aboutCurrentItem bool
 	recipient        device.PersonRow // the only recipient; an empty ID means everybody
-	// replyTo is the service call that the announcement answers, or "".
+	// replyTo is the assistance request that the announcement answers, or "".
 	replyTo secretariat.ServiceRequestID
 	scroll  *widget.Scroll
 }
 
 func (v *announcementForm) Title() string { return i18n.T("notice.title") }
 
-func (v *announcementForm) Model() any { return i18n.Current() }
+func (v *announcementForm) Model() any { return i18n.CurrentLanguage() }
 
 func (v *announcementForm) Draw() fyne.CanvasObject {
 	v.EnsureField(v.Shell, "notice/"+v.meetingID+"/"+string(v.recipient.ID), func() *input.TextField { return input.NewTextArea(i18n.T("notice.text"), "", 3) })
@@ -211,28 +215,28 @@ func (v *announcementForm) send() {
 	}
 	v.Draft.Discard()
 	v.Shell.Pop()
-	v.Shell.Toast(i18n.T(v.Agenda.Meeting(v.meetingID).Status.ConfirmationKey("notice.sent")))
+	v.Shell.ShowToast(i18n.T(v.Agenda.Meeting(v.meetingID).Status.ConfirmationKey("notice.sent")))
 }
 
 // recipientPicker is the screen for choosing the recipient of a private announcement.
 type recipientPicker struct {
 	shell.BaseView
 	*Area
-	meetingID string
-	data      []device.PersonRow
-	scroll    *widget.Scroll
+	meetingID  string
+	recipients []device.PersonRow
+	scroll     *widget.Scroll
 }
 
 func (v *recipientPicker) Title() string { return i18n.T("notice.alone") }
 
 func (v *recipientPicker) Model() any {
-	v.data = v.Requests.AnnouncementRecipients(v.meetingID)
-	return []any{v.data, i18n.Current()}
+	v.recipients = v.Requests.AnnouncementRecipients(v.meetingID)
+	return []any{v.recipients, i18n.CurrentLanguage()}
 }
 
 func (v *recipientPicker) Draw() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
-	for _, p := range v.data {
+	for _, p := range v.recipients {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Compact: true}, func() {
 			v.Shell.Pop()
 			v.Shell.Push(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: p, scroll: pane.NewScroll()})

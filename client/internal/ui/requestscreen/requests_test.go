@@ -14,22 +14,22 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// areaOf returns the Area that the harness runs.
-func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaUnderTest returns the Area that the harness runs.
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
-func TestServiceCallsTakeOneTap(t *testing.T) {
-	s := screentest.New(t, screentest.FakeWithServiceCalls(false), screentest.VietnameseOptions(1), screentest.Tablet)
+func TestServiceRequestTakesOneTap(t *testing.T) {
+	s := screentest.New(t, screentest.FakeWithServiceCalls(false), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("call.title"))
-	s.Fake.Commands = nil
+	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("call.kind.pen"))
 	s.Tap(i18n.T("call.withdraw"))
 	s.ExpectCommands("call pen ", "mark c0 withdrawn")
 
-	s = screentest.New(t, screentest.FakeWithServiceCalls(true), screentest.VietnameseOptions(1), screentest.Tablet)
+	s = screentest.New(t, screentest.FakeWithServiceCalls(true), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("call.title"))
-	s.Fake.Commands = nil
+	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("call.seen"))
 	s.Tap(i18n.T("call.answer"))
 	s.Top().(*announcementForm).Field.SetText("Trang 14")
@@ -37,18 +37,19 @@ func TestServiceCallsTakeOneTap(t *testing.T) {
 	s.ExpectCommands("mark c1 seen", `tell "" "binh" Trang 14`, "mark c2 done")
 }
 
-// A private announcement needs no prior question. A person who has left the meeting cannot be answered.
+// A secretary can send a private announcement to a person who has not asked anything. No reply can be sent to a person
+// who has left the meeting.
 func TestPrivateAnnouncement(t *testing.T) {
 	f := screentest.FakeWithServiceCalls(true)
 	f.RequestsView.OpenRequests = f.RequestsView.OpenRequests[1:]
 	f.RequestsView.OpenRequests[0].RequesterRemoved = true
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("call.title"))
-	if s.Shows(i18n.T("call.answer")) {
+	if s.ShowsText(i18n.T("call.answer")) {
 		t.Error("a removed participant can be answered")
 	}
-	s.Fake.Commands = nil
+	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("notice.alone"))
 	s.Tap("Trần Thị An")
 	s.Top().(*announcementForm).Field.SetText("Có điện thoại gấp")
@@ -59,12 +60,12 @@ func TestPrivateAnnouncement(t *testing.T) {
 func TestAnnouncementStaysUntilDismissed(t *testing.T) {
 	f := screentest.FakeWithServiceCalls(false)
 	f.AnnouncementRows = []requests.Announcement{{ID: "w", From: "Vũ Thu Hà", Text: "Nghỉ giải lao 15 phút"}}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
-	s.Fake.Commands = nil
+	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("notice.read"))
 	s.ExpectCommands("away w")
-	if s.Shows(i18n.T("notice.read")) {
+	if s.ShowsText(i18n.T("notice.read")) {
 		t.Error("the dismissed announcement is still shown")
 	}
 }
@@ -77,12 +78,12 @@ func TestServiceCallScreenshots(t *testing.T) {
 		size  fyne.Size
 		look  shell.Options
 	}{
-		"calls": {false, screentest.Tablet, screentest.VietnameseOptions(1)}, "calls-phone": {false, screentest.Phone, screentest.VietnameseOptions(1)}, "calls-200": {false, screentest.Phone, screentest.VietnameseOptions(2)},
-		"calls-served": {true, screentest.Tablet, screentest.VietnameseOptions(1)}, "calls-served-dark": {true, fyne.NewSize(800, 1280), english},
+		"calls": {false, screentest.TabletSize, screentest.VietnameseOptions(1)}, "calls-phone": {false, screentest.PhoneSize, screentest.VietnameseOptions(1)}, "calls-200": {false, screentest.PhoneSize, screentest.VietnameseOptions(2)},
+		"calls-served": {true, screentest.TabletSize, screentest.VietnameseOptions(1)}, "calls-served-dark": {true, fyne.NewSize(800, 1280), english},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := screentest.New(t, screentest.FakeWithServiceCalls(c.serve), c.look, c.size)
-			s.Push(&serviceCallPage{Area: areaOf(s), meetingID: "m", scroll: pane.NewScroll()})
+			s.Push(&serviceRequestPage{Area: areaUnderTest(s), meetingID: "m", scroll: pane.NewScroll()})
 			s.AssertScreenshot(name)
 		})
 	}

@@ -19,7 +19,7 @@ type Case = struct {
 	Setup   func(*Harness) // navigates to the state; may be nil
 }
 
-func start(t *testing.T, c Case) *Harness {
+func startCase(t *testing.T, c Case) *Harness {
 	s := New(t, c.Fake(), c.Options, c.Size)
 	if c.Setup != nil {
 		c.Setup(s)
@@ -31,7 +31,7 @@ func start(t *testing.T, c Case) *Harness {
 func AssertScreenshots(t *testing.T, cases []Case) {
 	uitest.SkipUnderRace(t)
 	for _, c := range cases {
-		t.Run(c.Name, func(t *testing.T) { start(t, c).AssertScreenshot(c.Name) })
+		t.Run(c.Name, func(t *testing.T) { startCase(t, c).AssertScreenshot(c.Name) })
 	}
 }
 
@@ -46,7 +46,7 @@ func AssertNotClipped(t *testing.T, cases []Case) {
 		for _, d := range uitest.Devices {
 			t.Run(c.Name+" "+d.String(), func(t *testing.T) {
 				c.Options.Preferences.Language, c.Options.Preferences.Scale, c.Size = d.Language, d.Scale, d.Sizes[0]
-				s := start(t, c)
+				s := startCase(t, c)
 				d.CheckLayout(t, s.Window.Canvas(), s.Update)
 			})
 		}
@@ -57,7 +57,7 @@ func AssertNotClipped(t *testing.T, cases []Case) {
 func AssertFitsSmallPhone(t *testing.T, name string, fake func() *Fake, setup func(*Harness)) {
 	for _, scale := range []float32{1, 2} {
 		t.Run(name, func(t *testing.T) {
-			s := start(t, Case{name, fake, VietnameseOptions(scale), Phone, setup})
+			s := startCase(t, Case{name, fake, VietnameseOptions(scale), PhoneSize, setup})
 			for _, problem := range uitest.HorizontalOverflows(s.Window.Canvas()) {
 				t.Errorf("at %.0f %%: %s", 100*scale, problem)
 			}

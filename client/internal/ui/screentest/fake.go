@@ -30,13 +30,13 @@ import (
 // receives.
 type Fake struct {
 	// Documents, if set, replaces Doc as the source of documents.
-	Documents       func(hash string) display.Document
-	SearchedMeeting string // the meeting whose search results were read last
-	PINResets       []protocol.PINReset
+	DocumentByHash    func(hash string) display.Document
+	SearchedMeetingID string // the meeting whose search results were read last
+	PINResets         []protocol.PINReset
 	uitest.FakeDraftStore
 	UnsentCounts       votes.UnsentCounts
 	Rotation           int
-	ExportProgress     func(annotations.DownloadProgress)
+	OnExportProgress   func(annotations.DownloadProgress)
 	ExportFolder       annotations.Folder
 	PINChanges         []string // requested PIN changes: person, old PIN, new PIN
 	OnPINResult        func(error)
@@ -60,9 +60,9 @@ type Fake struct {
 	InkView            annotations.InkView
 	NoteRows           []annotations.NoteRow
 	VersionRows        []reader.VersionRow
-	MappedPages        []int // result of PageMapping
-	Commands           []string
-	ToReadView         agenda.ReadingListView
+	PageMappingResult  []int // result of PageMapping
+	RecordedCommands   []string
+	ReadingListView    agenda.ReadingListView
 	Submissions        []admin.SubmissionDueRow
 	TakeoverRows       []admin.TakeoverCandidate
 	TemplateRows       []protocol.ReportTemplate
@@ -82,7 +82,7 @@ type Fake struct {
 func (f *Fake) ChairAbsence() chair.Absence { return f.ChairAbsenceResult }
 
 func (f *Fake) ContinueWithoutChair(a chair.Absence) error {
-	f.Commands = append(f.Commands, "go on "+a.Meeting)
+	f.RecordedCommands = append(f.RecordedCommands, "go on "+a.Meeting)
 	f.ChairAbsenceResult = chair.Absence{}
 	return f.Err
 }
@@ -95,7 +95,7 @@ func (f *Fake) AcceptGuestCall(call rollcall.GuestCall) error {
 }
 
 func (f *Fake) record(format string, args ...any) {
-	f.Commands = append(f.Commands, fmt.Sprintf(format, args...))
+	f.RecordedCommands = append(f.RecordedCommands, fmt.Sprintf(format, args...))
 }
 
 func (f *Fake) recordCommand(format string, args ...any) error {
@@ -144,7 +144,7 @@ func (f *Fake) LeaveMeeting(id string) { f.record("leave %s", id) }
 
 func (f *Fake) Meeting(string) agenda.MeetingView { return f.MeetingView }
 
-func (f *Fake) ReadingList() agenda.ReadingListView { return f.ToReadView }
+func (f *Fake) ReadingList() agenda.ReadingListView { return f.ReadingListView }
 
 func (f *Fake) SubmissionsDue() []admin.SubmissionDueRow {
 	return slices.Clone(f.Submissions)
@@ -287,7 +287,7 @@ func (f *Fake) ToggleBookmark(string) error { return f.recordCommand("bookmark")
 func (f *Fake) Bookmarks(string) []reader.Bookmark { return f.BookmarkRows }
 
 func (f *Fake) SearchResults(id string) reader.SearchView {
-	f.SearchedMeeting = id
+	f.SearchedMeetingID = id
 	return f.SearchView
 }
 
@@ -311,8 +311,8 @@ func (f *Fake) OpenDocument(_ string, item meeting.ItemID, doc meeting.DocumentI
 }
 
 func (f *Fake) Document(_ string, _ meeting.ItemID, hash string) (display.Document, error) {
-	if f.Documents != nil {
-		return f.Documents(hash), nil
+	if f.DocumentByHash != nil {
+		return f.DocumentByHash(hash), nil
 	}
 	if f.Doc == nil {
 		return nil, f.DocErr
@@ -334,7 +334,7 @@ func (f *Fake) Versions(string, meeting.ItemID, meeting.DocumentID) (string, []r
 }
 
 func (f *Fake) PageMapping(string, meeting.ItemID, meeting.DocumentID, int, int) ([]int, bool) {
-	return f.MappedPages, f.MappedPages != nil
+	return f.PageMappingResult, f.PageMappingResult != nil
 }
 
 func (f *Fake) ProjectorInk() annotations.InkView { return f.InkView }
@@ -371,8 +371,8 @@ func (f *Fake) Download(_ string, variant session.DownloadVariant, out io.WriteC
 }
 
 func (f *Fake) DownloadAll(_ string, folder annotations.Folder, onProgress func(annotations.DownloadProgress)) {
-	f.Commands = append(f.Commands, "take all home")
-	f.ExportProgress, f.ExportFolder = onProgress, folder
+	f.RecordedCommands = append(f.RecordedCommands, "take all home")
+	f.OnExportProgress, f.ExportFolder = onProgress, folder
 }
 
 func (f *Fake) DownloadURL(string, session.DownloadVariant) string { return "" }
@@ -408,7 +408,7 @@ func (f *Fake) EraseStrokes(_ string, target annotations.InkTarget, results []an
 // UseSeparateDocuments makes the fake return a separate document of 12 pages for each hash.
 func (f *Fake) UseSeparateDocuments() {
 	all := map[string]*FakeDocument{}
-	f.Documents = func(hash string) display.Document {
+	f.DocumentByHash = func(hash string) display.Document {
 		if all[hash] == nil {
 			all[hash] = &FakeDocument{ContentHash: hash, PageCount: 12}
 		}

@@ -19,7 +19,8 @@ func (f *Fake) Subtasks(id task.ID) []tasks.Row {
 	return slices.DeleteFunc(slices.Concat(f.TaskBoard.AssignedToUser, f.TaskBoard.AssignedByUser), func(r tasks.Row) bool { return r.Parent != id })
 }
 
-// SubtaskAssignOptions excludes the assigner and the user.
+// SubtaskAssignOptions returns the possible assignees of a subtask: everybody except the parent task's assigner and the
+// user.
 func (f *Fake) SubtaskAssignOptions(task.ID) tasks.AssignOptions {
 	no := func(p device.PersonRow) bool { return p.ID == "khoi" || p.ID == SampleUser.ID || p.IsProjector }
 	return tasks.AssignOptions{CanAssign: true, CanAssignInOwnName: true, People: slices.DeleteFunc(SamplePeople(), no), RecentAssignees: SamplePeople()[2:3]}
@@ -59,8 +60,8 @@ func (f *Fake) TaskStatistics(_ session.TaskFilter, done func([]task.Stats, erro
 
 func (f *Fake) TaskCalendar(renew bool, done func(address string, err error)) {
 	if renew && f.Err == nil {
-		f.renewCount++
-		f.CalendarURL = fmt.Sprintf("https://192.168.1.10:8443/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.renewCount)
+		f.calendarRenewCount++
+		f.CalendarURL = fmt.Sprintf("https://192.168.1.10:8443/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.calendarRenewCount)
 	}
 	done(f.CalendarURL, f.Err)
 }
@@ -82,11 +83,11 @@ type FakeTasks struct {
 	Attachments     tasks.Attachments
 	Alerts          tasks.Alerts
 	Query           tasks.Query
-	QueuedSend      func([]task.File) error // the step that waits for its uploads
+	PendingSendFunc func([]task.File) error // the step that waits for its uploads
 	Origin          tasks.Origin
-	// CalendarURL is the feed URL; renewCount counts how often it was replaced.
-	CalendarURL string
-	renewCount  int
+	// CalendarURL is the feed URL; calendarRenewCount counts how often it was replaced.
+	CalendarURL        string
+	calendarRenewCount int
 }
 
 func (f *Fake) Board() tasks.Board { return f.TaskBoard }
@@ -181,11 +182,11 @@ func (f *Fake) StepAttachments(string) tasks.Attachments {
 	return tasks.Attachments{Files: slices.Clone(f.Attachments.Files), SendPending: f.Attachments.SendPending}
 }
 
-func (f *Fake) CancelSendStep(string) { f.Attachments.SendPending, f.QueuedSend = false, nil }
+func (f *Fake) CancelSendStep(string) { f.Attachments.SendPending, f.PendingSendFunc = false, nil }
 
 func (f *Fake) SendStep(_ string, send func([]task.File) error) (bool, error) {
 	if slices.ContainsFunc(f.Attachments.Files, func(u admin.Upload) bool { return u.Stage != admin.UploadDone }) {
-		f.Attachments.SendPending, f.QueuedSend = true, send
+		f.Attachments.SendPending, f.PendingSendFunc = true, send
 		return true, nil
 	}
 	return false, send(make([]task.File, len(f.Attachments.Files)))

@@ -24,9 +24,9 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// Build assembles the application in a window and fills in the Shell, Areas and Open functions of h. apptest.Main
+// BuildApp assembles the application in a window and fills in the Shell, Areas and Open functions of h. apptest.Main
 // sets it.
-var Build func(h *Harness, w fyne.Window, o shell.Options)
+var BuildApp func(h *Harness, w fyne.Window, o shell.Options)
 
 // Harness is the application in a test window. The test goroutine acts as the main goroutine.
 type Harness struct {
@@ -35,7 +35,7 @@ type Harness struct {
 	Fake *Fake
 	// Areas holds a pointer to the App and to each of its areas; see AreaOf.
 	Areas []any
-	// Shortcuts to the screens from which many tests start.
+	// OpenAgenda and OpenReader open the screens from which many tests start.
 	OpenAgenda, OpenReader func(meetingID string)
 	OpenSettings           func()
 
@@ -47,7 +47,7 @@ func New(t *testing.T, f *Fake, o shell.Options, size fyne.Size) *Harness {
 	t.Helper()
 	uitest.App(theme.Options{Mode: o.Preferences.Mode}) // the Shell applies the other theme options
 	queue := make(chan func(), 4096)
-	restore := mainthread.Replace(func(f func()) { queue <- f })
+	restore := mainthread.ReplaceRunner(func(f func()) { queue <- f })
 	w := test.NewTempWindow(t, nil)
 	w.SetPadded(false)
 	w.Resize(size)
@@ -63,11 +63,11 @@ func New(t *testing.T, f *Fake, o shell.Options, size fyne.Size) *Harness {
 
 // Attach starts the application in an existing window, for benchmarks. The caller must close it.
 func Attach(f *Fake, w fyne.Window, o shell.Options) *Harness {
-	if Build == nil {
+	if BuildApp == nil {
 		panic("screentest: the package's TestMain must call apptest.Main")
 	}
 	s := &Harness{Fake: f}
-	Build(s, w, o)
+	BuildApp(s, w, o)
 	return s
 }
 
@@ -87,8 +87,8 @@ func (s *Harness) AssertScreenshot(name string) {
 	uitest.AssertSnapshot(s.T, name, s.Window.Canvas(), s.RunPending)
 }
 
-// TopType returns the type of the top view, such as "*agendascreen.itemPage", for tests outside its package.
-func (s *Harness) TopType() string { return fmt.Sprintf("%T", s.Top()) }
+// TopViewTypeName returns the type of the top view, such as "*agendascreen.itemPage", for tests outside its package.
+func (s *Harness) TopViewTypeName() string { return fmt.Sprintf("%T", s.Top()) }
 
 // DrawnObject returns the object that the top view drew last.
 func (s *Harness) DrawnObject() fyne.CanvasObject {
@@ -166,7 +166,9 @@ func (s *Harness) RunPending(wait time.Duration) bool {
 	}
 }
 
-func (s *Harness) HasCommand(command string) bool { return slices.Contains(s.Fake.Commands, command) }
+func (s *Harness) HasRecordedCommand(command string) bool {
+	return slices.Contains(s.Fake.RecordedCommands, command)
+}
 
 // Tap taps the button or card with the given label.
 func (s *Harness) Tap(label string) {
@@ -192,8 +194,8 @@ func (s *Harness) Tap(label string) {
 	s.T.Fatalf("no button or card is labelled %q", label)
 }
 
-// Shows reports whether the text is on the screen.
-func (s *Harness) Shows(text string) bool {
+// ShowsText reports whether the text is on the screen.
+func (s *Harness) ShowsText(text string) bool {
 	for _, o := range test.LaidOutObjects(s.Window.Canvas().Content()) {
 		switch w := o.(type) {
 		case *widget.Text:
@@ -215,10 +217,10 @@ func (s *Harness) PressKey(name fyne.KeyName) {
 
 func (s *Harness) ExpectCommands(want ...string) {
 	s.T.Helper()
-	if !slices.Equal(s.Fake.Commands, want) {
-		s.T.Errorf("commands = %q, want %q", s.Fake.Commands, want)
+	if !slices.Equal(s.Fake.RecordedCommands, want) {
+		s.T.Errorf("commands = %q, want %q", s.Fake.RecordedCommands, want)
 	}
-	s.Fake.Commands = nil
+	s.Fake.RecordedCommands = nil
 }
 
 // RunQueuedWork runs all queued main-goroutine work, so that server responses are shown.
@@ -227,8 +229,8 @@ func (s *Harness) RunQueuedWork() {
 	}
 }
 
-// DialogShows reports whether the open dialog contains the text.
-func (s *Harness) DialogShows(text string) bool {
+// DialogShowsText reports whether the open dialog contains the text.
+func (s *Harness) DialogShowsText(text string) bool {
 	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
 		if w, ok := o.(*widget.Text); ok && strings.Contains(w.Text(), text) {
 			return true

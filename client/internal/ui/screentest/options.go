@@ -21,8 +21,8 @@ func LeftHandOptions() shell.Options {
 
 // FakeBallotOverlay is a ballot overlay that records the votes opened.
 type FakeBallotOverlay struct {
-	OpenedVotes []string
-	HasUnsent   bool
+	OpenedVotes       []string
+	UnsentInputResult bool
 }
 
 func (*FakeBallotOverlay) Object() fyne.CanvasObject { return widget.Column(0) }
@@ -39,7 +39,7 @@ func (*FakeBallotOverlay) IsModal() bool { return false }
 
 func (*FakeBallotOverlay) Back() bool { return false }
 
-func (o *FakeBallotOverlay) HasUnsentInput() bool { return o.HasUnsent }
+func (o *FakeBallotOverlay) HasUnsentInput() bool { return o.UnsentInputResult }
 
 func (*FakeBallotOverlay) Close() {}
 
@@ -60,8 +60,8 @@ func (FakeConsole) Close() {}
 
 // Window sizes.
 var (
-	Tablet        = fyne.NewSize(1280, 800)
-	Phone         = fyne.NewSize(360, 740)
+	TabletSize    = fyne.NewSize(1280, 800)
+	PhoneSize     = fyne.NewSize(360, 740)
 	ProjectorSize = fyne.NewSize(1280, 720)
 )
 
@@ -73,7 +73,7 @@ func EnglishOptions(mode theme.Mode) shell.Options {
 	return shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: mode, Scale: 1}, PickFiles: StubPickFiles, Consoles: StubConsoles}
 }
 
-// StubPickFiles is a file picker in which the user never chooses.
+// StubPickFiles is a file picker that never returns a selection.
 func StubPickFiles(fyne.Window, func([]admin.File)) {}
 
 // StubConsoles makes the consoles available. Their content is tested in their own packages.

@@ -59,7 +59,7 @@ func SampleDocuments(item meeting.ItemID) []agenda.DocumentRow {
 	}
 }
 
-func SamplePresenting() agenda.PresentingView {
+func SamplePresentingView() agenda.PresentingView {
 	return agenda.PresentingView{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 6}},
 		DocumentTitle: "Tờ trình về dự toán ngân sách năm 2027", Pages: 27, PresenterName: "Lê Thu Hà"}
 }
@@ -77,17 +77,17 @@ func SampleMeeting() agenda.MeetingView {
 			{ID: "i4", Number: "3", TitleKey: "state.restricted", State: meeting.Waiting, StateKey: "agenda.planned", Restricted: true},
 			readable(agenda.ItemRow{ID: "i5", Number: "4", Title: "Quy hoạch khu đô thị ven sông", Unit: "Sở Xây dựng", State: meeting.Postponed, StateKey: "agenda.postponed", Reason: "chờ ý kiến thẩm định"}),
 		},
-		Presenting: SamplePresenting()}
+		Presenting: SamplePresentingView()}
 }
 
-func FollowingView() reader.View {
+func ViewFollowingPresenter() reader.View {
 	item := SampleMeeting().Items[1]
-	return reader.View{Status: agenda.Status{ConnState: session.Live}, Position: SamplePresenting().Position, ItemRow: item, Document: item.Documents[0],
-		Hash: "h1", Page: 6, Pages: 27, Following: true, Presenting: SamplePresenting(), SameDocument: true, CanPrevious: true, CanNext: true, CanRequestPresenter: true}
+	return reader.View{Status: agenda.Status{ConnState: session.Live}, Position: SamplePresentingView().Position, ItemRow: item, Document: item.Documents[0],
+		Hash: "h1", Page: 6, Pages: 27, Following: true, Presenting: SamplePresentingView(), SameDocument: true, CanPrevious: true, CanNext: true, CanRequestPresenter: true}
 }
 
-func ReadingAloneView() reader.View {
-	v := FollowingView()
+func ViewReadingIndependently() reader.View {
+	v := ViewFollowingPresenter()
 	v.Following, v.OffPresentedPage, v.Page, v.Position.Place.Page = false, true, 4, 4
 	return v
 }
@@ -96,10 +96,10 @@ func SampleProjector() chair.ProjectorView {
 	item := SampleMeeting().Items[1]
 	return chair.ProjectorView{Status: agenda.Status{ConnState: session.Live}, RoomName: "Phòng họp A - Trụ sở Ủy ban nhân dân", KeyCode: "KH7Q-2M4T-XW9P", JoinURL: "https://192.168.1.10:8443",
 		JoinLink: "https://192.168.1.10:8443/join?k=KH7Q2M4TXW9P", Meeting: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Phase: meeting.Open, PhaseKey: "meetings.open",
-		Item: item, Position: SamplePresenting().Position, Document: item.Documents[0], Hash: "h1", Page: 6, Pages: 27, Presenter: "Lê Thu Hà", Now: SampleMeetingTime}
+		Item: item, Position: SamplePresentingView().Position, Document: item.Documents[0], Hash: "h1", Page: 6, Pages: 27, Presenter: "Lê Thu Hà", Now: SampleMeetingTime}
 }
 
 func SignedInFake() *Fake {
-	return &Fake{CurrentStage: device.StageSignedIn, MeetingsView: SampleMeetings(), MeetingView: SampleMeeting(), AttendanceView: rollcall.AttendanceView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}}}, ReaderView: FollowingView(), ProjectorView: SampleProjector(), Doc: &FakeDocument{PageCount: 27,
+	return &Fake{CurrentStage: device.StageSignedIn, MeetingsView: SampleMeetings(), MeetingView: SampleMeeting(), AttendanceView: rollcall.AttendanceView{Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 17, Needed: 13}}}, ReaderView: ViewFollowingPresenter(), ProjectorView: SampleProjector(), Doc: &FakeDocument{PageCount: 27,
 		OutlineEntries: []protocol.OutlineEntry{{Title: "Tình hình thực hiện năm 2026", Page: 2}, {Title: "Dự toán thu", Page: 9, Level: 1}, {Title: "Kiến nghị", Page: 26}}}}
 }

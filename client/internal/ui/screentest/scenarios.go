@@ -54,7 +54,8 @@ func SampleVersions() []reader.VersionRow {
 const SampleConclusion = "Ủy ban nhân dân thống nhất nội dung Tờ trình 112 về kế hoạch đầu tư công năm 2027, với tổng mức 1.250 tỷ đồng.\n" +
 	"Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026."
 
-// FakeWithConclusion returns a fake whose running item has the given conclusion text and material to insert into it.
+// FakeWithConclusion returns a fake whose running item has the given conclusion text, and sample texts that the editor
+// can insert.
 func FakeWithConclusion(text string) *Fake {
 	f := FakeTakingMinutes()
 	row := f.MeetingView.Items[1]
@@ -70,7 +71,7 @@ func FakeWithConclusion(text string) *Fake {
 
 // Worst-case texts: a title of 500 characters, a single word of 500 letters, and a name of maximum length.
 var (
-	LongWords = strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10))
+	LongTitle = strings.TrimSpace(strings.Repeat("Nghị quyết quy định mức chi hỗ trợ chuyển đổi số ", 10))
 	LongWord  = strings.Repeat("ượng", 125)
 	LongName  = strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
 )
@@ -78,13 +79,13 @@ var (
 // FakeWithExtremeData returns a fake with 200 items, 1,000 documents and very long names.
 func FakeWithExtremeData() *Fake {
 	f := SignedInFake()
-	titles := []string{LongWords, LongWord, "Báo cáo"}
-	who := device.PersonRow{ID: "long", Name: LongName, Position: LongWords, Unit: LongWord}
+	titles := []string{LongTitle, LongWord, "Báo cáo"}
+	who := device.PersonRow{ID: "long", Name: LongName, Position: LongTitle, Unit: LongWord}
 	f.RoomsView = device.RoomsView{Rooms: []device.RoomRow{
 		{Key: "a", Name: LongWord, Address: "phong-hop-" + strings.Repeat("a", 200) + ".local:8443", Status: device.RoomReachable, LastUserName: LongName},
-		{Key: "b", Name: LongWords, Address: "[2001:db8:ffff:ffff:ffff:ffff:ffff:ffff]:8443", Status: device.RoomUnreachable, Remembered: true, KeyMismatch: true},
+		{Key: "b", Name: LongTitle, Address: "[2001:db8:ffff:ffff:ffff:ffff:ffff:ffff]:8443", Status: device.RoomUnreachable, Remembered: true, KeyMismatch: true},
 	}}
-	f.SignInView = device.SignInView{RoomName: LongWords, People: append([]device.PersonRow{who, {ID: "word", Name: LongWord}}, SamplePeople()...)}
+	f.SignInView = device.SignInView{RoomName: LongTitle, People: append([]device.PersonRow{who, {ID: "word", Name: LongWord}}, SamplePeople()...)}
 	f.MeetingsView.Me = who
 	for _, list := range [][]agenda.MeetingRow{f.MeetingsView.Running, f.MeetingsView.Upcoming, f.MeetingsView.Past} {
 		for i := range list {
@@ -95,7 +96,7 @@ func FakeWithExtremeData() *Fake {
 	for i := range items {
 		items[i] = f.MeetingView.Items[i%2]
 		items[i].ID, items[i].Number, items[i].Title = meeting.ItemID(fmt.Sprint("i", i+1)), fmt.Sprint(i+1), titles[i%3]
-		items[i].Unit, items[i].Reporter, items[i].Reason, items[i].IsCurrent = LongWords, LongName, LongWord, i == 1
+		items[i].Unit, items[i].Reporter, items[i].Reason, items[i].IsCurrent = LongTitle, LongName, LongWord, i == 1
 		items[i].Documents = nil
 		for d := range 5 {
 			doc := SampleDocuments(items[i].ID)[d%2]
@@ -103,10 +104,10 @@ func FakeWithExtremeData() *Fake {
 			items[i].Documents = append(items[i].Documents, doc)
 		}
 	}
-	f.MeetingView.Items, f.MeetingView.Title, f.MeetingView.Place, f.MeetingView.PresidingName = items, LongWords, LongWord, LongName
-	f.MeetingView.Presenting.DocumentTitle, f.MeetingView.Presenting.PresenterName = LongWords, LongName
+	f.MeetingView.Items, f.MeetingView.Title, f.MeetingView.Place, f.MeetingView.PresidingName = items, LongTitle, LongWord, LongName
+	f.MeetingView.Presenting.DocumentTitle, f.MeetingView.Presenting.PresenterName = LongTitle, LongName
 	f.MeetingView.Status.ConnState = session.Offline
-	f.ReaderView = ReadingAloneView()
+	f.ReaderView = ViewReadingIndependently()
 	f.ReaderView.SameDocument, f.ReaderView.ItemRow, f.ReaderView.Document, f.ReaderView.Presenting = false, items[1], items[1].Documents[1], f.MeetingView.Presenting
 	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.Pages, f.ReaderView.HasNewerVersion, f.ReaderView.FollowersHeld, f.ReaderView.MaxPage = 4999, 4999, 5000, true, true, 5000
 	f.ReaderView.CanWithdrawRequest, f.ReaderView.PresenterRequests, f.ReaderView.Status.ConnState, f.ReaderView.CanTakePresenter = true, 99, session.Offline, true
@@ -114,7 +115,7 @@ func FakeWithExtremeData() *Fake {
 	f.SearchView = SampleSearchResults()
 	for g := range f.SearchView.Groups {
 		for h := range f.SearchView.Groups[g].Hits {
-			f.SearchView.Groups[g].Hits[h].Before, f.SearchView.Groups[g].Hits[h].After = LongWords, LongWord
+			f.SearchView.Groups[g].Hits[h].Before, f.SearchView.Groups[g].Hits[h].After = LongTitle, LongWord
 		}
 	}
 	return f
@@ -184,8 +185,8 @@ func FakeWithServiceCalls(asSecretary bool) *Fake {
 	return f
 }
 
-// SampleSearchResults returns hits in two documents and reports a third as a scan. The first hits are on the current
-// page.
+// SampleSearchResults returns hits in two documents, and a third document that is a scan without searchable text. The
+// first hits are on the current page.
 func SampleSearchResults() reader.SearchView {
 	hit := func(doc meeting.DocumentID, hash string, page int, before, match, after string, y float64) reader.SearchHit {
 		return reader.SearchHit{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: doc, Version: 1, Page: page}}, Hash: hash,
@@ -216,10 +217,10 @@ func FakeBeforeMeeting(i agenda.Invitation) func() *Fake {
 	}
 }
 
-// FakeWithNews returns a fake with new items and documents in a meeting that is today.
-func FakeWithNews() *Fake {
+// FakeWithNewDocuments returns a fake with new items and documents in a meeting that is today.
+func FakeWithNewDocuments() *Fake {
 	f := FakeBeforeMeeting(agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Coming}})()
-	f.ToReadView = SampleToRead()
+	f.ReadingListView = SampleReadingList()
 	f.MeetingsView.Upcoming[0].StartsToday = true
 	f.MeetingView.Items[0].Documents[0].LastReadPage, f.MeetingView.Items[0].Documents[0].LastReadVersion = 12, 0
 	f.MeetingView.Items[1].Documents[1].LastReadPage, f.MeetingView.Items[1].Documents[1].LastReadVersion = 4, 1
@@ -252,8 +253,8 @@ var SampleTaskStats = []task.Stats{
 	{Unit: "Sở Xây dựng", Month: "2026-11", OnTime: 2, Late: 4, Open: 3, Overdue: 5},
 }
 
-// SampleToRead returns the news and reading lists of two meetings.
-func SampleToRead() agenda.ReadingListView {
+// SampleReadingList returns the recent changes and the documents to read for two meetings.
+func SampleReadingList() agenda.ReadingListView {
 	title, next := "Phiên họp thường kỳ tháng 11 năm 2026", "Phiên họp chuyên đề về chuyển đổi số"
 	two := SampleDocuments("i2")
 	renewed := two[0]

@@ -39,17 +39,17 @@ type changePINModel struct {
 }
 
 func (v *changePINPage) Model() any {
-	return changePINModel{v.busy, device.ErrorCode(v.err), i18n.Current()}
+	return changePINModel{v.busy, device.ErrorCode(v.err), i18n.CurrentLanguage()}
 }
 
 func (v *changePINPage) Title() string { return i18n.T("signin.change_pin") }
 
-// ensureFields builds the fields once per language, so that a redraw keeps the typed text.
-func (v *changePINPage) ensureFields() {
-	if v.oldPINField != nil && v.language == i18n.Current() {
+// buildFieldsIfNeeded builds the fields once per language, so that a redraw keeps the typed text.
+func (v *changePINPage) buildFieldsIfNeeded() {
+	if v.oldPINField != nil && v.language == i18n.CurrentLanguage() {
 		return
 	}
-	v.language = i18n.Current()
+	v.language = i18n.CurrentLanguage()
 	field := func(label, hint string, before *input.TextField) *input.TextField {
 		f := input.NewPasswordField(label, hint)
 		if before != nil {
@@ -65,7 +65,7 @@ func (v *changePINPage) ensureFields() {
 }
 
 func (v *changePINPage) Draw() fyne.CanvasObject {
-	v.ensureFields()
+	v.buildFieldsIfNeeded()
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
 	objects := []fyne.CanvasObject{widget.NewText(v.currentUser.Name, widget.StyleHeading)}
 	if v.err != nil {
@@ -89,21 +89,21 @@ func (v *changePINPage) submit() {
 	switch {
 	case v.oldPINField.Text() == "":
 		v.oldPINField.SetError(i18n.T("desk.needed"))
-	case len(v.newPINField.Text()) < input.MinPIN:
+	case len(v.newPINField.Text()) < input.MinPINLength:
 		v.newPINField.SetError(i18n.T("signin.pin_hint"))
 	case v.confirmField.Text() != v.newPINField.Text():
 		v.confirmField.SetError(i18n.T("signin.pins_differ"))
 	default:
 		v.busy, v.err = true, nil
 		v.Accounts.SetPIN(v.currentUser.ID, v.oldPINField.Text(), v.newPINField.Text(), func(err error) {
-			mainthread.Do(func() { v.handleResult(err) })
+			mainthread.Do(func() { v.showPINChangeResult(err) })
 		})
 	}
 	v.Shell.Update()
 	v.scroll.Refresh() // the error text under a field changes the layout
 }
 
-func (v *changePINPage) handleResult(err error) {
+func (v *changePINPage) showPINChangeResult(err error) {
 	if v.Shell.IsClosed() {
 		return
 	}
@@ -116,11 +116,11 @@ func (v *changePINPage) handleResult(err error) {
 		return
 	}
 	v.Shell.Pop()
-	v.Shell.Toast(i18n.T("signin.pin_changed"))
+	v.Shell.ShowToast(i18n.T("signin.pin_changed"))
 }
 
-// ShowPINResets reports after a sign-in who has reset the person's PIN, and when.
-func (a *Area) ShowPINResets() {
+// ShowPINResetNotices tells the user, after sign-in, who has reset their PIN and when.
+func (a *Area) ShowPINResetNotices() {
 	resets := a.Device.TakePINResets()
 	if len(resets) == 0 || a.Shell.Options.Projector || a.Agenda.Meetings().Me.IsProjector { // nobody could dismiss it there
 		return
@@ -128,7 +128,7 @@ func (a *Area) ShowPINResets() {
 	var lines []string
 	for _, r := range resets {
 		at := r.At.In(workday.Zone)
-		lines = append(lines, i18n.T("signin.reset_by", r.Name, i18n.Clock(at), i18n.Date(at)))
+		lines = append(lines, i18n.T("signin.reset_by", r.Name, i18n.FormatTimeOfDay(at), i18n.FormatDate(at)))
 	}
 	help := strings.Join(append(lines, i18n.T("signin.reset_help")), "\n")
 	popup := widget.NewConfirmDialog(widget.Confirmation{Title: i18n.T("signin.reset_title"), HelpText: help, YesLabel: i18n.T("signin.change_pin"), NoLabel: i18n.T("signin.reset_seen")}, func() {

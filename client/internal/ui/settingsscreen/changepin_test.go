@@ -11,11 +11,12 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Invalid input is not sent. A refusal is shown and keeps the input. Success closes the screen with a confirmation.
+// The screen does not send invalid input. If the server refuses, it shows the error and keeps the input. On success it
+// closes and shows a confirmation.
 func TestChangeOwnPIN(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Phone)
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.PhoneSize)
 	s.OpenSettings()
-	s.Push(newChangePINPage(areaOf(s)))
+	s.Push(newChangePINPage(areaUnderTest(s)))
 	v := s.Top().(*changePINPage)
 	for _, c := range [][3]string{{"", "482913", "482913"}, {"111222", "4829", "4829"}, {"111222", "482913", "482914"}} {
 		v.oldPINField.SetText(c[0])
@@ -48,7 +49,7 @@ func TestChangeOwnPIN(t *testing.T) {
 	s.Fake.OnPINResult(nil)
 	for s.RunPending(50 * time.Millisecond) {
 	}
-	if _, ok := s.Top().(*settingsPage); !ok || !s.Shows(i18n.T("signin.pin_changed")) {
+	if _, ok := s.Top().(*settingsPage); !ok || !s.ShowsText(i18n.T("signin.pin_changed")) {
 		t.Error("a successful change does not go back and show a confirmation")
 	}
 }
@@ -60,7 +61,7 @@ func fakeAfterPINReset() *screentest.Fake {
 }
 
 func TestPINResetIsShownOnce(t *testing.T) {
-	s := screentest.New(t, fakeAfterPINReset(), screentest.VietnameseOptions(1), screentest.Phone)
+	s := screentest.New(t, fakeAfterPINReset(), screentest.VietnameseOptions(1), screentest.PhoneSize)
 	s.Update()
 	if n := len(s.Window.Canvas().Overlays().List()); n != 1 {
 		t.Errorf("%d notices are shown", n)

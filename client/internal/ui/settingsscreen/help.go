@@ -34,8 +34,8 @@ func (a *Area) OpenHelp() {
 	a.Shell.Push(&helpPage{Area: a, scroll: pane.NewScroll()})
 }
 
-// helpLines maps each role to the translation keys of its help text.
-var helpLines = map[string][]string{
+// helpTextKeysByRole maps each role to the translation keys of its help text.
+var helpTextKeysByRole = map[string][]string{
 	"role.delegate":  {"help.delegate_follow", "help.delegate_apart", "help.delegate_search", "help.delegate_offline", "help.delegate_answer", "help.delegate_new", "help.delegate_comfort"},
 	"role.presenter": {"help.presenter_ask", "help.presenter_turn", "help.presenter_present"},
 	"role.chair":     {"help.chair_next", "help.chair_give", "help.chair_back"},
@@ -56,7 +56,7 @@ type helpModel struct {
 	Language i18n.Language
 }
 
-func (v *helpPage) Model() any { return helpModel{v.roles(), i18n.Current()} }
+func (v *helpPage) Model() any { return helpModel{v.roles(), i18n.CurrentLanguage()} }
 
 // roles returns the user's roles across all meetings, starting with the roles that everybody has.
 func (v *helpPage) roles() []string {
@@ -94,7 +94,7 @@ func (v *helpPage) Draw() fyne.CanvasObject {
 // guideSection lists all guides, starting with those for the user's roles.
 func (v *helpPage) guideSection() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("help.guides"), widget.StyleHeading)}
-	if i18n.Current() != i18n.Vietnamese {
+	if i18n.CurrentLanguage() != i18n.Vietnamese {
 		out = append(out, widget.NewText(i18n.T("help.guides_language"), widget.StyleBody))
 	}
 	var first []string
@@ -107,7 +107,7 @@ func (v *helpPage) guideSection() []fyne.CanvasObject {
 	}
 	for _, g := range guide.All(append(first, guide.Delegate, guide.SignIn)...) {
 		card := widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.BookOpen}, Title: g.Title, ShowChevron: true}, func() { v.openGuide(guide.Link{File: g.File}) })
-		card.OnFocus(func() { v.scroll.Reveal(card) })
+		card.OnFocus(func() { v.scroll.ScrollIntoView(card) })
 		out = append(out, card)
 	}
 	return out
@@ -117,7 +117,7 @@ func (v *helpPage) roleSections() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, role := range v.roles() {
 		out = append(out, widget.Inset(0, 4, widget.NewText(i18n.T(role), widget.StyleHeading)))
-		for _, line := range helpLines[role] {
+		for _, line := range helpTextKeysByRole[role] {
 			out = append(out, widget.Row(10, 1, widget.NewIcon(icons.Check, theme.Accent, 24), widget.NewText(i18n.T(line), widget.StyleBody)))
 		}
 	}
@@ -143,7 +143,7 @@ func (a *Area) openGuide(link guide.Link) {
 	a.Shell.Push(&guidePage{Area: a, view: guideview.New(link, a.openGuide)})
 }
 
-func (v *guidePage) Model() any { return i18n.Current() }
+func (v *guidePage) Model() any { return i18n.CurrentLanguage() }
 
 func (v *guidePage) Title() string { return i18n.T("help.inside") }
 

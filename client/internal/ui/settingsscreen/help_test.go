@@ -18,7 +18,7 @@ import (
 
 func TestHelp(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Window.Canvas().OnTypedRune()('?')
 	h, ok := s.Top().(*helpPage)
 	if !ok {
@@ -34,7 +34,7 @@ func TestHelp(t *testing.T) {
 	}
 	f.MeetingsView.Me.IsAdmin = false
 	f.MeetingsView.Running, f.MeetingsView.Upcoming = nil, nil
-	if got := (&helpPage{Area: areaOf(s)}).roles(); len(got) != 2 {
+	if got := (&helpPage{Area: areaUnderTest(s)}).roles(); len(got) != 2 {
 		t.Errorf("a delegate's roles: %v", got)
 	}
 }
@@ -43,8 +43,8 @@ func TestHelpListsTheGuideForTheRoleFirst(t *testing.T) {
 	for role, want := range map[meeting.Role]string{meeting.Chair: guide.Chair, meeting.Secretary: guide.Desk, "": guide.Delegate} {
 		f := screentest.SignedInFake()
 		f.MeetingsView = agenda.MeetingsView{Loaded: true, Past: []agenda.MeetingRow{{ID: "m", Roles: []meeting.Role{role}}}}
-		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Phone)
-		areaOf(s).OpenHelp()
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
+		areaUnderTest(s).OpenHelp()
 		if got := screentest.FindAll[*widget.Card](s)[0].Data().Title; got != guide.Find(want).Title {
 			t.Errorf("role %q: the first guide is %q, want %s", role, got, want)
 		}
@@ -52,15 +52,15 @@ func TestHelpListsTheGuideForTheRoleFirst(t *testing.T) {
 }
 
 func TestEveryGuideOpensBeforeJoiningARoom(t *testing.T) {
-	s := screentest.New(t, &screentest.Fake{CurrentStage: device.StageRooms}, screentest.EnglishOptions(theme.Light), screentest.Phone)
+	s := screentest.New(t, &screentest.Fake{CurrentStage: device.StageRooms}, screentest.EnglishOptions(theme.Light), screentest.PhoneSize)
 	s.OpenSettings()
 	s.Tap("Help")
-	if !s.Shows("in Vietnamese") {
+	if !s.ShowsText("in Vietnamese") {
 		t.Error("the language of the guides is not mentioned")
 	}
 	for _, g := range guide.All() {
 		s.Tap(g.Title)
-		if _, ok := s.Top().(*guidePage); !ok || !s.Shows(g.Title) {
+		if _, ok := s.Top().(*guidePage); !ok || !s.ShowsText(g.Title) {
 			t.Fatalf("%s did not open; top view = %T", g.File, s.Top())
 		}
 		s.PressKey(fyne.KeyF1) // must not open a second help
@@ -69,8 +69,8 @@ func TestEveryGuideOpensBeforeJoiningARoom(t *testing.T) {
 }
 
 func TestBackFromALinkedGuideKeepsThePosition(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Phone)
-	areaOf(s).openGuide(guide.Link{File: guide.Chair, Anchor: "kết-luận-và-giao-việc"})
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.PhoneSize)
+	areaUnderTest(s).openGuide(guide.Link{File: guide.Chair, Anchor: "kết-luận-và-giao-việc"})
 	expectHeading := func(text string) {
 		t.Helper()
 		if !slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool { return e.Text == text }) {

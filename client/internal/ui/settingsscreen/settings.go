@@ -27,7 +27,7 @@ type settingsPage struct {
 }
 
 type settingsModel struct {
-	Me          device.PersonRow
+	CurrentUser device.PersonRow
 	Room        string
 	Preferences shell.Preferences
 }
@@ -56,12 +56,12 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 		}
 	}
 	objects = append(objects,
-		pane.Labelled("language.label", v.languageChoice()),
-		pane.Labelled("common.text_size", v.scaleChoice()),
-		pane.Labelled("common.appearance", v.themeChoice()),
-		pane.Labelled("settings.contrast", v.boolChoice("settings.contrast_usual", "settings.contrast_high", v.Shell.Preferences().Contrast, func(p *shell.Preferences, on bool) { p.Contrast = on })),
-		pane.Labelled("settings.hand", v.boolChoice("settings.right_hand", "settings.left_hand", v.Shell.Preferences().LeftHand, func(p *shell.Preferences, on bool) { p.LeftHand = on })),
-		pane.Labelled("settings.motion", v.boolChoice("settings.motion_on", "settings.motion_off", v.Shell.Preferences().Still, func(p *shell.Preferences, on bool) { p.Still = on })))
+		pane.WithLabelAbove("language.label", v.languageChoice()),
+		pane.WithLabelAbove("common.text_size", v.buildTextScaleChoice()),
+		pane.WithLabelAbove("common.appearance", v.themeChoice()),
+		pane.WithLabelAbove("settings.contrast", v.buildOnOffChoice("settings.contrast_usual", "settings.contrast_high", v.Shell.Preferences().Contrast, func(p *shell.Preferences, on bool) { p.Contrast = on })),
+		pane.WithLabelAbove("settings.hand", v.buildOnOffChoice("settings.right_hand", "settings.left_hand", v.Shell.Preferences().LeftHand, func(p *shell.Preferences, on bool) { p.LeftHand = on })),
+		pane.WithLabelAbove("settings.motion", v.buildOnOffChoice("settings.motion_on", "settings.motion_off", v.Shell.Preferences().Still, func(p *shell.Preferences, on bool) { p.Still = on })))
 	if v.Shell.Options.ToggleFullScreen != nil {
 		objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("settings.full_screen"), widget.Outlined, v.Shell.Options.ToggleFullScreen).WithIcon(icons.Maximize)))
 	}
@@ -77,8 +77,8 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 	return widget.Frame(top, pane.ScrollBody(v.scroll, 640, objects...), nil)
 }
 
-// boolChoice builds a two-option choice for a boolean preference. offKey and onKey are translation keys.
-func (v *settingsPage) boolChoice(offKey, onKey string, value bool, set func(*shell.Preferences, bool)) fyne.CanvasObject {
+// buildOnOffChoice builds a two-option choice for a boolean preference. offKey and onKey are translation keys.
+func (v *settingsPage) buildOnOffChoice(offKey, onKey string, value bool, set func(*shell.Preferences, bool)) fyne.CanvasObject {
 	at := 0
 	if value {
 		at = 1
@@ -93,7 +93,7 @@ func (v *settingsPage) boolChoice(offKey, onKey string, value bool, set func(*sh
 func (v *settingsPage) languageChoice() fyne.CanvasObject {
 	here, other := i18n.T("language.name"), i18n.T("language.switch")
 	names, at := []string{here, other}, 0
-	if i18n.Current() == i18n.English {
+	if i18n.CurrentLanguage() == i18n.English {
 		names, at = []string{other, here}, 1
 	}
 	return input.NewChoice(names, at, func(i int) {
@@ -106,7 +106,7 @@ func (v *settingsPage) languageChoice() fyne.CanvasObject {
 // textScales lists the selectable text scales.
 var textScales = []float32{1, 1.25, 1.5, 1.75, 2}
 
-func (v *settingsPage) scaleChoice() fyne.CanvasObject {
+func (v *settingsPage) buildTextScaleChoice() fyne.CanvasObject {
 	names, at := make([]string, len(textScales)), 0
 	for i, s := range textScales {
 		names[i] = fmt.Sprintf("%d%%", int(s*100))
@@ -133,7 +133,7 @@ func (v *settingsPage) themeChoice() fyne.CanvasObject {
 func (v *settingsPage) confirmSignOut() {
 	q := widget.Confirmation{Title: i18n.T("signin.sign_out_ask"), HelpText: i18n.T("signin.sign_out_help"),
 		YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel"), Destructive: true}
-	if lines := v.unsentWarnings(); len(lines) > 0 {
+	if lines := v.unsentDataWarnings(); len(lines) > 0 {
 		q.Title, q.HelpText = i18n.T("signin.unsent_ask"), strings.Join(lines, "\n")
 		q.YesLabel, q.NoLabel = i18n.T("signin.unsent_out"), i18n.T("signin.unsent_stay")
 	}
@@ -143,9 +143,9 @@ func (v *settingsPage) confirmSignOut() {
 	})
 }
 
-// unsentWarnings describes the data that has not reached the server and what signing out does to it. It returns nil if
-// everything is sent.
-func (a *Area) unsentWarnings() (lines []string) {
+// unsentDataWarnings describes the data that has not reached the server and what signing out does to it. It returns
+// nil if everything is sent.
+func (a *Area) unsentDataWarnings() (lines []string) {
 	u := a.Votes.Unsent()
 	if u.Ballots > 0 {
 		lines = append(lines, i18n.N("signin.unsent_ballots", u.Ballots))

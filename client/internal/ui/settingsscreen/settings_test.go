@@ -18,9 +18,9 @@ func TestServerConsoleIsForSecretariesOnly(t *testing.T) {
 		f, o := screentest.SignedInFake(), screentest.VietnameseOptions(1)
 		f.MeetingsView.Me.IsAdmin = desk
 		o.Consoles.ServerStatus = func(fyne.Window, shell.Navigation) shell.Console { return nil }
-		s := screentest.New(t, f, o, screentest.Tablet)
+		s := screentest.New(t, f, o, screentest.TabletSize)
 		s.OpenSettings()
-		if s.Shows(i18n.T("machine.title")) != desk {
+		if s.ShowsText(i18n.T("machine.title")) != desk {
 			t.Errorf("secretary = %t: the server console button has the wrong visibility", desk)
 		}
 		if desk {
@@ -44,22 +44,22 @@ func TestSignOutWarnsOfUnsentData(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := screentest.SignedInFake()
 			f.UnsentCounts = c.unsent
-			over := &screentest.FakeBallotOverlay{HasUnsent: c.draft}
+			over := &screentest.FakeBallotOverlay{UnsentInputResult: c.draft}
 			o := screentest.VietnameseOptions(1)
 			o.Consoles.Ballot = over.Factory
-			s := screentest.New(t, f, o, screentest.Tablet)
+			s := screentest.New(t, f, o, screentest.TabletSize)
 			s.OpenSettings()
 			s.Tap(i18n.T("signin.sign_out"))
 			for _, text := range c.says {
-				if !s.DialogShows(text) {
+				if !s.DialogShowsText(text) {
 					t.Errorf("the dialog does not show %q", text)
 				}
 			}
-			if s.HasCommand("sign out") {
+			if s.HasRecordedCommand("sign out") {
 				t.Fatal("signed out before the confirmation")
 			}
 			s.TapDialogButton(i18n.T(c.ask))
-			if !s.HasCommand("sign out") {
+			if !s.HasRecordedCommand("sign out") {
 				t.Error("the confirmation does not sign out")
 			}
 		})
@@ -74,8 +74,8 @@ func TestUnsentWarningScreenshots(t *testing.T) {
 		options shell.Options
 		size    fyne.Size
 	}{
-		{"settings-unsent-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.Tablet},
-		{"settings-unsent-en-200-phone", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.Phone},
+		{"settings-unsent-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.TabletSize},
+		{"settings-unsent-en-200-phone", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}, screentest.PhoneSize},
 	} {
 		t.Run(p.name, func(t *testing.T) {
 			f := p.fake()

@@ -79,7 +79,7 @@ func (a *ballotBarLayout) relayout() {
 func (s *Shell) isBallotOpen() bool { return s.ballot != nil && s.ballot.IsModal() }
 
 func (s *Shell) refreshBallot() {
-	if s.ballot == nil || s.stage != device.StageSignedIn {
+	if s.ballot == nil || s.signInStage != device.StageSignedIn {
 		return
 	}
 	before := s.isBallotOpen()

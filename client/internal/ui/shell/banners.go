@@ -13,19 +13,19 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// withInsecureBanner adds a warning above the screens if the connection is not encrypted.
-func (s *Shell) withInsecureBanner(screens fyne.CanvasObject) fyne.CanvasObject {
+// withUnencryptedWarning adds a warning above the screens if the connection is not encrypted.
+func (s *Shell) withUnencryptedWarning(screens fyne.CanvasObject) fyne.CanvasObject {
 	if !s.Options.Unencrypted {
 		return screens
 	}
-	s.insecureBanner = widget.NewBanner(widget.BannerError, i18n.T("clear.banner_short"), "", nil)
-	return widget.Frame(s.insecureBanner, screens, nil)
+	s.unencryptedWarning = widget.NewBanner(widget.BannerError, i18n.T("clear.banner_short"), "", nil)
+	return widget.Frame(s.unencryptedWarning, screens, nil)
 }
 
-// translateInsecureBanner updates the warning to the current language.
-func (s *Shell) translateInsecureBanner() {
-	if s.insecureBanner != nil {
-		s.insecureBanner.SetText(i18n.T("clear.banner_short"))
+// translateUnencryptedWarning updates the warning to the current language.
+func (s *Shell) translateUnencryptedWarning() {
+	if s.unencryptedWarning != nil {
+		s.unencryptedWarning.SetText(i18n.T("clear.banner_short"))
 	}
 }
 
@@ -36,7 +36,7 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 	switch status.ConnState {
 	case session.Offline:
 		if s.IsPhoneWidth() {
-			out = append(out, offlineLine(status.PendingCommands))
+			out = append(out, buildOfflineIndicator(status.PendingCommands))
 			break
 		}
 		text := i18n.T("state.offline_reading")
@@ -45,7 +45,7 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 		}
 		out = append(out, widget.NewBanner(widget.BannerOffline, text, "", nil))
 	case session.Ended:
-		out = append(out, s.endedBanner(status.EndErrorCode))
+		out = append(out, s.buildSessionEndedBanner(status.EndErrorCode))
 	}
 	if status.ResentNotes > 0 || status.LostTitles != "" {
 		text := []string{i18n.T("restored.server")}
@@ -66,8 +66,8 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 	return out
 }
 
-// offlineLine returns a one-line offline indicator, which saves space on a phone.
-func offlineLine(pendingCount int) fyne.CanvasObject {
+// buildOfflineIndicator returns a one-line offline indicator, which saves space on a phone.
+func buildOfflineIndicator(pendingCount int) fyne.CanvasObject {
 	text := i18n.T("state.offline_line")
 	if pendingCount > 0 {
 		text = i18n.T("state.offline_waits", pendingCount)
@@ -75,9 +75,9 @@ func offlineLine(pendingCount int) fyne.CanvasObject {
 	return widget.Row(8, 1, widget.NewIcon(icons.CloudOff, theme.Secondary, 20), widget.NewText(text, widget.StyleSecondary))
 }
 
-// endedBanner explains why the session has ended. After a server key change it does not offer sign-in, so that the
-// user never sends a PIN to an untrusted server; it leads to the room list instead.
-func (s *Shell) endedBanner(reason string) fyne.CanvasObject {
+// buildSessionEndedBanner explains why the session has ended. After a server key change it does not offer sign-in, so
+// that the user never sends a PIN to an untrusted server; it leads to the room list instead.
+func (s *Shell) buildSessionEndedBanner(reason string) fyne.CanvasObject {
 	if session.IsVersionMismatch(reason) { // signing in again would not help, and could lose pending commands
 		return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), i18n.T("common.retry"), s.services.Device.Wake)
 	}

@@ -15,12 +15,12 @@ import (
 func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
 	o, asked := screentest.VietnameseOptions(1), 0
 	o.Unencrypted, o.ToggleFullScreen = true, func() { asked++ }
-	s := screentest.New(t, screentest.SignedInFake(), o, screentest.Phone)
-	if !s.Shows("Kết nối không mã hóa") {
+	s := screentest.New(t, screentest.SignedInFake(), o, screentest.PhoneSize)
+	if !s.ShowsText("Kết nối không mã hóa") {
 		t.Error("the first screen has no warning")
 	}
 	s.OpenSettings()
-	if !s.Shows("Kết nối không mã hóa") {
+	if !s.ShowsText("Kết nối không mã hóa") {
 		t.Error("the settings have no warning")
 	}
 	s.AssertScreenshot("settings-in-clear-phone")
@@ -29,20 +29,21 @@ func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
 		t.Errorf("full screen was toggled %d times, want 1", asked)
 	}
 	i18n.SetLanguage(i18n.English)
-	if !s.Shows("Connection not encrypted") {
+	if !s.ShowsText("Connection not encrypted") {
 		t.Error("the warning is not translated to English")
 	}
-	if plain := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Phone); plain.Shows("Kết nối không mã hóa") {
+	if plain := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.PhoneSize); plain.ShowsText("Kết nối không mã hóa") {
 		t.Error("an encrypted connection shows the warning")
 	}
 }
 
-// After a server key change the user is not asked for a PIN, but is led to forget the old key.
-func TestChangedKeyOffersNoSignIn(t *testing.T) {
+// After the server's key has changed, the UI does not ask for a PIN. It leads the user to the room list, where they can
+// remove the old key.
+func TestChangedServerKeyOffersNoSignIn(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingsView.Status = agenda.Status{ConnState: session.Ended, EndErrorCode: session.CodeKeyChanged}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	if s.Shows(i18n.T("signin.title")) {
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	if s.ShowsText(i18n.T("signin.title")) {
 		t.Fatal("a sign-in is offered")
 	}
 	s.Tap(i18n.T("join.other_room"))
@@ -61,8 +62,8 @@ func TestVersionMismatchExplainsFix(t *testing.T) {
 	for _, why := range []string{protocol.CodeVersion, session.CodeClientTooOld, session.CodeServerTooOld} {
 		f := screentest.SignedInFake()
 		f.MeetingsView.Status = agenda.Status{ConnState: session.Ended, EndErrorCode: why}
-		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-		if !s.Shows(i18n.Refusal(why)) || i18n.Refusal(why) == i18n.Refusal("other") || s.Shows(i18n.T("signin.title")) {
+		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+		if !s.ShowsText(i18n.Refusal(why)) || i18n.Refusal(why) == i18n.Refusal("other") || s.ShowsText(i18n.T("signin.title")) {
 			t.Errorf("%s: message %q", why, i18n.Refusal(why))
 		}
 		s.Tap(i18n.T("common.retry"))

@@ -16,10 +16,10 @@ type DraftField struct {
 
 // EnsureField calls build unless a field exists for the current language. draftKey is the storage key of the draft.
 func (c *DraftField) EnsureField(s *Shell, draftKey string, build func() *input.TextField) {
-	if c.Field != nil && c.Language == i18n.Current() {
+	if c.Field != nil && c.Language == i18n.CurrentLanguage() {
 		return
 	}
-	c.Language, c.Field = i18n.Current(), build()
+	c.Language, c.Field = i18n.CurrentLanguage(), build()
 	c.Field.OnCancelled = s.Pop
 	c.Draft = pane.NewDraft(s.Drafts, draftKey, c.Field)
 }

@@ -18,10 +18,10 @@ type Undoer interface {
 	Redo()
 }
 
-// HistoryStepper is a View that responds to Alt+Left and Alt+Right.
-type HistoryStepper interface {
-	// StepHistory moves through the view's own history. It returns false if the history is empty.
-	StepHistory(forward bool) bool
+// HistoryNavigator is a View that responds to Alt+Left and Alt+Right.
+type HistoryNavigator interface {
+	// GoBackOrForward moves through the view's own history. It returns false if the history is empty.
+	GoBackOrForward(forward bool) bool
 }
 
 // bindKeys installs the keyboard handlers. Escape, the device's back key and Alt+Left go back; other keys go to the
@@ -55,9 +55,9 @@ func (s *Shell) bindKeys() {
 	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyZ, Modifier: control | fyne.KeyModifierShift}, Undoer.Redo)
 	bindShortcut(s, &fyne.ShortcutCopy{}, Copier.CopySelection)
 	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyF, Modifier: control}, Searcher.StartSearch)
-	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyRight, Modifier: fyne.KeyModifierAlt}, func(v HistoryStepper) { v.StepHistory(true) })
+	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyRight, Modifier: fyne.KeyModifierAlt}, func(v HistoryNavigator) { v.GoBackOrForward(true) })
 	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyLeft, Modifier: fyne.KeyModifierAlt}, func(fyne.Shortcut) {
-		if v, ok := s.Top().(HistoryStepper); ok && s.acceptsKeys() && v.StepHistory(false) {
+		if v, ok := s.Top().(HistoryNavigator); ok && s.acceptsKeys() && v.GoBackOrForward(false) {
 			return
 		}
 		if c.Overlays().Top() == nil {

@@ -47,7 +47,7 @@ type QRCodeTarget struct {
 	OpenEvenIfEnded bool
 }
 
-// Console is a self-contained screen for the people who run or prepare a meeting.
+// Console is a control screen for the people who run or prepare a meeting. It manages its own pages.
 type Console interface {
 	// Object returns the content to show. It is called once.
 	Object() fyne.CanvasObject

@@ -27,7 +27,7 @@ type Preferences struct {
 // Preferences returns the current preferences.
 func (s *Shell) Preferences() Preferences { return s.prefs }
 
-// Window widths at 100 % scale.
+// These window widths, at 100 % scale, are the limits of the phone layout and the tiny layout.
 const (
 	phoneWidthThreshold = 480
 	tinyWidthThreshold  = 240
@@ -47,10 +47,10 @@ func (s *Shell) ApplyTheme(scale float32) {
 	}
 	s.appliedTheme = o
 	theme.Apply(fyne.CurrentApp(), o)
-	s.shownModel = nil
+	s.lastDrawnModel = nil
 }
 
-func (s *Shell) translateFyne() {
+func (s *Shell) translateFyneStrings() {
 	if err := i18n.InstallFyneTranslations(); err != nil {
 		fyne.LogError("cannot translate Fyne's own dialogs", err)
 	}

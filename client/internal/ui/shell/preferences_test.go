@@ -16,15 +16,15 @@ import (
 // The sidebar and page buttons switch sides without a restart, and the preference is saved.
 func TestLeftHandedModeMirrorsLayout(t *testing.T) {
 	var saved shell.Preferences
-	s := screentest.New(t, screentest.SignedInFake(), shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, SavePreferences: func(p shell.Preferences) { saved = p }}, screentest.Tablet)
+	s := screentest.New(t, screentest.SignedInFake(), shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, SavePreferences: func(p shell.Preferences) { saved = p }}, screentest.TabletSize)
 	main, side := canvas.NewRectangle(nil), canvas.NewRectangle(nil)
 	pair := pane.WithSidebar(main, side, 300)
-	row := pane.RowForDominantHand(main, side)
+	row := pane.ToolbarRowForDominantHand(main, side)
 	place := func() (columns, turns float32) {
 		pair.Resize(fyne.NewSize(1000, 500))
 		pair.Refresh()
 		columns = side.Position().X - main.Position().X
-		row = pane.RowForDominantHand(main, side)
+		row = pane.ToolbarRowForDominantHand(main, side)
 		row.Resize(fyne.NewSize(1000, 48))
 		return columns, main.Position().X - side.Position().X
 	}
@@ -51,10 +51,10 @@ func TestPreferencesAreAppliedAndSaved(t *testing.T) {
 	var saved []shell.Preferences
 	o := screentest.VietnameseOptions(1)
 	o.SavePreferences = func(p shell.Preferences) { saved = append(saved, p) }
-	s := screentest.New(t, screentest.SignedInFake(), o, screentest.Tablet)
+	s := screentest.New(t, screentest.SignedInFake(), o, screentest.TabletSize)
 	s.OpenSettings()
 	s.SetPreferences(shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5})
-	if !s.Shows("Text size") || theme.Scale() != 1.5 || len(saved) != 1 || saved[0].Language != i18n.English {
+	if !s.ShowsText("Text size") || theme.Scale() != 1.5 || len(saved) != 1 || saved[0].Language != i18n.English {
 		t.Errorf("scale %v, saved preferences %v", theme.Scale(), saved)
 	}
 }

@@ -21,7 +21,7 @@ func AddPrompt[T comparable](s *Shell, current func() T, panel func(value T, pos
 	p := prompt{layer: container.New(toastLayout{})}
 	p.update = func(force bool) {
 		now := zero
-		if s.CanInterrupt() {
+		if s.CanShowPrompts() {
 			now = current()
 		}
 		if now == postponed {
@@ -48,8 +48,8 @@ func (s *Shell) updatePrompts(force bool) {
 	}
 }
 
-// CanInterrupt reports whether prompts and notifications may be shown: a user is signed in, the window is not the
+// CanShowPrompts reports whether prompts and notifications may be shown: a user is signed in, the window is not the
 // projector, and no ballot is open.
-func (s *Shell) CanInterrupt() bool {
-	return s.stage == device.StageSignedIn && !s.Options.Projector && !s.isBallotOpen()
+func (s *Shell) CanShowPrompts() bool {
+	return s.signInStage == device.StageSignedIn && !s.Options.Projector && !s.isBallotOpen()
 }

@@ -40,19 +40,19 @@ type Shell struct {
 	Options Options
 	Drafts  pane.DraftStore
 
-	services   Services
-	router     Router
-	prefs      Preferences
-	stage      device.Stage
-	stack      []View
-	shownModel any // model of the top view when it was last drawn; nil forces a redraw
+	services       Services
+	router         Router
+	prefs          Preferences
+	signInStage    device.Stage
+	stack          []View
+	lastDrawnModel any // model of the top view when it was last drawn; nil forces a redraw
 
-	content        *fyne.Container
-	toast          *toast
-	prompts        []prompt
-	insecureBanner *widget.Banner   // nil if the connection is encrypted
-	ballot         BallotOverlay    // nil in projector mode
-	ballotLayout   *ballotBarLayout // lays out the screens and the ballot overlay
+	content            *fyne.Container
+	toast              *toast
+	prompts            []prompt
+	unencryptedWarning *widget.Banner   // nil if the connection is encrypted
+	ballot             BallotOverlay    // nil in projector mode
+	ballotLayout       *ballotBarLayout // lays out the screens and the ballot overlay
 
 	ctx                 context.Context
 	cancel              context.CancelFunc
@@ -69,7 +69,7 @@ func New(services Services, window fyne.Window, options Options) *Shell {
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	i18n.SetLanguage(s.prefs.Language)
 	s.ApplyTheme(0)
-	s.translateFyne()
+	s.translateFyneStrings()
 	return s
 }
 
@@ -83,10 +83,10 @@ func (s *Shell) Start(router Router, ballot BallotOverlay) {
 	for _, p := range s.prompts {
 		layers = append(layers, p.layer)
 	}
-	s.Window.SetContent(s.withInsecureBanner(container.New(pane.FillLayout{}, append(layers, s.toast.layer)...)))
+	s.Window.SetContent(s.withUnencryptedWarning(container.New(pane.FillLayout{}, append(layers, s.toast.layer)...)))
 	s.unsubscribeLanguage = i18n.OnChange(func() {
-		s.translateFyne()
-		s.translateInsecureBanner()
+		s.translateFyneStrings()
+		s.translateUnencryptedWarning()
 		s.updatePrompts(true)
 		s.Redraw()
 	})
@@ -105,11 +105,11 @@ func (s *Shell) Close() {
 // IsClosed reports whether Close has been called. It is safe to call from any goroutine.
 func (s *Shell) IsClosed() bool { return s.ctx.Err() != nil }
 
-// Notify shows the message for an error as a toast, unless it is nil. It is safe to call from any goroutine.
-func (s *Shell) Notify(err error) {
+// ShowErrorToast shows the message for an error as a toast, unless it is nil. It is safe to call from any goroutine.
+func (s *Shell) ShowErrorToast(err error) {
 	mainthread.Do(func() {
 		if !s.IsClosed() {
-			s.ShowResult(err)
+			s.ShowCommandResult(err)
 		}
 	})
 }
@@ -120,17 +120,17 @@ func (s *Shell) Update() {
 	if s.IsClosed() {
 		return
 	}
-	if stage := s.services.Device.Stage(); stage != s.stage || len(s.stack) == 0 {
-		s.stage = stage
+	if stage := s.services.Device.Stage(); stage != s.signInStage || len(s.stack) == 0 {
+		s.signInStage = stage
 		s.resetStack()
 	}
-	if s.stage == device.StageSignedIn {
+	if s.signInStage == device.StageSignedIn {
 		s.router.BeforeDraw()
 	}
 	s.Refresh()
 	s.refreshBallot()
 	s.updatePrompts(false)
-	if s.stage == device.StageSignedIn {
+	if s.signInStage == device.StageSignedIn {
 		s.router.AfterDraw()
 	}
 	select {
@@ -141,13 +141,13 @@ func (s *Shell) Update() {
 }
 
 // Stage returns the sign-in stage that the window shows.
-func (s *Shell) Stage() device.Stage { return s.stage }
+func (s *Shell) Stage() device.Stage { return s.signInStage }
 
 // RoomName returns the name of the current room.
 func (s *Shell) RoomName() string { return s.services.Chair.Projector().RoomName }
 
-// Toast shows a temporary message at the bottom edge, replacing the previous one.
-func (s *Shell) Toast(text string) { s.toast.show(text) }
+// ShowToast shows a temporary message at the bottom edge, replacing the previous one.
+func (s *Shell) ShowToast(text string) { s.toast.show(text) }
 
 // SaveGeneratedFile fetches a generated document, lets the user save it and shows the outcome. Options.SaveFile must
 // not be nil.
@@ -155,13 +155,13 @@ func (s *Shell) SaveGeneratedFile(name string, fetch func(done func(data []byte,
 	fetch(func(data []byte, err error) {
 		mainthread.Do(func() {
 			if err != nil {
-				s.ShowResult(err)
+				s.ShowCommandResult(err)
 				return
 			}
 			s.Options.SaveFile(s.Window, name, data, func(err error) {
 				mainthread.Do(func() {
-					if s.ShowResult(err); err == nil {
-						s.Toast(i18n.T("vote.chair.saved"))
+					if s.ShowCommandResult(err); err == nil {
+						s.ShowToast(i18n.T("vote.chair.saved"))
 					}
 				})
 			})
@@ -200,8 +200,8 @@ func (s *Shell) RunClockUpdates() {
 	}
 }
 
-// ShowResult shows a toast for an error, unless it is nil, and updates the screen.
-func (s *Shell) ShowResult(err error) {
+// ShowCommandResult shows a toast for an error, unless it is nil, and updates the screen.
+func (s *Shell) ShowCommandResult(err error) {
 	if err != nil {
 		s.toast.show(i18n.ErrorMessage(err))
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 func TestWindowTitleNamesRoomScreenAndUser(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	for _, part := range []string{i18n.T("role.chair"), screentest.SampleUser.Name, "Phòng họp A"} {
 		if !strings.Contains(s.Window.Title(), part) {
@@ -19,7 +19,7 @@ func TestWindowTitleNamesRoomScreenAndUser(t *testing.T) {
 }
 
 func TestClockUpdatesStopOnClose(t *testing.T) {
-	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	ended := make(chan struct{})
 	go func() {
 		s.RunClockUpdates()
@@ -29,9 +29,9 @@ func TestClockUpdatesStopOnClose(t *testing.T) {
 	<-ended
 }
 
-func TestChangedCallsAreCoalesced(t *testing.T) {
+func TestScheduledUpdatesAreCoalesced(t *testing.T) {
 	f := screentest.SignedInFake()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	for range 100 {
 		s.ScheduleUpdate()
 	}

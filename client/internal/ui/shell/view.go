@@ -12,7 +12,7 @@ import (
 )
 
 // View is one screen on the Shell's stack. When its model changes, it is rebuilt; the view itself must preserve text
-// input and scroll offsets. A view may also implement Searcher, Copier, Undoer and HistoryStepper.
+// input and scroll offsets. A view may also implement Searcher, Copier, Undoer and HistoryNavigator.
 type View interface {
 	// Model loads and returns the data that the screen shows. The screen is redrawn only when this value changes (by
 	// reflect.DeepEqual).
@@ -58,33 +58,33 @@ func (s *Shell) Top() View {
 
 // Reset returns to the first view of the current stage, as after a change of room.
 func (s *Shell) Reset() {
-	s.stage = ""
+	s.signInStage = ""
 	s.Update()
 }
 
 // resetStack replaces the stack with the first view of the current stage.
 func (s *Shell) resetStack() {
 	s.clear()
-	s.shownModel = nil
+	s.lastDrawnModel = nil
 	if s.ballot != nil {
 		s.ballot.Close()
 		s.ballotLayout.relayout()
 	}
-	s.stack = []View{s.router.FirstView(s.stage)}
+	s.stack = []View{s.router.FirstView(s.signInStage)}
 	s.Window.Canvas().Unfocus()
 }
 
 // IsFullRedraw reports, during View.Model, whether the view must drop its cached objects because the language, scale
 // or theme may have changed.
-func (s *Shell) IsFullRedraw() bool { return s.shownModel == nil }
+func (s *Shell) IsFullRedraw() bool { return s.lastDrawnModel == nil }
 
 // title returns the window title, which names the screen, the user and the room.
 func (s *Shell) title() string {
 	parts := []string{s.Top().Title()}
-	if s.stage == device.StageSignedIn {
+	if s.signInStage == device.StageSignedIn {
 		parts = append(parts, s.services.Agenda.Meetings().Me.Name)
 	}
-	if s.stage != device.StageRooms {
+	if s.signInStage != device.StageRooms {
 		parts = append(parts, s.RoomName())
 	}
 	parts = append(parts, i18n.T("app.title"))
@@ -110,7 +110,7 @@ func (s *Shell) Pop() {
 
 // onTopChanged clears the focus and draws the new top screen.
 func (s *Shell) onTopChanged() {
-	s.shownModel = nil
+	s.lastDrawnModel = nil
 	s.Window.Canvas().Unfocus()
 	s.Refresh()
 }
@@ -128,10 +128,10 @@ func (s *Shell) Refresh() {
 		return
 	}
 	m := s.Top().Model()
-	if s.shownModel != nil && reflect.DeepEqual(m, s.shownModel) {
+	if s.lastDrawnModel != nil && reflect.DeepEqual(m, s.lastDrawnModel) {
 		return
 	}
-	s.shownModel = m
+	s.lastDrawnModel = m
 	s.content.Objects = []fyne.CanvasObject{s.Top().Draw()}
 	s.content.Refresh()
 	s.Window.SetTitle(s.title())
@@ -139,7 +139,7 @@ func (s *Shell) Refresh() {
 
 // Redraw draws the top screen even if its model is unchanged.
 func (s *Shell) Redraw() {
-	s.shownModel = nil
+	s.lastDrawnModel = nil
 	s.Refresh()
 }
 

@@ -18,8 +18,8 @@ func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 	f.SignInView.LastPerson = "ha"
 	o := screentest.VietnameseOptions(1)
 	o.QRCodeTarget = shell.QRCodeTarget{MeetingID: "n", Person: "hoa"}
-	s := screentest.New(t, f, o, screentest.Phone)
-	if in, ok := s.Top().(*signInPage); !ok || in.selectedID != "hoa" || !in.sharedDevice {
+	s := screentest.New(t, f, o, screentest.PhoneSize)
+	if in, ok := s.Top().(*signInPage); !ok || in.selectedPersonID != "hoa" || !in.sharedDevice {
 		t.Errorf("wrong person preselected: %+v", s.Top())
 	}
 	exists := screentest.FakeWithAttendance(false)
@@ -29,7 +29,7 @@ func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 	if at, ok := s.Top().(*agendascreen.Page); !ok || at.MeetingID != "n" {
 		t.Fatalf("top view = %+v", s.Top())
 	}
-	f.Commands = nil
+	f.RecordedCommands = nil
 	s.Tap(i18n.T("attendance.i_am_here"))
 	s.ExpectCommands("here n")
 	s.Pop() // going back to the list must not reopen the meeting
@@ -44,8 +44,8 @@ func TestStaleQRCodeIsIgnored(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	o := screentest.VietnameseOptions(1)
 	o.QRCodeTarget = shell.QRCodeTarget{MeetingID: "gone", Person: "gone"}
-	s := screentest.New(t, f, o, screentest.Phone)
-	if in, ok := s.Top().(*signInPage); !ok || in.selectedID != "" {
+	s := screentest.New(t, f, o, screentest.PhoneSize)
+	if in, ok := s.Top().(*signInPage); !ok || in.selectedPersonID != "" {
 		t.Errorf("wrong person preselected: %+v", s.Top())
 	}
 	f.CurrentStage, f.MeetingsView, f.MeetingView = device.StageSignedIn, agenda.MeetingsView{AutoOpenID: "m"}, screentest.FakeWithAttendance(false).MeetingView

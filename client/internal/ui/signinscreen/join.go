@@ -19,34 +19,34 @@ import (
 type joinPage struct {
 	shell.BaseView
 	*Area
-	data       device.RoomsView
-	lastChosen string // key or address of the room chosen last
-	scroll     *widget.Scroll
-	address    *input.TextField
-	language   i18n.Language
+	roomsView      device.RoomsView
+	lastChosenRoom string // key or address of the room chosen last
+	scroll         *widget.Scroll
+	address        *input.TextField
+	language       i18n.Language
 	// keyWarningDismissed is true once the user has left the key-changed warning.
 	keyWarningDismissed bool
 }
 
 type joinModel struct {
 	Rooms               device.RoomsView
-	LastChosen          string
+	LastChosenRoom      string
 	KeyWarningDismissed bool
 }
 
 func (j *joinPage) Model() any {
-	j.data = j.Device.Rooms()
-	if j.data.ErrorCode == "" {
+	j.roomsView = j.Device.Rooms()
+	if j.roomsView.ErrorCode == "" {
 		j.keyWarningDismissed = false
 	}
-	return joinModel{j.data, j.lastChosen, j.keyWarningDismissed}
+	return joinModel{j.roomsView, j.lastChosenRoom, j.keyWarningDismissed}
 }
 
 func (j *joinPage) Title() string { return i18n.T("join.title") }
 
 // Back dismisses the key-changed warning.
 func (j *joinPage) Back() bool {
-	if j.showsKeyWarning() {
+	if j.showsServerKeyWarning() {
 		j.keyWarningDismissed = true
 		j.Shell.Redraw()
 		return true
@@ -54,21 +54,21 @@ func (j *joinPage) Back() bool {
 	return false
 }
 
-func (j *joinPage) showsKeyWarning() bool {
-	return j.data.ErrorCode == session.CodeKeyChanged && !j.keyWarningDismissed
+func (j *joinPage) showsServerKeyWarning() bool {
+	return j.roomsView.ErrorCode == session.CodeKeyChanged && !j.keyWarningDismissed
 }
 
 func (j *joinPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar("", nil, i18n.T("app.title"), j.languageButton(), j.SettingsButton())
-	if j.showsKeyWarning() {
-		return widget.Frame(top, j.drawKeyWarning(), nil)
+	if j.showsServerKeyWarning() {
+		return widget.Frame(top, j.drawServerKeyWarning(), nil)
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("join.title"), widget.StyleTitle)}
 	switch {
-	case j.data.JoiningKey != "":
+	case j.roomsView.JoiningKey != "":
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("join.connecting"), "", nil))
-	case j.data.ErrorCode != "":
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(j.data.ErrorCode), "", nil))
+	case j.roomsView.ErrorCode != "":
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(j.roomsView.ErrorCode), "", nil))
 	}
 	objects = append(objects, j.drawRooms()...)
 	objects = append(objects, widget.Inset(0, 8, widget.Divider()), j.addressField(),
@@ -78,12 +78,12 @@ func (j *joinPage) Draw() fyne.CanvasObject {
 
 // addressField reuses the field across redraws, because the user may be typing in it.
 func (j *joinPage) addressField() fyne.CanvasObject {
-	if j.address == nil || j.language != i18n.Current() {
+	if j.address == nil || j.language != i18n.CurrentLanguage() {
 		written := ""
 		if j.address != nil {
 			written = j.address.Text()
 		}
-		j.language = i18n.Current()
+		j.language = i18n.CurrentLanguage()
 		j.address = input.NewTextField(i18n.T("join.address"), i18n.T("join.address_hint"))
 		j.address.SetText(written)
 		j.address.OnSubmitted = j.submitAddress
@@ -94,25 +94,25 @@ func (j *joinPage) addressField() fyne.CanvasObject {
 }
 
 func (j *joinPage) drawRooms() []fyne.CanvasObject {
-	if len(j.data.Rooms) == 0 {
-		if j.data.Searching {
+	if len(j.roomsView.Rooms) == 0 {
+		if j.roomsView.Searching {
 			return []fyne.CanvasObject{widget.EmptyState(icons.Wifi, i18n.T("join.searching"), i18n.T("join.none_help"), nil)}
 		}
 		return []fyne.CanvasObject{widget.EmptyState(icons.WifiOff, i18n.T("join.none"), i18n.T("join.none_help"), nil)}
 	}
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("join.found"), widget.StyleSecondary.Colored(theme.Secondary))}
 	names := map[string]int{}
-	for _, r := range j.data.Rooms {
+	for _, r := range j.roomsView.Rooms {
 		names[r.Name]++
 	}
-	for _, r := range j.data.Rooms {
+	for _, r := range j.roomsView.Rooms {
 		out = append(out, j.roomCard(r, names[r.Name] > 1))
 	}
 	return out
 }
 
 func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.data.JoiningKey, ShowChevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.roomsView.JoiningKey, ShowChevron: true}
 	var last, address, place string
 	if r.LastUserName != "" {
 		last = i18n.T("join.last_person", r.LastUserName)
@@ -125,7 +125,7 @@ func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.Canvas
 	}
 	data.Subtitle = display.JoinWithDots(last, place, address)
 	switch {
-	case r.Key == j.data.JoiningKey:
+	case r.Key == j.roomsView.JoiningKey:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.connecting"), widget.ChipAccent)}
 	case r.KeyMismatch:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.was_other_key"), widget.ChipNotice).WithIcon(icons.TriangleAlert)}
@@ -135,7 +135,7 @@ func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.Canvas
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.silent"), widget.ChipOffline)}
 	}
 	return widget.NewCard(data, func() {
-		j.lastChosen, j.keyWarningDismissed = r.Key, false
+		j.lastChosenRoom, j.keyWarningDismissed = r.Key, false
 		j.Device.ChooseRoom(r.Key)
 		j.Shell.Update()
 	})
@@ -148,36 +148,36 @@ func (j *joinPage) submitAddress(text string) {
 		j.Shell.Redraw() // the error text under the field changes the layout
 		return
 	}
-	j.lastChosen = text
+	j.lastChosenRoom = text
 	j.Shell.Update()
 }
 
-// drawKeyWarning warns that the room's key differs from the pinned key. The only way to proceed is to forget the room,
-// after a confirmation that explains the risk.
-func (j *joinPage) drawKeyWarning() fyne.CanvasObject {
+// drawServerKeyWarning warns that the room's key differs from the pinned key. The only way to proceed is to forget the
+// room, after a confirmation that explains the risk.
+func (j *joinPage) drawServerKeyWarning() fyne.CanvasObject {
 	other := widget.NewButton(i18n.T("join.other_room"), widget.Filled, func() { j.Back() }).WithHeight(widget.HeightLarge)
 	state := widget.EmptyState(icons.TriangleAlert, i18n.T("join.key_changed_title"), i18n.T("join.key_changed_help"), other)
 	objects := []fyne.CanvasObject{state}
 	if key := j.refusedRoomKey(); key != "" {
-		objects = append(objects, widget.MaxWidth(320, widget.NewButton(i18n.T("join.forget"), widget.Plain, func() { j.confirmForget(key) })))
+		objects = append(objects, widget.MaxWidth(320, widget.NewButton(i18n.T("join.forget"), widget.Plain, func() { j.confirmForgetRoom(key) })))
 	}
 	return pane.ScrollBody(j.scroll, pane.ListWidth, objects...)
 }
 
-// refusedRoomKey returns the list key of the refused room, or "" if it is not listed.
+// refusedRoomKey returns the list ID of the room whose server key was rejected, or "" if that room is not listed.
 func (j *joinPage) refusedRoomKey() string {
-	if j.data.MismatchedRoom != "" {
-		return j.data.MismatchedRoom
+	if j.roomsView.MismatchedRoom != "" {
+		return j.roomsView.MismatchedRoom
 	}
-	for _, r := range j.data.Rooms {
-		if r.Remembered && (r.Key == j.lastChosen || r.Address == j.lastChosen) {
+	for _, r := range j.roomsView.Rooms {
+		if r.Remembered && (r.Key == j.lastChosenRoom || r.Address == j.lastChosenRoom) {
 			return r.Key
 		}
 	}
 	return ""
 }
 
-func (j *joinPage) confirmForget(key string) {
+func (j *joinPage) confirmForgetRoom(key string) {
 	j.Shell.Confirm(widget.Confirmation{Title: i18n.T("join.forget_ask"), HelpText: i18n.T("join.forget_help"),
 		YesLabel: i18n.T("join.forget"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
 		j.Device.ForgetRoom(key)
@@ -191,7 +191,7 @@ func (j *joinPage) confirmForget(key string) {
 func (a *Area) languageButton() fyne.CanvasObject {
 	return widget.NewIconButton(icons.Languages, i18n.T("language.switch"), func() {
 		p := a.Shell.Preferences()
-		if i18n.Current() == i18n.English {
+		if i18n.CurrentLanguage() == i18n.English {
 			p.Language = i18n.Vietnamese
 		} else {
 			p.Language = i18n.English

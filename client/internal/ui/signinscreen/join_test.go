@@ -15,19 +15,19 @@ func TestRoomWithChangedKeyIsNotReady(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms()}
 	f.RoomsView.Rooms = f.RoomsView.Rooms[:1]
 	f.RoomsView.Rooms[0].KeyMismatch = true
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	if !s.Shows(i18n.T("join.was_other_key")) || s.Shows(i18n.T("join.answers")) {
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	if !s.ShowsText(i18n.T("join.was_other_key")) || s.ShowsText(i18n.T("join.answers")) {
 		t.Error("the changed key is not shown")
 	}
 }
 
 func TestManualAddressEntry(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageRooms, Err: device.NewError("address")}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	j := s.Top().(*joinPage)
 	j.address.SetText("khong phai")
 	s.Tap(i18n.T("join.enter"))
-	if !s.Shows(i18n.T("join.address_bad")) {
+	if !s.ShowsText(i18n.T("join.address_bad")) {
 		t.Error("an invalid address shows no error")
 	}
 	f.Err = nil
@@ -43,11 +43,11 @@ func TestManualAddressEntry(t *testing.T) {
 
 func TestChangedKeyShowsWarning(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms()}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap("Phòng họp A - Trụ sở Ủy ban nhân dân")
 	f.RoomsView.ErrorCode = session.CodeKeyChanged
 	s.Update()
-	if !s.Shows(i18n.T("join.key_changed_title")) || s.Shows("Hội trường Thống Nhất") {
+	if !s.ShowsText(i18n.T("join.key_changed_title")) || s.ShowsText("Hội trường Thống Nhất") {
 		t.Fatal("a changed key does not show the warning page")
 	}
 	s.Tap(i18n.T("join.forget"))
@@ -57,7 +57,7 @@ func TestChangedKeyShowsWarning(t *testing.T) {
 	}
 	s.PressKey(fyne.KeyEscape)
 	s.Tap(i18n.T("join.other_room"))
-	if !s.Shows(i18n.T("join.title")) {
+	if !s.ShowsText(i18n.T("join.title")) {
 		t.Error("the warning does not lead back to the room list")
 	}
 }

@@ -27,16 +27,16 @@ const maxNamesListed = 80
 // device, it first asks to verify the key fingerprint.
 type signInPage struct {
 	*Area
-	data         device.SignInView
-	selectedID   meeting.PersonID
-	preselected  bool // the last user has been preselected
-	sharedDevice bool
-	query        string // text in the name search field
-	scroll       *widget.Scroll
-	namesScroll  *widget.Scroll
-	search       *input.TextField
-	pinPad       *input.PINPad
-	language     i18n.Language
+	signInView       device.SignInView
+	selectedPersonID meeting.PersonID
+	preselected      bool // the last user has been preselected
+	sharedDevice     bool
+	query            string // text in the name search field
+	scroll           *widget.Scroll
+	namesScroll      *widget.Scroll
+	search           *input.TextField
+	pinPad           *input.PINPad
+	language         i18n.Language
 	// pinCleared is true once the digits of a failed attempt have been cleared.
 	pinCleared bool
 }
@@ -50,32 +50,32 @@ type signInModel struct {
 }
 
 func (v *signInPage) Model() any {
-	v.data = v.Device.SignIn()
-	if !v.preselected && len(v.data.People) > 0 {
+	v.signInView = v.Device.SignIn()
+	if !v.preselected && len(v.signInView.People) > 0 {
 		v.preselected = true
-		if v.data.LastPerson != "" {
-			v.selectedID, v.sharedDevice = v.data.LastPerson, false
+		if v.signInView.LastPerson != "" {
+			v.selectedPersonID, v.sharedDevice = v.signInView.LastPerson, false
 		}
-		if who := v.Shell.Options.QRCodeTarget.Person; who != "" && who != v.selectedID {
-			v.selectedID, v.sharedDevice = who, true
+		if who := v.Shell.Options.QRCodeTarget.Person; who != "" && who != v.selectedPersonID {
+			v.selectedPersonID, v.sharedDevice = who, true
 		}
 	}
-	if _, ok := v.selectedPerson(); !ok && len(v.data.People) > 0 {
-		v.selectedID = ""
+	if _, ok := v.selectedPerson(); !ok && len(v.signInView.People) > 0 {
+		v.selectedPersonID = ""
 	}
-	return signInModel{v.data, v.selectedID, v.query, v.waitTimeText(), v.sharedDevice}
+	return signInModel{v.signInView, v.selectedPersonID, v.query, v.lockoutTimeText(), v.sharedDevice}
 }
 
-// waitTimeText formats the time until the next attempt is allowed. It returns "" if there is no wait.
-func (v *signInPage) waitTimeText() string {
-	d := time.Until(v.data.WaitUntil)
-	if v.data.WaitUntil.IsZero() || d <= 0 {
+// lockoutTimeText formats the time until the next attempt is allowed. It returns "" if there is no wait.
+func (v *signInPage) lockoutTimeText() string {
+	d := time.Until(v.signInView.WaitUntil)
+	if v.signInView.WaitUntil.IsZero() || d <= 0 {
 		return ""
 	}
 	if d = max(d.Round(time.Second), time.Second); d < time.Minute {
 		return i18n.N("signin.seconds", int(d/time.Second))
 	}
-	return i18n.Duration(d)
+	return i18n.FormatDuration(d)
 }
 
 func (v *signInPage) Title() string { return i18n.T("signin.title") }
@@ -83,8 +83,8 @@ func (v *signInPage) Title() string { return i18n.T("signin.title") }
 func (v *signInPage) Close() {}
 
 func (v *signInPage) selectedPerson() (device.PersonRow, bool) {
-	for _, p := range v.data.People {
-		if p.ID == v.selectedID {
+	for _, p := range v.signInView.People {
+		if p.ID == v.selectedPersonID {
 			return p, true
 		}
 	}
@@ -92,8 +92,8 @@ func (v *signInPage) selectedPerson() (device.PersonRow, bool) {
 }
 
 func (v *signInPage) Back() bool {
-	if v.selectedID != "" && !v.data.IsFirstVisit {
-		v.choose("")
+	if v.selectedPersonID != "" && !v.signInView.IsFirstVisit {
+		v.selectPerson("")
 		return true
 	}
 	if leave := v.Shell.LeaveRoomAction(); leave != nil {
@@ -102,12 +102,12 @@ func (v *signInPage) Back() bool {
 	return true
 }
 
-// choose selects a person and shows the PIN pad. The device counts as shared by default, except for the last user and
-// for projector accounts, which stay signed in across restarts.
-func (v *signInPage) choose(person meeting.PersonID) {
-	v.selectedID, v.pinPad = person, nil
+// selectPerson selects a person and shows the PIN pad. The device counts as shared by default, except for the last
+// user and for projector accounts, which stay signed in across restarts.
+func (v *signInPage) selectPerson(person meeting.PersonID) {
+	v.selectedPersonID, v.pinPad = person, nil
 	if p, ok := v.selectedPerson(); ok {
-		v.sharedDevice = !p.IsProjector && person != v.data.LastPerson
+		v.sharedDevice = !p.IsProjector && person != v.signInView.LastPerson
 	}
 	v.Shell.Window.Canvas().Unfocus()
 	v.Shell.Redraw()
@@ -125,7 +125,7 @@ func (v *signInPage) TypedRune(r rune) {
 	switch {
 	case v.pinPad != nil:
 		v.pinPad.TypedRune(r)
-	case v.search != nil && !v.data.IsFirstVisit:
+	case v.search != nil && !v.signInView.IsFirstVisit:
 		v.Shell.Window.Canvas().Focus(v.search.Focusable())
 		v.search.Focusable().TypedRune(r)
 	}
@@ -133,17 +133,17 @@ func (v *signInPage) TypedRune(r rune) {
 
 func (v *signInPage) Draw() fyne.CanvasObject {
 	settings := v.SettingsButton()
-	if v.data.IsFirstVisit {
+	if v.signInView.IsFirstVisit {
 		top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", settings)
 		return widget.Frame(top, v.drawFingerprintCheck(), nil)
 	}
 	if p, ok := v.selectedPerson(); ok {
-		top := widget.NewTopBar(i18n.T("signin.not_me"), func() { v.choose("") }, "", settings)
-		return widget.Frame(top, v.drawPIN(p), nil)
+		top := widget.NewTopBar(i18n.T("signin.not_me"), func() { v.selectPerson("") }, "", settings)
+		return widget.Frame(top, v.drawPINEntry(p), nil)
 	}
 	v.pinPad = nil
 	top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", settings)
-	return widget.Frame(top, v.drawNames(), nil)
+	return widget.Frame(top, v.drawNameList(), nil)
 }
 
 // drawFingerprintCheck asks the user to compare the room's key fingerprint.
@@ -153,14 +153,14 @@ func (v *signInPage) drawFingerprintCheck() fyne.CanvasObject {
 		v.Shell.Update()
 	}).WithHeight(widget.HeightLarge).WithIcon(icons.ShieldCheck)
 	differs := widget.NewButton(i18n.T("join.fingerprint_differs"), widget.Outlined, func() { v.Back() }).WithHeight(widget.HeightLarge)
-	objects := []fyne.CanvasObject{widget.NewText(v.data.RoomName, widget.StyleTitle), widget.NewText(i18n.T("join.secure_first"), widget.StyleBody),
-		widget.NewPanel(widget.NewText(v.data.KeyCode, widget.StyleTitle.Centered())), same, differs, widget.NewText(i18n.T("join.secure_why"), widget.StyleSecondary.Colored(theme.Secondary))}
+	objects := []fyne.CanvasObject{widget.NewText(v.signInView.RoomName, widget.StyleTitle), widget.NewText(i18n.T("join.secure_first"), widget.StyleBody),
+		widget.NewPanel(widget.NewText(v.signInView.KeyCode, widget.StyleTitle.Centered())), same, differs, widget.NewText(i18n.T("join.secure_why"), widget.StyleSecondary.Colored(theme.Secondary))}
 	return pane.ScrollBody(v.scroll, 560, objects...)
 }
 
-func (v *signInPage) drawNames() fyne.CanvasObject {
-	if v.search == nil || v.language != i18n.Current() {
-		v.language = i18n.Current()
+func (v *signInPage) drawNameList() fyne.CanvasObject {
+	if v.search == nil || v.language != i18n.CurrentLanguage() {
+		v.language = i18n.CurrentLanguage()
 		v.search = input.NewTextField("", i18n.T("signin.search_name"))
 		if v.query != "" { // Fyne rebuilds the whole field even for empty text
 			v.search.SetText(v.query)
@@ -175,7 +175,7 @@ func (v *signInPage) drawNames() fyne.CanvasObject {
 			v.Shell.Refresh()
 		}
 	}
-	head := []fyne.CanvasObject{widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle), widget.NewText(v.data.RoomName, widget.StyleSecondary.Colored(theme.Secondary))}
+	head := []fyne.CanvasObject{widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle), widget.NewText(v.signInView.RoomName, widget.StyleSecondary.Colored(theme.Secondary))}
 	head = append(head, v.errorBanner()...)
 	head = append(head, v.search)
 	pane.SetScrollContent(v.namesScroll, widget.MaxWidth(pane.ListWidth, widget.Inset(16, 12, widget.Column(theme.Gap, v.nameCards()...))))
@@ -185,18 +185,18 @@ func (v *signInPage) drawNames() fyne.CanvasObject {
 // errorBanner shows why the last attempt failed, unless the error is about the PIN.
 func (v *signInPage) errorBanner() []fyne.CanvasObject {
 	switch {
-	case v.data.ErrorCode == "", v.data.ErrorCode == "wrong_pin", v.data.ErrorCode == "slow_down", len(v.data.People) == 0:
+	case v.signInView.ErrorCode == "", v.signInView.ErrorCode == "wrong_pin", v.signInView.ErrorCode == "slow_down", len(v.signInView.People) == 0:
 		return nil
-	case v.data.ErrorCode == "admitted":
-		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.Refusal(v.data.ErrorCode), "", nil)}
+	case v.signInView.ErrorCode == "admitted":
+		return []fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.Refusal(v.signInView.ErrorCode), "", nil)}
 	}
-	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(v.data.ErrorCode), "", nil)}
+	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(v.signInView.ErrorCode), "", nil)}
 }
 
 func (v *signInPage) nameCards() []fyne.CanvasObject {
 	var people, screens []fyne.CanvasObject
 	hidden := 0
-	for _, p := range text.FilterByName(v.data.People, v.query, personSearchText) {
+	for _, p := range text.FilterByName(v.signInView.People, v.query, personSearchText) {
 		if len(people)+len(screens) == maxNamesListed {
 			hidden++
 			continue
@@ -205,7 +205,7 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 		if p.IsProjector {
 			mark = widget.Badge{Icon: icons.Tv}
 		}
-		card := widget.NewCard(widget.CardData{Badge: mark, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), ShowChevron: true}, func() { v.choose(p.ID) })
+		card := widget.NewCard(widget.CardData{Badge: mark, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), ShowChevron: true}, func() { v.selectPerson(p.ID) })
 		if p.IsProjector {
 			screens = append(screens, card)
 		} else {
@@ -214,10 +214,10 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 	}
 	out := append(people, screens...)
 	switch {
-	case len(v.data.People) == 0 && v.data.ErrorCode == "":
+	case len(v.signInView.People) == 0 && v.signInView.ErrorCode == "":
 		out = append(out, widget.EmptyState(icons.Users, i18n.T("common.loading"), "", nil))
-	case len(v.data.People) == 0:
-		out = append(out, widget.EmptyState(icons.CloudOff, i18n.Refusal(v.data.ErrorCode), i18n.T("signin.retrying"), nil))
+	case len(v.signInView.People) == 0:
+		out = append(out, widget.EmptyState(icons.CloudOff, i18n.Refusal(v.signInView.ErrorCode), i18n.T("signin.retrying"), nil))
 	case len(out) == 0:
 		out = append(out, widget.EmptyState(icons.Search, i18n.T("signin.no_name"), i18n.T("signin.no_name_help"), nil))
 	case hidden > 0:
@@ -226,12 +226,12 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 	return out
 }
 
-func (v *signInPage) drawPIN(p device.PersonRow) fyne.CanvasObject {
-	if v.pinPad == nil || v.language != i18n.Current() {
-		v.language = i18n.Current()
+func (v *signInPage) drawPINEntry(p device.PersonRow) fyne.CanvasObject {
+	if v.pinPad == nil || v.language != i18n.CurrentLanguage() {
+		v.language = i18n.CurrentLanguage()
 		v.pinPad = input.NewPINPad(func(pin string) {
 			v.pinCleared = false
-			v.Device.SignInAs(v.selectedID, pin, v.sharedDevice)
+			v.Device.SignInAs(v.selectedPersonID, pin, v.sharedDevice)
 			v.Shell.Update()
 		})
 		v.search = nil
@@ -248,26 +248,26 @@ func (v *signInPage) drawPIN(p device.PersonRow) fyne.CanvasObject {
 
 // updatePINMessage shows the outcome of the last attempt on the PIN pad.
 func (v *signInPage) updatePINMessage() {
-	left := v.waitTimeText()
+	left := v.lockoutTimeText()
 	// Clear the error once the lockout has ended.
-	over := left == "" && !v.data.WaitUntil.IsZero()
-	wrong := (v.data.ErrorCode == "wrong_pin" || v.data.ErrorCode == "slow_down") && !over
-	if !v.data.Busy && v.data.ErrorCode != "" && !v.pinCleared {
+	over := left == "" && !v.signInView.WaitUntil.IsZero()
+	wrong := (v.signInView.ErrorCode == "wrong_pin" || v.signInView.ErrorCode == "slow_down") && !over
+	if !v.signInView.Busy && v.signInView.ErrorCode != "" && !v.pinCleared {
 		v.pinCleared = true
 		v.pinPad.Clear()
 	}
-	v.pinPad.SetBusy(v.data.Busy || left != "")
+	v.pinPad.SetBusy(v.signInView.Busy || left != "")
 	switch {
-	case v.data.Busy:
+	case v.signInView.Busy:
 		v.pinPad.SetMessage(i18n.T("signin.checking"), false)
-	case v.data.ErrorCode == "slow_down" && left != "":
+	case v.signInView.ErrorCode == "slow_down" && left != "":
 		v.pinPad.SetMessage(i18n.T("signin.too_often", left), true)
 	case wrong && left != "":
-		v.pinPad.SetMessage(i18n.Refusal(v.data.ErrorCode)+" "+i18n.T("signin.wait", left), true)
+		v.pinPad.SetMessage(i18n.Refusal(v.signInView.ErrorCode)+" "+i18n.T("signin.wait", left), true)
 	case left != "":
 		v.pinPad.SetMessage(i18n.T("signin.wait", left), true)
 	case wrong:
-		v.pinPad.SetMessage(i18n.Refusal(v.data.ErrorCode), true)
+		v.pinPad.SetMessage(i18n.Refusal(v.signInView.ErrorCode), true)
 	default:
 		v.pinPad.SetMessage(i18n.T("signin.pin_hint"), false)
 	}

@@ -15,13 +15,13 @@ import (
 // A projector account stays signed in across restarts. For people the device is shared by default.
 func TestProjectorAccountStaysSignedIn(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	in := s.Top().(*signInPage)
 	for _, p := range []struct {
 		who    meeting.PersonID
 		shared bool
 	}{{"hoa", true}, {"big", false}, {"hoa", true}} {
-		if in.choose(p.who); in.sharedDevice != p.shared {
+		if in.selectPerson(p.who); in.sharedDevice != p.shared {
 			t.Errorf("%s: shared %v", p.who, in.sharedDevice)
 		}
 	}
@@ -30,13 +30,13 @@ func TestProjectorAccountStaysSignedIn(t *testing.T) {
 func TestLockoutMessageClearsAfterWait(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	f.SignInView.LastPerson, f.SignInView.ErrorCode, f.SignInView.WaitUntil = "hoa", "slow_down", time.Now().Add(40*time.Second)
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	if !s.Shows("Nhập sai mã PIN nhiều lần. Chờ ") || s.Shows(i18n.Refusal("slow_down")) {
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	if !s.ShowsText("Nhập sai mã PIN nhiều lần. Chờ ") || s.ShowsText(i18n.Refusal("slow_down")) {
 		t.Error("the lockout is not explained")
 	}
 	f.SignInView.WaitUntil = time.Now().Add(-time.Second)
 	s.Update()
-	if s.Shows("Nhập sai mã PIN nhiều lần") || s.Shows(i18n.Refusal("slow_down")) || !s.Shows(i18n.T("signin.pin_hint")) {
+	if s.ShowsText("Nhập sai mã PIN nhiều lần") || s.ShowsText(i18n.Refusal("slow_down")) || !s.ShowsText(i18n.T("signin.pin_hint")) {
 		t.Error("the lockout message remains after the wait")
 	}
 }
@@ -44,8 +44,8 @@ func TestLockoutMessageClearsAfterWait(t *testing.T) {
 func TestFirstSignInVerifiesFingerprint(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	f.SignInView.IsFirstVisit, f.SignInView.KeyCode = true, "KH7Q-2M4T-XW9P"
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	if !s.Shows("KH7Q-2M4T-XW9P") || s.Shows(i18n.T("signin.choose_name")) {
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	if !s.ShowsText("KH7Q-2M4T-XW9P") || s.ShowsText(i18n.T("signin.choose_name")) {
 		t.Fatal("names are shown before the fingerprint is verified")
 	}
 	s.Tap(i18n.T("join.fingerprint_differs"))
@@ -56,7 +56,7 @@ func TestFirstSignInVerifiesFingerprint(t *testing.T) {
 
 func TestSignInNameSearch(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	v := s.Top().(*signInPage)
 	for _, c := range []struct {
 		typed string
@@ -66,7 +66,7 @@ func TestSignInNameSearch(t *testing.T) {
 		{"hoa", true}, {"hỏa", false},
 	} {
 		v.search.SetText(c.typed)
-		if s.Shows(screentest.SampleUser.Name) != c.found {
+		if s.ShowsText(screentest.SampleUser.Name) != c.found {
 			t.Errorf("%q finds %s: %t, want %t", c.typed, screentest.SampleUser.Name, !c.found, c.found)
 		}
 	}
@@ -74,7 +74,7 @@ func TestSignInNameSearch(t *testing.T) {
 
 func TestPINByKeyboard(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap("Đặng Thị Hòa")
 	typePIN := func() {
 		for _, r := range "204060" {
@@ -87,7 +87,7 @@ func TestPINByKeyboard(t *testing.T) {
 	f.SignInView.ErrorCode = "wrong_pin"
 	f.SignInView.WaitUntil = time.Now().Add(30 * time.Second)
 	s.Update()
-	if !s.Shows(i18n.Refusal("wrong_pin")) {
+	if !s.ShowsText(i18n.Refusal("wrong_pin")) {
 		t.Error("a wrong PIN shows no error")
 	}
 	typePIN()
@@ -97,7 +97,7 @@ func TestPINByKeyboard(t *testing.T) {
 	typePIN()
 	s.ExpectCommands("sign in hoa 204060 true")
 	s.PressKey(fyne.KeyEscape)
-	if !s.Shows(i18n.T("signin.choose_name")) {
+	if !s.ShowsText(i18n.T("signin.choose_name")) {
 		t.Error("Escape does not lead back to the names")
 	}
 	s.PressKey(fyne.KeyEscape)
@@ -109,8 +109,8 @@ func TestSignInListIsBounded(t *testing.T) {
 	for i := range 5000 {
 		f.SignInView.People = append(f.SignInView.People, device.PersonRow{ID: meeting.PersonID(rune('a' + i%26)), Name: "Nguyễn Văn An"})
 	}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	if !s.Shows(i18n.N("signin.more_names", 5000-maxNamesListed)) {
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	if !s.ShowsText(i18n.N("signin.more_names", 5000-maxNamesListed)) {
 		t.Error("the number of unlisted names is not shown")
 	}
 }

@@ -35,29 +35,29 @@ func screenCases() []screentest.Case {
 		return f
 	}
 	return []screentest.Case{
-		{"join-vi", rooms, screentest.VietnameseOptions(1), screentest.Tablet, nil},
-		{"join-en-phone", rooms, screentest.EnglishOptions(theme.Light), screentest.Phone, nil},
-		{"join-none-vi-phone", noRooms, screentest.VietnameseOptions(1), screentest.Phone, nil},
-		{"join-changed-en", changed, screentest.EnglishOptions(theme.Light), screentest.Tablet, nil},
-		{"code-vi", code, screentest.VietnameseOptions(1), screentest.Tablet, nil},
-		{"code-en-phone", code, screentest.EnglishOptions(theme.Dark), screentest.Phone, nil},
-		{"names-vi", names, screentest.VietnameseOptions(1), screentest.Tablet, nil},
-		{"names-en-phone", names, screentest.EnglishOptions(theme.Light), screentest.Phone, nil},
-		{"pin-en", names, screentest.EnglishOptions(theme.Light), screentest.Tablet, func(s *screentest.Harness) { s.Top().(*signInPage).choose("hoa") }},
+		{"join-vi", rooms, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
+		{"join-en-phone", rooms, screentest.EnglishOptions(theme.Light), screentest.PhoneSize, nil},
+		{"join-none-vi-phone", noRooms, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
+		{"join-changed-en", changed, screentest.EnglishOptions(theme.Light), screentest.TabletSize, nil},
+		{"code-vi", code, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
+		{"code-en-phone", code, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, nil},
+		{"names-vi", names, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
+		{"names-en-phone", names, screentest.EnglishOptions(theme.Light), screentest.PhoneSize, nil},
+		{"pin-en", names, screentest.EnglishOptions(theme.Light), screentest.TabletSize, func(s *screentest.Harness) { s.Top().(*signInPage).selectPerson("hoa") }},
 		{"pin-blocked-vi-phone", func() *screentest.Fake {
 			f := names()
 			f.SignInView.ErrorCode, f.SignInView.LastPerson = "blocked", "hoa"
 			return f
-		}, screentest.VietnameseOptions(1), screentest.Phone, nil},
+		}, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 		{"pin-wrong-vi-phone", func() *screentest.Fake {
 			f := names()
 			f.SignInView.ErrorCode, f.SignInView.LastPerson = "wrong_pin", "hoa"
 			return f
-		}, screentest.VietnameseOptions(1), screentest.Phone, nil},
+		}, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 		{"join-other-key-vi", func() *screentest.Fake {
 			f := rooms()
 			f.RoomsView.Rooms[0].KeyMismatch = true
 			return f
-		}, screentest.VietnameseOptions(1), screentest.Tablet, nil},
+		}, screentest.VietnameseOptions(1), screentest.TabletSize, nil},
 	}
 }

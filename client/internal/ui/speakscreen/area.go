@@ -19,7 +19,7 @@ type Area struct {
 	Services
 }
 
-// NewFloorControls returns the floor controls that the agenda and the reader show for a meeting.
+// NewFloorControls returns the controls with which the user asks to speak. The agenda and the reader show them.
 func (a *Area) NewFloorControls(meetingID string) display.FloorControls {
 	return &floorControls{Area: a, meetingID: meetingID}
 }

@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/domain/floor"
 )
 
-// floorControls provides the user's controls for the floor: the request button, the queue position, and a banner while
-// the user is speaking.
+// floorControls provides the user's controls for speaking: the request button, the queue position, and a banner during
+// the user's turn.
 type floorControls struct {
 	*Area
 	meetingID string
@@ -24,30 +24,32 @@ type floorControls struct {
 // floorState is the visible state of the floor controls. Remaining time is in minutes, so that the speaker is not
 // rushed.
 type floorState struct {
-	HasButton, LastMinute bool
-	EntersRaisedHands     bool
-	QueuePosition         int
-	Kind                  floor.Kind
-	TurnText              string
+	HasButton, IsLastSpeakingMinute bool
+	CanQueueOtherSpeakers           bool
+	QueuePosition                   int
+	Kind                            floor.Kind
+	SpeakingTurnText                string
 }
 
 func (s *floorControls) Model() any {
 	s.view = s.Speakers.Floor(s.meetingID)
-	return floorState{HasButton: s.HasButton(), EntersRaisedHands: s.entersRaisedHands(), LastMinute: s.view.Speaker.InLastMinute(), QueuePosition: s.view.QueuePosition, Kind: s.view.Kind, TurnText: s.turnText()}
+	return floorState{HasButton: s.HasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(), IsLastSpeakingMinute: s.view.Speaker.InLastMinute(), QueuePosition: s.view.QueuePosition, Kind: s.view.Kind, SpeakingTurnText: s.speakingTurnText()}
 }
 
-// HasButton reports whether the user is in the queue or may request the floor.
-func (s *floorControls) HasButton() bool {
+// HasRequestToSpeakButton reports whether the user is in the speaker queue or may ask to speak.
+func (s *floorControls) HasRequestToSpeakButton() bool {
 	return s.view.CanRequestFloor || s.view.CanRaisePointOfOrder || s.view.CanWithdraw
 }
 
-// entersRaisedHands reports whether the user enters requests for others and has no console for that.
-func (s *floorControls) entersRaisedHands() bool {
+// canQueueOtherSpeakers reports whether the user adds other people to the speaker queue here, because they have no
+// chair's console.
+func (s *floorControls) canQueueOtherSpeakers() bool {
 	return s.view.CanAddSpeakers && !s.view.CanGiveFloor
 }
 
-// turnText returns the message that the user has the floor, with the remaining time, or "" if they do not.
-func (s *floorControls) turnText() string {
+// speakingTurnText returns the message that it is the user's turn to speak, with the remaining time. At other times it
+// returns "".
+func (s *floorControls) speakingTurnText() string {
 	at := s.view.Speaker
 	switch {
 	case !s.view.IsSpeaking:
@@ -62,21 +64,21 @@ func (s *floorControls) turnText() string {
 	return i18n.T("floor.yours_left", int((at.Remaining+time.Minute-1)/time.Minute))
 }
 
-// Banner returns the banner, with a button to finish, while the user has the floor; otherwise nil.
+// Banner returns a banner with a finish button during the user's turn to speak, and nil at other times.
 func (s *floorControls) Banner() fyne.CanvasObject {
-	mine := s.turnText()
+	mine := s.speakingTurnText()
 	if mine == "" {
 		return nil
 	}
-	return widget.NewBanner(widget.BannerNotice, mine, i18n.T("floor.done"), func() { s.Shell.ShowResult(s.Speakers.EndFloor(s.meetingID, "")) })
+	return widget.NewBanner(widget.BannerNotice, mine, i18n.T("floor.done"), func() { s.Shell.ShowCommandResult(s.Speakers.EndFloor(s.meetingID, "")) })
 }
 
-// Button returns the button that requests the floor or shows the queue position, or nil if no request is possible.
+// Button returns the button that asks to speak or shows the queue position, or nil if the user cannot ask.
 func (s *floorControls) Button() fyne.CanvasObject {
-	if s.entersRaisedHands() && s.view.QueuePosition == 0 { // that list includes the user
+	if s.canQueueOtherSpeakers() && s.view.QueuePosition == 0 { // that list includes the user
 		return widget.NewButton(i18n.T("floor.enter"), widget.Outlined, func() { s.Shell.Push(newRaisedHandsPage(s.Area, s.meetingID)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand)
 	}
-	if !s.HasButton() {
+	if !s.HasRequestToSpeakButton() {
 		return nil
 	}
 	word := i18n.T("floor.ask")
@@ -88,7 +90,7 @@ func (s *floorControls) Button() fyne.CanvasObject {
 
 // ToolbarButton is the toolbar variant of Button.
 func (s *floorControls) ToolbarButton() *widget.IconButton {
-	if !s.HasButton() {
+	if !s.HasRequestToSpeakButton() {
 		return nil
 	}
 	word := i18n.T("floor.ask_short")
@@ -100,20 +102,20 @@ func (s *floorControls) ToolbarButton() *widget.IconButton {
 	return b
 }
 
-// onTapped requests the floor, or shows the options if the user cannot make a plain request.
+// onTapped asks to speak. If an ordinary request is not possible, it shows the other options.
 func (s *floorControls) onTapped() {
 	if s.view.CanRequestFloor {
-		s.request(floor.NewPoint)
+		s.requestToSpeak(floor.NewPoint)
 		return
 	}
 	s.showOptions()
 }
 
-func (s *floorControls) request(kind floor.Kind) {
+func (s *floorControls) requestToSpeak(kind floor.Kind) {
 	err := s.Speakers.RequestFloor(s.meetingID, "", kind)
-	s.Shell.ShowResult(err)
+	s.Shell.ShowCommandResult(err)
 	if err == nil {
-		s.Shell.Toast(i18n.T(s.Agenda.Meeting(s.meetingID).Status.ConfirmationKey("floor.asked")))
+		s.Shell.ShowToast(i18n.T(s.Agenda.Meeting(s.meetingID).Status.ConfirmationKey("floor.asked")))
 	}
 }
 
@@ -136,11 +138,11 @@ func (s *floorControls) showOptions() {
 	}
 	for _, kind := range []floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder} {
 		if kind != s.view.Kind && (kind == floor.PointOfOrder || !s.view.QueueClosed) {
-			add("floor.kind."+string(kind), icons.Hand, func() { s.request(kind) })
+			add("floor.kind."+string(kind), icons.Hand, func() { s.requestToSpeak(kind) })
 		}
 	}
 	if s.view.CanWithdraw {
-		add("floor.withdraw", icons.X, func() { s.Shell.ShowResult(s.Speakers.WithdrawFloorRequest(s.meetingID, "")) })
+		add("floor.withdraw", icons.X, func() { s.Shell.ShowCommandResult(s.Speakers.WithdrawFloorRequest(s.meetingID, "")) })
 	}
 	objects = append(objects, widget.NewButton(i18n.T("common.close"), widget.Plain, func() { popup.Hide() }))
 	popup = widget.NewDialog(widget.Column(theme.Gap, objects...), 460)

@@ -67,7 +67,7 @@ func (v *questionsPage) ownQuestionPanel(q speakers.QuestionRow) fyne.CanvasObje
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T(state, q.Addressee.Name), widget.StyleSecondary), widget.NewText(q.Text, widget.StyleStrong)}
 	if q.CanWithdraw {
-		objects = append(objects, widget.Flow(8, widget.NewButton(i18n.T("question.withdraw"), widget.Outlined, func() { v.Shell.ShowResult(v.Speakers.WithdrawQuestion(v.meetingID, q.ID)) })))
+		objects = append(objects, widget.Flow(8, widget.NewButton(i18n.T("question.withdraw"), widget.Outlined, func() { v.Shell.ShowCommandResult(v.Speakers.WithdrawQuestion(v.meetingID, q.ID)) })))
 	}
 	return widget.NewPanel(widget.Column(8, objects...))
 }
@@ -86,7 +86,7 @@ func newQuestionForm(a *Area, meetingID string, recipient device.PersonRow) *que
 	return &questionForm{Area: a, meetingID: meetingID, recipient: recipient, scroll: pane.NewScroll()}
 }
 
-func (v *questionForm) Model() any { return i18n.Current() }
+func (v *questionForm) Model() any { return i18n.CurrentLanguage() }
 
 func (v *questionForm) Title() string { return i18n.T("question.title") }
 
@@ -105,5 +105,5 @@ func (v *questionForm) send() {
 	}
 	v.Draft.Discard()
 	v.Shell.Pop()
-	v.Shell.Toast(i18n.T(v.Agenda.Meeting(v.meetingID).Status.ConfirmationKey("question.thanks")))
+	v.Shell.ShowToast(i18n.T(v.Agenda.Meeting(v.meetingID).Status.ConfirmationKey("question.thanks")))
 }

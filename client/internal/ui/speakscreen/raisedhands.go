@@ -44,15 +44,15 @@ func (v *raisedHandsPage) Title() string { return i18n.T("floor.enter") }
 func (v *raisedHandsPage) Draw() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.waiting", v.data.WaitingCount), widget.StyleHeading), widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
 	for _, p := range v.data.People {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Hand}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Compact: true}, func() { v.requestFloorFor(p) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Hand}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit), Compact: true}, func() { v.addToSpeakerQueue(p) }))
 	}
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
 }
 
-func (v *raisedHandsPage) requestFloorFor(p device.PersonRow) {
+func (v *raisedHandsPage) addToSpeakerQueue(p device.PersonRow) {
 	err := v.Speakers.RequestFloor(v.meetingID, p.ID, floor.NewPoint)
-	v.Shell.ShowResult(err)
+	v.Shell.ShowCommandResult(err)
 	if err == nil {
-		v.Shell.Toast(i18n.T("floor.entered", p.Name))
+		v.Shell.ShowToast(i18n.T("floor.entered", p.Name))
 	}
 }

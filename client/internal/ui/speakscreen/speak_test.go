@@ -13,16 +13,16 @@ import (
 	"phonghop/shared/domain/floor"
 )
 
-// areaOf returns the Area that the harness runs.
-func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaUnderTest returns the Area that the harness runs.
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 var (
-	floorAvailable = speakers.FloorView{Item: "i2", CanRequestFloor: true, CanRaisePointOfOrder: true}
-	floorQueued    = speakers.FloorView{Item: "i2", QueuePosition: 3, QueueLength: 5, Kind: floor.NewPoint, CanWithdraw: true, CanRaisePointOfOrder: true}
+	viewThatAllowsSpeakRequest = speakers.FloorView{Item: "i2", CanRequestFloor: true, CanRaisePointOfOrder: true}
+	viewOfQueuedSpeaker        = speakers.FloorView{Item: "i2", QueuePosition: 3, QueueLength: 5, Kind: floor.NewPoint, CanWithdraw: true, CanRaisePointOfOrder: true}
 )
 
-// viewWithFloor returns the view of a user who has the floor with the given time left.
-func viewWithFloor(left time.Duration) speakers.FloorView {
+// viewOfCurrentSpeaker returns the view of a user who is speaking and has the given time left.
+func viewOfCurrentSpeaker(left time.Duration) speakers.FloorView {
 	return speakers.FloorView{Item: "i2", IsSpeaking: true, Speaker: speakers.Speaker{Remaining: left, HasTimeLimit: true}}
 }
 
@@ -38,14 +38,14 @@ func TestFloorScreenshots(t *testing.T) {
 	toMeeting := func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }
 	toReader := func(s *screentest.Harness) { s.OpenReader("m") }
 	for _, p := range []screentest.Case{
-		{"speak-agenda-vi", func() *screentest.Fake { return fakeDelegate(floorAvailable) }, screentest.VietnameseOptions(1), screentest.Tablet, toMeeting},
-		{"speak-agenda-waits-vi-phone", func() *screentest.Fake { return fakeDelegate(floorQueued) }, screentest.VietnameseOptions(1), screentest.Phone, toMeeting},
-		{"speak-reader-vi", func() *screentest.Fake { return fakeDelegate(floorAvailable) }, screentest.VietnameseOptions(1), screentest.Tablet, toReader},
-		{"speak-reader-vi-phone", func() *screentest.Fake { return fakeDelegate(floorAvailable) }, screentest.VietnameseOptions(1), screentest.Phone, toReader},
-		{"speak-reader-waits-en", func() *screentest.Fake { return fakeDelegate(floorQueued) }, screentest.EnglishOptions(theme.Dark), screentest.Tablet, toReader},
-		{"speak-reader-floor-vi", func() *screentest.Fake { return fakeDelegate(viewWithFloor(4 * time.Minute)) }, screentest.VietnameseOptions(1), screentest.Tablet, toReader},
-		{"speak-reader-last-vi-phone", func() *screentest.Fake { return fakeDelegate(viewWithFloor(40 * time.Second)) }, screentest.VietnameseOptions(1), screentest.Phone, toReader},
-		{"speak-sheet-vi", func() *screentest.Fake { return fakeDelegate(floorQueued) }, screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) {
+		{"speak-agenda-vi", func() *screentest.Fake { return fakeDelegate(viewThatAllowsSpeakRequest) }, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
+		{"speak-agenda-waits-vi-phone", func() *screentest.Fake { return fakeDelegate(viewOfQueuedSpeaker) }, screentest.VietnameseOptions(1), screentest.PhoneSize, toMeeting},
+		{"speak-reader-vi", func() *screentest.Fake { return fakeDelegate(viewThatAllowsSpeakRequest) }, screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
+		{"speak-reader-vi-phone", func() *screentest.Fake { return fakeDelegate(viewThatAllowsSpeakRequest) }, screentest.VietnameseOptions(1), screentest.PhoneSize, toReader},
+		{"speak-reader-waits-en", func() *screentest.Fake { return fakeDelegate(viewOfQueuedSpeaker) }, screentest.EnglishOptions(theme.Dark), screentest.TabletSize, toReader},
+		{"speak-reader-floor-vi", func() *screentest.Fake { return fakeDelegate(viewOfCurrentSpeaker(4 * time.Minute)) }, screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
+		{"speak-reader-last-vi-phone", func() *screentest.Fake { return fakeDelegate(viewOfCurrentSpeaker(40 * time.Second)) }, screentest.VietnameseOptions(1), screentest.PhoneSize, toReader},
+		{"speak-sheet-vi", func() *screentest.Fake { return fakeDelegate(viewOfQueuedSpeaker) }, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) {
 			toMeeting(s)
 			s.Tap(i18n.T("floor.turn", 3))
 		}},
@@ -58,39 +58,39 @@ func TestFloorScreenshots(t *testing.T) {
 	}
 }
 
-// A user who is already queued gets a dialog, so that a tap cannot lose their position.
+// If the user is already in the queue, a tap opens a dialog, so that an accidental tap cannot withdraw the request.
 func TestRequestFloorWithOneTap(t *testing.T) {
-	f := fakeDelegate(floorAvailable)
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	f := fakeDelegate(viewThatAllowsSpeakRequest)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Pop()
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("floor.ask"))
-	if !s.HasCommand("speak point") {
-		t.Errorf("commands after one tap: %q", f.Commands)
+	if !s.HasRecordedCommand("speak point") {
+		t.Errorf("commands after one tap: %q", f.RecordedCommands)
 	}
-	f.FloorView, f.Commands = floorQueued, nil
+	f.FloorView, f.RecordedCommands = viewOfQueuedSpeaker, nil
 	s.Update()
 	s.Tap(i18n.T("floor.turn", 3))
-	if s.HasCommand("drop speak") {
+	if s.HasRecordedCommand("drop speak") {
 		t.Fatal("a single tap withdrew the request")
 	}
 	s.TapDialogButton(i18n.T("floor.withdraw"))
-	if !s.HasCommand("drop speak") {
-		t.Errorf("commands after withdrawing: %q", f.Commands)
+	if !s.HasRecordedCommand("drop speak") {
+		t.Errorf("commands after withdrawing: %q", f.RecordedCommands)
 	}
-	f.FloorView = viewWithFloor(90 * time.Second)
+	f.FloorView = viewOfCurrentSpeaker(90 * time.Second)
 	s.Update()
-	if !s.Shows(i18n.T("floor.yours_left", 2)) {
+	if !s.ShowsText(i18n.T("floor.yours_left", 2)) {
 		t.Error("the speaker's banner is missing")
 	}
 	s.Tap(i18n.T("floor.done"))
-	if !s.HasCommand("end speech") {
-		t.Errorf("commands after finishing: %q", f.Commands)
+	if !s.HasRecordedCommand("end speech") {
+		t.Errorf("commands after finishing: %q", f.RecordedCommands)
 	}
 }
 
 func fakeWithQuestion() *screentest.Fake {
-	f := fakeDelegate(floorAvailable)
+	f := fakeDelegate(viewThatAllowsSpeakRequest)
 	f.QuestionsView = speakers.QuestionsView{Enabled: true, CanAsk: true, Rows: []speakers.QuestionRow{{ID: "q1", AskedByUser: true, CanWithdraw: true,
 		Addressee: screentest.SamplePeople()[0], Text: "Đề nghị cho biết khi nào hoàn thành việc giải ngân vốn đầu tư công?"}}}
 	return f
@@ -98,13 +98,15 @@ func fakeWithQuestion() *screentest.Fake {
 
 func TestQuestionScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	whom := func(s *screentest.Harness) { areaOf(s).OpenQuestions("m") }
-	form := func(s *screentest.Harness) { s.Push(newQuestionForm(areaOf(s), "m", screentest.SamplePeople()[0])) }
+	whom := func(s *screentest.Harness) { areaUnderTest(s).OpenQuestions("m") }
+	form := func(s *screentest.Harness) {
+		s.Push(newQuestionForm(areaUnderTest(s), "m", screentest.SamplePeople()[0]))
+	}
 	for _, p := range []screentest.Case{
-		{"question-agenda-vi", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.Tablet, func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }},
-		{"question-whom-vi", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.Tablet, whom},
-		{"question-whom-en-phone", fakeWithQuestion, screentest.EnglishOptions(theme.Dark), screentest.Phone, whom},
-		{"question-form-vi-phone", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.Phone, form},
+		{"question-agenda-vi", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }},
+		{"question-whom-vi", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.TabletSize, whom},
+		{"question-whom-en-phone", fakeWithQuestion, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, whom},
+		{"question-form-vi-phone", fakeWithQuestion, screentest.VietnameseOptions(1), screentest.PhoneSize, form},
 	} {
 		t.Run(p.Name, func(t *testing.T) {
 			s := screentest.New(t, p.Fake(), p.Options, p.Size)
@@ -116,11 +118,11 @@ func TestQuestionScreenshots(t *testing.T) {
 
 func TestQuestionIsSentToSelectedPerson(t *testing.T) {
 	f := fakeWithQuestion()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	areaOf(s).OpenQuestions("m")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).OpenQuestions("m")
 	s.Tap(i18n.T("question.withdraw"))
-	if !s.HasCommand("withdraw question q1") {
-		t.Errorf("commands after withdrawing: %q", f.Commands)
+	if !s.HasRecordedCommand("withdraw question q1") {
+		t.Errorf("commands after withdrawing: %q", f.RecordedCommands)
 	}
 	s.Tap(screentest.SamplePeople()[1].Name)
 	form := s.Top().(*questionForm)
@@ -131,24 +133,24 @@ func TestQuestionIsSentToSelectedPerson(t *testing.T) {
 	if s.Top() != form || form.Field.Text() == "" {
 		t.Fatal("the input is lost after a refusal")
 	}
-	f.Err, f.Commands = nil, nil
+	f.Err, f.RecordedCommands = nil, nil
 	form.send()
-	if !s.HasCommand("question to "+string(screentest.SamplePeople()[1].ID)+": Vì sao chậm?") || s.Top() == form {
-		t.Errorf("commands after sending: %q", f.Commands)
+	if !s.HasRecordedCommand("question to "+string(screentest.SamplePeople()[1].ID)+": Vì sao chậm?") || s.Top() == form {
+		t.Errorf("commands after sending: %q", f.RecordedCommands)
 	}
 }
 
 func TestASecretaryEntersRaisedHands(t *testing.T) {
 	f := fakeDelegate(speakers.FloorView{Item: "i2", CanRequestFloor: true, CanAddSpeakers: true, QueueLength: 2})
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Pop()
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("floor.enter"))
 	s.AssertScreenshot("speak-raised-vi")
 	for _, p := range screentest.SamplePeople()[1:3] {
 		s.Tap(p.Name)
-		if !s.HasCommand("speak " + string(p.ID) + "point") {
-			t.Errorf("commands after a tap on %s: %q", p.Name, f.Commands)
+		if !s.HasRecordedCommand("speak " + string(p.ID) + "point") {
+			t.Errorf("commands after a tap on %s: %q", p.Name, f.RecordedCommands)
 		}
 	}
 }

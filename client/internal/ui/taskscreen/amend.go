@@ -27,7 +27,7 @@ type taskEditor struct {
 	scroll  *widget.Scroll
 }
 
-func (v *taskPage) amend() {
+func (v *taskPage) openTaskEditor() {
 	f := &taskEditor{Area: v.Area, task: v.data.Row.Task, scroll: pane.NewScroll()}
 	for _, p := range f.task.Helpers {
 		f.helpers = append(f.helpers, p.Person)
@@ -37,12 +37,12 @@ func (v *taskPage) amend() {
 
 func (v *taskEditor) Title() string { return i18n.T("task.do.amend") }
 
-func (v *taskEditor) Model() any { return []any{i18n.Current(), theme.Scale(), v.helpers} }
+func (v *taskEditor) Model() any { return []any{i18n.CurrentLanguage(), theme.Scale(), v.helpers} }
 
 func (v *taskEditor) Draw() fyne.CanvasObject {
 	before := v.Field
 	v.EnsureField(v.Shell, stepDraftKey(v.task.ID, "task.do.amend"), func() *input.TextField {
-		lines := stepFieldLines
+		lines := commentFieldLines
 		if v.Shell.IsTinyWidth() {
 			lines = 2
 		}
@@ -85,5 +85,5 @@ func (v *taskEditor) save() {
 	}
 	v.Draft.Discard()
 	v.Shell.Pop()
-	v.Shell.Toast(i18n.T(v.Agenda.Meetings().Status.ConfirmationKey("task.sent")))
+	v.Shell.ShowToast(i18n.T(v.Agenda.Meetings().Status.ConfirmationKey("task.sent")))
 }

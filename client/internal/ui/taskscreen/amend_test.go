@@ -21,26 +21,26 @@ func fakeWithHelper() *screentest.Fake {
 	return f
 }
 
-func taskEditScreens() map[string]taskScreen {
+func taskEditScreens() map[string]taskScreenCase {
 	upright := fyne.NewSize(800, 1280)
 	amend := func(s *screentest.Harness) {
-		areaOf(s).openTask("theirs")
-		s.Top().(*taskPage).amend()
+		areaUnderTest(s).openTask("theirs")
+		s.Top().(*taskPage).openTaskEditor()
 	}
 	remind := func(s *screentest.Harness) {
-		areaOf(s).openTask("theirs")
+		areaUnderTest(s).openTask("theirs")
 		s.Top().(*taskPage).openReminders()
 	}
 	more := func(s *screentest.Harness) {
-		areaOf(s).openTask("theirs")
+		areaUnderTest(s).openTask("theirs")
 		s.Tap(i18n.T("common.more"))
 	}
-	return map[string]taskScreen{
+	return map[string]taskScreenCase{
 		"task-amend":        {upright, screentest.VietnameseOptions(1), fakeWithHelper, amend},
-		"task-amend-phone":  {screentest.Phone, screentest.VietnameseOptions(1), fakeWithHelper, amend},
+		"task-amend-phone":  {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithHelper, amend},
 		"task-remind":       {upright, screentest.VietnameseOptions(1), fakeWithHelper, remind},
-		"task-remind-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithHelper, remind},
-		"task-more-phone":   {screentest.Phone, screentest.VietnameseOptions(1), fakeWithHelper, more},
+		"task-remind-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithHelper, remind},
+		"task-more-phone":   {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithHelper, more},
 	}
 }
 
@@ -51,9 +51,9 @@ func TestTaskEditScreensAreNotClipped(t *testing.T) { assertNotClipped(t, taskEd
 // The assigner edits the description and the helpers.
 func TestEditAssignedTask(t *testing.T) {
 	f := fakeWithHelper()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	areaOf(s).openTask("theirs")
-	f.Commands = nil
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).openTask("theirs")
+	f.RecordedCommands = nil
 	s.Tap(i18n.T("common.more"))
 	s.Tap(i18n.T("task.do.amend"))
 	v := s.Top().(*taskEditor)
@@ -68,21 +68,21 @@ func TestEditAssignedTask(t *testing.T) {
 	s.Tap("Trần Minh Khôi")
 	f.Err = device.NewError("bad_state")
 	s.Tap(i18n.T("common.save"))
-	if s.Top() != shell.View(v) || !s.Shows(i18n.Refusal("bad_state")) {
+	if s.Top() != shell.View(v) || !s.ShowsText(i18n.Refusal("bad_state")) {
 		t.Error("the input is lost after a refusal")
 	}
-	f.Err, f.Commands = nil, nil
+	f.Err, f.RecordedCommands = nil, nil
 	s.Tap(i18n.T("common.save"))
 	s.ExpectCommands("amend theirs: Lập danh mục dự án, [khoi]")
-	if _, back := s.Top().(*taskPage); !back || len(f.Texts) != 0 {
+	if _, back := s.Top().(*taskPage); !back || len(f.TextsByName) != 0 {
 		t.Error("the editor or its draft remains after saving")
 	}
 }
 
-// One tap selects a schedule. The task shows it unless it is the default.
+// One tap selects a reminder schedule. The task page names the schedule unless it is the default.
 func TestSelectReminderSchedule(t *testing.T) {
-	s := screentest.New(t, fakeWithHelper(), screentest.VietnameseOptions(1), screentest.Tablet)
-	areaOf(s).openTask("theirs")
+	s := screentest.New(t, fakeWithHelper(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).openTask("theirs")
 	for _, r := range append(reminderPresets[1:], reminderPresets[0]) {
 		s.Tap(i18n.T("common.more"))
 		s.Tap(i18n.T("task.remind"))
@@ -90,7 +90,7 @@ func TestSelectReminderSchedule(t *testing.T) {
 		if now, _ := s.Fake.Task("theirs"); !now.Rules.Equal(r.rules) {
 			t.Errorf("%s: %+v", r.labelKey, now.Rules)
 		}
-		if on := s.Shows(i18n.T(r.labelKey)); on != (r.rules != nil) {
+		if on := s.ShowsText(i18n.T(r.labelKey)); on != (r.rules != nil) {
 			t.Errorf("%s is shown in the task: %t", r.labelKey, on)
 		}
 	}
@@ -98,7 +98,7 @@ func TestSelectReminderSchedule(t *testing.T) {
 
 func TestReminderPresetsMatchDescriptions(t *testing.T) {
 	due := time.Date(2026, 10, 16, 8, 0, 0, 0, workday.Zone) // a Friday
-	x := task.Task{ID: "t", Due: due.Format(time.DateOnly), State: task.Accepted, AssignedAt: due.AddDate(0, -1, 0), Assigner: currentUser, Assignee: directorHa}
+	x := task.Task{ID: "t", Due: due.Format(time.DateOnly), State: task.Accepted, AssignedAt: due.AddDate(0, -1, 0), Assigner: currentUser, Assignee: sampleDirector}
 	mornings := task.NewSchedule(workday.Calendar{}, 7*time.Hour, due)
 	for _, r := range reminderPresets {
 		x.Rules = r.rules
@@ -107,7 +107,7 @@ func TestReminderPresetsMatchDescriptions(t *testing.T) {
 			now := due.AddDate(0, 0, day)
 			caption := "."
 			for _, one := range task.Reminders(x, task.DefaultReminderRules, mornings, now.AddDate(0, 0, -1), now) {
-				if one.To == directorHa.Person {
+				if one.To == sampleDirector.Person {
 					caption = "x"
 				}
 			}

@@ -22,7 +22,7 @@ type Area struct {
 	Services
 
 	// These callbacks lead to the screens of other packages. Package app sets them.
-	OpenOrigin func(o tasks.Origin)
+	OpenTaskOrigin func(o tasks.Origin)
 }
 
 // HomeSection returns the task card and button of the home screen.
@@ -88,7 +88,8 @@ type AssignService interface {
 	NewSubtask(parent task.ID) tasks.Draft
 }
 
-// StepService is the part of tasks.Service that changes a task and uploads the files of a step.
+// StepService is the part of tasks.Service that performs actions on a task, such as a progress report, and uploads
+// their attachments.
 type StepService interface {
 	AttachToStep(stepKey string, f admin.File)
 	StepAttachments(stepKey string) tasks.Attachments

@@ -23,13 +23,13 @@ import (
 
 // newTaskButton returns the button that opens the form for a new task.
 func (a *Area) newTaskButton() fyne.CanvasObject {
-	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.give"), widget.Outlined, func() { a.openAssignForm(tasks.Draft{}) }).WithIcon(icons.Plus))
+	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.give"), widget.Outlined, func() { a.openAssignTaskForm(tasks.Draft{}) }).WithIcon(icons.Plus))
 }
 
-// openAssignForm opens the form for assigning a task, prefilled from draft. The assignee and due date are parsed from
-// the description as the user types.
-func (a *Area) openAssignForm(draft tasks.Draft) {
-	v := &assignForm{Area: a, initial: draft, taskDraft: draft, scroll: pane.NewScroll()}
+// openAssignTaskForm opens the form for assigning a task, prefilled from draft. The assignee and due date are parsed
+// from the description as the user types.
+func (a *Area) openAssignTaskForm(draft tasks.Draft) {
+	v := &assignTaskForm{Area: a, initialDraft: draft, taskDraft: draft, scroll: pane.NewScroll()}
 	if g := v.loadCandidates(); draft.Assigner == "" && !g.CanAssignInOwnName && len(g.OnBehalfOf) > 0 {
 		v.taskDraft.Assigner = g.OnBehalfOf[0].ID
 	}
@@ -40,59 +40,59 @@ func (a *Area) openAssignForm(draft tasks.Draft) {
 	}
 }
 
-// assignForm is the screen for assigning a task. The people and date section is redrawn separately, so the field keeps
-// its cursor.
-type assignForm struct {
+// assignTaskForm is the screen for assigning a task. The people and date section is redrawn separately, so the field
+// keeps its cursor.
+type assignTaskForm struct {
 	shell.BaseView
 	shell.DraftField
 	*Area
-	initial    tasks.Draft // the values with which the form was opened
-	taskDraft  tasks.Draft
-	setByUser  struct{ lead, due bool } // chosen by the user, so no longer parsed from the text
-	candidates tasks.AssignOptions
-	scroll     *widget.Scroll
-	details    *pane.Component
+	initialDraft tasks.Draft // the values with which the form was opened
+	taskDraft    tasks.Draft
+	setByUser    struct{ lead, due bool } // chosen by the user, so no longer parsed from the text
+	candidates   tasks.AssignOptions
+	scroll       *widget.Scroll
+	details      *pane.Component
 }
 
-func (v *assignForm) Title() string {
-	if v.initial.Parent != "" {
+func (v *assignTaskForm) Title() string {
+	if v.initialDraft.Parent != "" {
 		return i18n.T("task.do.part")
 	}
 	return i18n.T("task.give")
 }
 
-func (v *assignForm) Model() any {
+func (v *assignTaskForm) Model() any {
 	v.candidates = v.loadCandidates()
-	if v.details != nil && v.Language == i18n.Current() {
+	if v.details != nil && v.Language == i18n.CurrentLanguage() {
 		v.refreshDetails()
 	}
-	return []any{i18n.Current(), theme.Scale(), v.candidates.CanAssign}
+	return []any{i18n.CurrentLanguage(), theme.Scale(), v.candidates.CanAssign}
 }
 
 // loadCandidates returns the possible assignees and assigners.
-func (v *assignForm) loadCandidates() tasks.AssignOptions {
-	if v.initial.Parent != "" {
-		return v.Assign.SubtaskAssignOptions(v.initial.Parent)
+func (v *assignTaskForm) loadCandidates() tasks.AssignOptions {
+	if v.initialDraft.Parent != "" {
+		return v.Assign.SubtaskAssignOptions(v.initialDraft.Parent)
 	}
 	return v.Assign.TaskAssignOptions()
 }
 
 // draftKey returns the storage key of the description draft.
-func (v *assignForm) draftKey() string {
-	if v.initial.Parent != "" {
-		return stepDraftKey(v.initial.Parent, "task.do.part")
+func (v *assignTaskForm) draftKey() string {
+	if v.initialDraft.Parent != "" {
+		return stepDraftKey(v.initialDraft.Parent, "task.do.part")
 	}
-	return "task-new/" + v.initial.Source.Meeting + "/" + string(v.initial.Source.Item) + "/" + display.Truncate(v.initial.Description, 40)
+	return "task-new/" + v.initialDraft.Source.Meeting + "/" + string(v.initialDraft.Source.Item) + "/" + display.Truncate(v.initialDraft.Description, 40)
 }
 
-func (v *assignForm) Draw() fyne.CanvasObject {
+func (v *assignTaskForm) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
 	if !v.candidates.CanAssign {
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("task.not_yours"), i18n.T("task.not_yours_help"), nil)), nil)
 	}
 	before := v.Field
 	v.EnsureField(v.Shell, v.draftKey(), func() *input.TextField {
-		lines := stepFieldLines
+		lines := commentFieldLines
 		if v.Shell.IsTinyWidth() {
 			lines = 2
 		}
@@ -103,12 +103,12 @@ func (v *assignForm) Draw() fyne.CanvasObject {
 		return text
 	})
 	if v.Field != before && v.Field.Text() == "" {
-		v.Draft.Prefill(v.initial.Description)
+		v.Draft.Prefill(v.initialDraft.Description)
 	}
 	v.details = pane.NewComponent()
 	give := widget.NewButton(i18n.T("task.give_now"), widget.Filled, v.submit).WithHeight(widget.HeightLarge).WithIcon(icons.Send)
 	objects, foot := []fyne.CanvasObject{v.Field, v.details.Object()}, fyne.CanvasObject(nil)
-	if parent, exists := v.Tasks.Task(v.initial.Parent); exists {
+	if parent, exists := v.Tasks.Task(v.initialDraft.Parent); exists {
 		objects = append([]fyne.CanvasObject{widget.NewText(taskTitle(parent.Task), widget.StyleStrong.Colored(theme.Secondary))}, objects...)
 	}
 	if v.Shell.IsPhoneWidth() { // a phone's keyboard leaves no space for a footer
@@ -122,41 +122,41 @@ func (v *assignForm) Draw() fyne.CanvasObject {
 }
 
 // parseDescription fills in the assignee, helpers and due date from the text, unless the user has chosen them.
-func (v *assignForm) parseDescription() {
-	lead, helpers, due := v.Assign.ParseTaskSentence(v.Field.Text(), v.initial.Source)
+func (v *assignTaskForm) parseDescription() {
+	lead, helpers, due := v.Assign.ParseTaskSentence(v.Field.Text(), v.initialDraft.Source)
 	if !v.setByUser.lead {
 		if v.taskDraft.Assignee, v.taskDraft.Helpers = lead, helpers; !v.canAssignTo(lead) {
 			v.taskDraft.Assignee = ""
 		}
 	}
 	if !v.setByUser.due {
-		v.taskDraft.DueDate = cmp.Or(due, v.initial.DueDate)
+		v.taskDraft.DueDate = cmp.Or(due, v.initialDraft.DueDate)
 	}
 	if v.details != nil {
 		v.refreshDetails()
 	}
 }
 
-func (v *assignForm) refreshDetails() {
-	if v.details.Show([]any{v.taskDraft, v.candidates}, v.buildDetails) {
+func (v *assignTaskForm) refreshDetails() {
+	if v.details.RebuildIfChanged([]any{v.taskDraft, v.candidates}, v.buildDetails) {
 		v.scroll.Refresh()
 	}
 }
 
-func (v *assignForm) canAssignTo(id meeting.PersonID) bool {
+func (v *assignTaskForm) canAssignTo(id meeting.PersonID) bool {
 	return slices.ContainsFunc(v.candidates.People, func(p device.PersonRow) bool { return p.ID == id })
 }
 
-// pick opens a picker with the possible assignees.
-func (v *assignForm) pick(labelKey string, onPicked func(device.PersonRow)) {
-	v.pickFrom(labelKey, func() (all, recent []device.PersonRow) {
+// pickAssignee opens a picker with the possible assignees.
+func (v *assignTaskForm) pickAssignee(labelKey string, onPicked func(device.PersonRow)) {
+	v.pickPersonFrom(labelKey, func() (all, recent []device.PersonRow) {
 		g := v.loadCandidates()
 		return g.People, g.RecentAssignees
 	}, onPicked)
 }
 
-// person returns the candidate with the given ID, or a row with only the ID.
-func (v *assignForm) person(id meeting.PersonID) device.PersonRow {
+// findCandidate returns the candidate with the given ID, or a row with only the ID.
+func (v *assignTaskForm) findCandidate(id meeting.PersonID) device.PersonRow {
 	for _, p := range v.candidates.People {
 		if p.ID == id {
 			return p
@@ -166,17 +166,17 @@ func (v *assignForm) person(id meeting.PersonID) device.PersonRow {
 }
 
 // buildDetails builds the controls for the assignee, due date, helpers and assigner.
-func (v *assignForm) buildDetails() fyne.CanvasObject {
+func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 	lead := device.PersonRow{}
 	if v.taskDraft.Assignee != "" {
-		lead = v.person(v.taskDraft.Assignee)
+		lead = v.findCandidate(v.taskDraft.Assignee)
 	}
 	choose := func(p device.PersonRow) {
 		v.taskDraft.Assignee, v.setByUser.lead = p.ID, true
 		v.taskDraft.Helpers = slices.DeleteFunc(slices.Clone(v.taskDraft.Helpers), func(h meeting.PersonID) bool { return h == p.ID })
 		v.Shell.Redraw()
 	}
-	objects := []fyne.CanvasObject{v.selectedPersonCard("task.lead", lead, func() { v.pick("task.lead", choose) })}
+	objects := []fyne.CanvasObject{v.selectedPersonCard("task.lead", lead, func() { v.pickAssignee("task.lead", choose) })}
 	if lead.ID == "" && len(v.candidates.RecentAssignees) > 0 { // shortcuts that save opening the picker
 		var recent []fyne.CanvasObject
 		for _, p := range v.candidates.RecentAssignees {
@@ -187,23 +187,23 @@ func (v *assignForm) buildDetails() fyne.CanvasObject {
 	objects = append(objects, v.dueDateCard(v.taskDraft.DueDate, func(due string) {
 		v.taskDraft.DueDate, v.setByUser.due = due, true
 		v.Shell.Redraw()
-	}), v.helpers())
+	}), v.buildHelperButtons())
 	if len(v.candidates.OnBehalfOf) > 0 {
 		objects = append(objects, v.assignerCard())
 	}
 	return widget.Column(theme.Gap, objects...)
 }
 
-func (v *assignForm) helpers() fyne.CanvasObject {
-	add := func(then func(device.PersonRow)) { v.pick("task.helpers", then) }
-	return helperButtons(v.taskDraft.Helpers, v.taskDraft.Assignee, func(id meeting.PersonID) string { return v.person(id).Name }, add, func(to []meeting.PersonID) {
+func (v *assignTaskForm) buildHelperButtons() fyne.CanvasObject {
+	add := func(then func(device.PersonRow)) { v.pickAssignee("task.helpers", then) }
+	return helperButtons(v.taskDraft.Helpers, v.taskDraft.Assignee, func(id meeting.PersonID) string { return v.findCandidate(id).Name }, add, func(to []meeting.PersonID) {
 		v.taskDraft.Helpers, v.setByUser.lead = to, true
 		v.Shell.Redraw()
 	})
 }
 
 // assignerCard lets a secretary choose on whose behalf the task is assigned.
-func (v *assignForm) assignerCard() fyne.CanvasObject {
+func (v *assignTaskForm) assignerCard() fyne.CanvasObject {
 	me := v.Agenda.Meetings().Me
 	now := me
 	for _, p := range v.candidates.OnBehalfOf {
@@ -212,7 +212,7 @@ func (v *assignForm) assignerCard() fyne.CanvasObject {
 		}
 	}
 	return v.selectedPersonCard("task.giver", now, func() {
-		v.pickFrom("task.giver", func() (all, recent []device.PersonRow) {
+		v.pickPersonFrom("task.giver", func() (all, recent []device.PersonRow) {
 			all = v.candidates.OnBehalfOf
 			if v.candidates.CanAssignInOwnName {
 				all = append([]device.PersonRow{me}, all...)
@@ -227,9 +227,9 @@ func (v *assignForm) assignerCard() fyne.CanvasObject {
 	})
 }
 
-func (v *assignForm) submit() {
+func (v *assignTaskForm) submit() {
 	if v.taskDraft.Assignee == "" && strings.TrimSpace(v.Field.Text()) != "" {
-		v.Shell.Toast(i18n.T("task.choose_lead"))
+		v.Shell.ShowToast(i18n.T("task.choose_lead"))
 		return
 	}
 	if !v.SubmitText(task.MaxText, func(text string) error {
@@ -241,10 +241,10 @@ func (v *assignForm) submit() {
 		return
 	}
 	v.Draft.Discard()
-	caption := i18n.T("task.given_to", v.person(v.taskDraft.Assignee).Name)
+	caption := i18n.T("task.given_to", v.findCandidate(v.taskDraft.Assignee).Name)
 	if key := v.Agenda.Meetings().Status.ConfirmationKey(""); key != "" {
 		caption = i18n.T(key)
 	}
 	v.Shell.Pop()
-	v.Shell.Toast(caption)
+	v.Shell.ShowToast(caption)
 }

@@ -42,7 +42,7 @@ type taskBoard struct {
 	language        i18n.Language // the UI language when the field was built
 	list            *pane.Component
 	status          agenda.Status
-	maxListed       int  // number of tasks listed
+	maxListedTasks  int  // number of tasks listed
 	filtersExpanded bool // applies to phones only
 }
 
@@ -53,15 +53,15 @@ func (v *taskBoard) Title() string { return i18n.T("task.given") }
 
 func (v *taskBoard) Model() any {
 	v.status = v.Agenda.Meetings().Status
-	if v.list != nil && v.language == i18n.Current() {
+	if v.list != nil && v.language == i18n.CurrentLanguage() {
 		v.refreshList()
 	}
-	return []any{v.status, i18n.Current()}
+	return []any{v.status, i18n.CurrentLanguage()}
 }
 
 func (v *taskBoard) Draw() fyne.CanvasObject {
-	if v.searchField == nil || v.language != i18n.Current() {
-		v.language, v.searchField = i18n.Current(), input.NewTextField("", i18n.T("task.find"))
+	if v.searchField == nil || v.language != i18n.CurrentLanguage() {
+		v.language, v.searchField = i18n.CurrentLanguage(), input.NewTextField("", i18n.T("task.find"))
 		v.searchField.SetText(v.query.Search)
 		v.searchField.OnChanged = func(typed string) { v.updateQuery(func(a *tasks.Query) { a.Search = typed }) }
 		v.searchField.OnCancelled = v.Shell.Pop
@@ -100,7 +100,7 @@ func (v *taskBoard) collapseFilters(collapsed bool) {
 
 func (v *taskBoard) updateQuery(change func(*tasks.Query)) {
 	change(&v.query)
-	v.maxListed = 0
+	v.maxListedTasks = 0
 	v.refreshList()
 }
 
@@ -108,16 +108,16 @@ func (v *taskBoard) refreshList() {
 	if v.list == nil {
 		return
 	}
-	v.maxListed = max(v.maxListed, tasksPageSize)
+	v.maxListedTasks = max(v.maxListedTasks, tasksPageSize)
 	groups := v.Tasks.AssignedTasks(v.query)
-	if v.list.Show([]any{groups, v.maxListed}, func() fyne.CanvasObject { return v.groups(groups) }) {
+	if v.list.RebuildIfChanged([]any{groups, v.maxListedTasks}, func() fyne.CanvasObject { return v.buildTaskGroups(groups) }) {
 		v.scroll.Refresh()
 	}
 }
 
-func (v *taskBoard) groups(groups []tasks.Group) fyne.CanvasObject {
+func (v *taskBoard) buildTaskGroups(groups []tasks.Group) fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	left := v.maxListed
+	left := v.maxListedTasks
 	for _, g := range groups {
 		if v.query.GroupBy != tasks.ByDeadline {
 			name := g.Name
@@ -135,7 +135,7 @@ func (v *taskBoard) groups(groups []tasks.Group) fyne.CanvasObject {
 		}
 		if left -= len(g.Rows); left < 0 {
 			return widget.Column(12, append(out, widget.NewButton(i18n.T("finding.more"), widget.Outlined, func() {
-				v.maxListed += tasksPageSize
+				v.maxListedTasks += tasksPageSize
 				v.refreshList()
 			}))...)
 		}

@@ -37,8 +37,9 @@ func taskFooter(buttons fyne.CanvasObject) fyne.CanvasObject {
 	return widget.Column(0, widget.Divider(), widget.MaxWidth(pane.ListWidth, widget.Inset(16, 12, buttons)))
 }
 
-// pendingDecisions returns a panel, with its response buttons, for each matter that awaits the assigner's decision.
-func (v *taskPage) pendingDecisions() (out []fyne.CanvasObject) {
+// buildPendingDecisionPanels returns a panel, with its response buttons, for each matter that awaits the assigner's
+// decision.
+func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject) {
 	r, a := v.data.Row, v.Area
 	if !r.IsApprover || r.IsFinished() {
 		return nil
@@ -53,36 +54,36 @@ func (v *taskPage) pendingDecisions() (out []fyne.CanvasObject) {
 			lines = append(lines, v.fileCard(f))
 		}
 		lines = append(lines, taskButtons(len(out) == 0, actions...))
-		out = append(out, widget.NewPanel(widget.Column(theme.Gap, lines...)).Colored(theme.Surface, theme.Accent))
+		out = append(out, widget.NewPanel(widget.Column(theme.Gap, lines...)).WithColors(theme.Surface, theme.Accent))
 	}
 	if r.State == task.Submitted {
 		files = r.Result.Files
 		panel(i18n.T("task.judge", v.authorName(r.Result.By)), r.Result.Text,
-			taskAction{"task.confirm", icons.Check, func() { v.handleResult(a.Steps.ConfirmTask(r)) }},
-			taskAction{"task.return", icons.Undo2, v.formOpener(returnStep)})
+			taskAction{"task.confirm", icons.Check, func() { v.showCommandResult(a.Steps.ConfirmTask(r)) }},
+			taskAction{"task.return", icons.Undo2, v.newFormOpenHandler(returnResultAction)})
 		files = nil
 	}
 	no := func(w taskRequest) taskAction {
 		return taskAction{"task.decline", icons.X, func() {
-			v.openForm(taskStep{labelKey: "task.decline", commentOptional: true, send: func(f *taskForm) error { return a.Steps.DeclineTaskRequest(v.id, w.ID, f.comment()) }})
+			v.openForm(taskFormAction{labelKey: "task.decline", commentOptional: true, send: func(f *taskForm) error { return a.Steps.DeclineTaskRequest(v.id, w.ID, f.comment()) }})
 		}}
 	}
 	for _, w := range pendingRequests(r) {
 		switch who := v.authorName(w.By); w.kind {
 		case task.Asked{}.Kind():
-			panel(i18n.T(w.messageKey, who), w.Text, taskAction{"task.answer", icons.Pencil, v.formOpener(answerStep)})
+			panel(i18n.T(w.messageKey, who), w.Text, taskAction{"task.answer", icons.Pencil, v.newFormOpenHandler(answerQuestionAction)})
 		case task.ExtensionRequested{}.Kind():
 			until := i18n.T("task.no_due")
 			if w.Due != "" {
 				until = display.FormatDueDate(w.Due)
 			}
-			panel(i18n.T(w.messageKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.handleResult(a.Steps.SetTaskDue(v.id, w.Due, "")) }}, no(w))
+			panel(i18n.T(w.messageKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.SetTaskDue(v.id, w.Due, "")) }}, no(w))
 		case task.ReassignRequested{}.Kind():
-			panel(i18n.T(w.messageKey, who, display.JoinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() { v.handleResult(a.Steps.ReassignTask(v.id, w.To.Person, "")) }}, no(w))
+			panel(i18n.T(w.messageKey, who, display.JoinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.ReassignTask(v.id, w.To.Person, "")) }}, no(w))
 		}
 	}
 	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee {
-		panel(i18n.T("task.leaderless", r.Assignee.Name), "", taskAction{"task.do.change_lead", icons.Users, v.formOpener(reassignStep)})
+		panel(i18n.T("task.leaderless", r.Assignee.Name), "", taskAction{"task.do.change_lead", icons.Users, v.newFormOpenHandler(reassignTaskAction)})
 	}
 	return out
 }
@@ -112,33 +113,33 @@ func (v *taskPage) buttons(isPrimary bool) fyne.CanvasObject {
 // availableActions returns the main actions for the task's state, and the rarely used ones for the "more" menu.
 func (v *taskPage) availableActions() (actions, more []taskAction) {
 	r, a := v.data.Row, v.Area
-	report := taskAction{"task.do.report", icons.FileText, v.formOpener(reportStep)}
-	ask := taskAction{"task.do.ask", icons.Info, v.formOpener(askStep)}
-	assigneeActions := []taskAction{{"task.do.more_time", icons.Clock, v.formOpener(dueDateStep)}, {"task.do.pass", icons.Users, v.formOpener(reassignStep)}}
-	assignerActions := []taskAction{{"task.do.amend", icons.Pencil, v.amend}, {"task.do.set_due", icons.Clock, v.formOpener(dueDateStep)}, {"task.do.change_lead", icons.Users, v.formOpener(reassignStep)},
-		{"task.remind", icons.Bell, v.openReminders}, {"task.do.withdraw", icons.X, v.formOpener(withdrawStep)}}
-	confirm := taskAction{"task.confirm", icons.Check, func() { v.handleResult(a.Steps.ConfirmTask(r)) }}
+	report := taskAction{"task.do.report", icons.FileText, v.newFormOpenHandler(reportProgressAction)}
+	ask := taskAction{"task.do.ask", icons.Info, v.newFormOpenHandler(askQuestionAction)}
+	assigneeActions := []taskAction{{"task.do.more_time", icons.Clock, v.newFormOpenHandler(changeDueDateAction)}, {"task.do.pass", icons.Users, v.newFormOpenHandler(reassignTaskAction)}}
+	assignerActions := []taskAction{{"task.do.amend", icons.Pencil, v.openTaskEditor}, {"task.do.set_due", icons.Clock, v.newFormOpenHandler(changeDueDateAction)}, {"task.do.change_lead", icons.Users, v.newFormOpenHandler(reassignTaskAction)},
+		{"task.remind", icons.Bell, v.openReminders}, {"task.do.withdraw", icons.X, v.newFormOpenHandler(withdrawTaskAction)}}
+	confirm := taskAction{"task.confirm", icons.Check, func() { v.showCommandResult(a.Steps.ConfirmTask(r)) }}
 	if r.CanAssignSubtasks {
 		part := taskAction{"task.do.part", icons.Users, v.assignSubtask}
 		assigneeActions, assignerActions = append([]taskAction{part}, assigneeActions...), append([]taskAction{part}, assignerActions...)
 	}
 	switch {
 	case r.State == task.Confirmed && r.IsApprover:
-		return nil, []taskAction{{"task.return", icons.Undo2, v.formOpener(returnStep)}}
+		return nil, []taskAction{{"task.return", icons.Undo2, v.newFormOpenHandler(returnResultAction)}}
 	case r.IsFinished():
 		return nil, nil
 	case r.IsAssignee && r.IsApprover: // the user is both assigner and assignee
 		return []taskAction{confirm, report}, assignerActions
 	case r.IsAssignee && r.State == task.Open:
-		return []taskAction{{"task.do.accept", icons.Check, func() { v.handleResult(a.Steps.AcceptTask(v.id)) }}, ask}, assigneeActions
+		return []taskAction{{"task.do.accept", icons.Check, func() { v.showCommandResult(a.Steps.AcceptTask(v.id)) }}, ask}, assigneeActions
 	case r.IsAssignee && r.State == task.Submitted:
 		return []taskAction{report}, nil
 	case r.IsAssignee:
-		return []taskAction{{"task.do.hand_in", icons.Check, v.formOpener(submitStep)}, report}, append(assigneeActions, ask)
+		return []taskAction{{"task.do.hand_in", icons.Check, v.newFormOpenHandler(submitResultAction)}, report}, append(assigneeActions, ask)
 	case r.IsApprover && r.State == task.Submitted:
 		return nil, assignerActions
 	case r.IsApprover:
-		return []taskAction{{"task.do.tell", icons.Pencil, v.formOpener(answerStep)}}, append([]taskAction{confirm}, assignerActions...)
+		return []taskAction{{"task.do.tell", icons.Pencil, v.newFormOpenHandler(answerQuestionAction)}}, append([]taskAction{confirm}, assignerActions...)
 	}
 	return []taskAction{report, ask}, nil
 }
@@ -158,11 +159,11 @@ func (v *taskPage) showMoreActions(actions []taskAction) {
 	popup.ShowOn(v.Shell.Window.Canvas())
 }
 
-// handleResult shows a confirmation or the refusal.
-func (v *taskPage) handleResult(err error) {
-	v.Shell.ShowResult(err)
+// showCommandResult shows a confirmation or the refusal.
+func (v *taskPage) showCommandResult(err error) {
+	v.Shell.ShowCommandResult(err)
 	if err == nil {
-		v.Shell.Toast(i18n.T(v.data.Status.ConfirmationKey("task.sent")))
+		v.Shell.ShowToast(i18n.T(v.data.Status.ConfirmationKey("task.sent")))
 	}
 }
 
@@ -173,7 +174,7 @@ func (v *taskPage) takeoverPanel(isPrimary bool) []fyne.CanvasObject {
 	if !r.CanTakeOver {
 		return nil
 	}
-	way := taskAction{"task.do.take_over", icons.UserCheck, func() { v.handleResult(v.Steps.TakeOverTask(v.id)) }}
+	way := taskAction{"task.do.take_over", icons.UserCheck, func() { v.showCommandResult(v.Steps.TakeOverTask(v.id)) }}
 	return []fyne.CanvasObject{widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("task.giverless", r.Assigner.Name), widget.StyleStrong),
-		taskButtons(isPrimary, way))).Colored(theme.Surface, theme.Accent)}
+		taskButtons(isPrimary, way))).WithColors(theme.Surface, theme.Accent)}
 }

@@ -34,33 +34,33 @@ func (a *Area) calendarButton() fyne.CanvasObject {
 
 func newTaskCalendar(a *Area) *taskCalendar {
 	v := &taskCalendar{Area: a, scroll: pane.NewScroll()}
-	v.fetchAddress(false)
+	v.fetchFeedURL(false)
 	return v
 }
 
-// fetchAddress fetches the feed URL. If renew is true, the server creates a new one.
-func (v *taskCalendar) fetchAddress(renew bool) {
+// fetchFeedURL fetches the feed URL. If renew is true, the server creates a new one.
+func (v *taskCalendar) fetchFeedURL(renew bool) {
 	v.requestPending, v.err = true, nil
 	v.Export.TaskCalendar(renew, func(address string, err error) {
-		mainthread.Do(func() { v.handleResult(address, err) })
+		mainthread.Do(func() { v.handleFeedURLResponse(address, err) })
 	})
 }
 
-func (v *taskCalendar) revoke() {
+func (v *taskCalendar) revokeFeedURL() {
 	v.requestPending, v.err = true, nil
 	v.Export.RevokeTaskCalendar(func(err error) {
-		mainthread.Do(func() { v.handleResult("", err) })
+		mainthread.Do(func() { v.handleFeedURLResponse("", err) })
 	})
 	v.Shell.Update()
 }
 
-// handleResult stores the new URL. After a refusal it keeps the old one.
-func (v *taskCalendar) handleResult(address string, err error) {
+// handleFeedURLResponse stores the new URL. After a refusal it keeps the old one.
+func (v *taskCalendar) handleFeedURLResponse(address string, err error) {
 	v.requestPending, v.err = false, err
 	if err == nil {
 		v.feedURL, v.loaded = address, true
 	} else if v.loaded {
-		v.Shell.Toast(i18n.ErrorMessage(err))
+		v.Shell.ShowToast(i18n.ErrorMessage(err))
 	}
 	v.Shell.Update()
 }
@@ -69,7 +69,7 @@ func (v *taskCalendar) Title() string { return i18n.T("task.calendar") }
 
 func (v *taskCalendar) Model() any {
 	v.status = v.Agenda.Meetings().Status
-	return []any{v.status, v.feedURL, v.loaded, v.requestPending, device.ErrorCode(v.err), i18n.Current()}
+	return []any{v.status, v.feedURL, v.loaded, v.requestPending, device.ErrorCode(v.err), i18n.CurrentLanguage()}
 }
 
 func (v *taskCalendar) Draw() fyne.CanvasObject {
@@ -84,13 +84,13 @@ func (v *taskCalendar) objects() []fyne.CanvasObject {
 		return b
 	}
 	renew := func() {
-		v.fetchAddress(true)
+		v.fetchFeedURL(true)
 		v.Shell.Update()
 	}
 	switch {
 	case !v.loaded && v.err != nil:
 		return []fyne.CanvasObject{widget.EmptyState(icons.CloudOff, i18n.ErrorMessage(v.err), "", button("common.retry", widget.Outlined, icons.RefreshCw, func() {
-			v.fetchAddress(false)
+			v.fetchFeedURL(false)
 			v.Shell.Update()
 		}))}
 	case !v.loaded:
@@ -108,9 +108,9 @@ func (v *taskCalendar) objects() []fyne.CanvasObject {
 		widget.NewPanel(widget.NewText(v.feedURL, widget.StyleBody)),
 		widget.Flow(theme.Gap, button("task.calendar_copy", widget.Filled, icons.Copy, func() {
 			input.CopyText(v.feedURL)
-			v.Shell.Toast(i18n.T("desk.copied"))
+			v.Shell.ShowToast(i18n.T("desk.copied"))
 		}).WithHeight(widget.HeightLarge)),
 		widget.NewText(i18n.T("task.calendar_who"), widget.StyleSecondary),
 		widget.Flow(theme.Gap, button("task.calendar_renew", widget.Outlined, icons.RefreshCw, sure("task.calendar_renew", renew)),
-			button("task.calendar_end", widget.Danger, icons.X, sure("task.calendar_end", v.revoke)))}
+			button("task.calendar_end", widget.Danger, icons.X, sure("task.calendar_end", v.revokeFeedURL)))}
 }

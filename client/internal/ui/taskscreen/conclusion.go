@@ -17,11 +17,11 @@ import (
 
 // conclusionTaskSet holds the suggested and the assigned tasks that come from the conclusion of an item.
 type conclusionTaskSet struct {
-	BlankDraft tasks.Draft   // template for a task that is not in the text
-	Suggested  []tasks.Draft // tasks parsed from the text
-	Assigned   []tasks.Row
-	People     []device.PersonRow
-	CanAssign  bool
+	BlankDraft     tasks.Draft   // template for a task that is not in the text
+	SuggestedTasks []tasks.Draft // tasks parsed from the text
+	AssignedTasks  []tasks.Row
+	People         []device.PersonRow
+	CanAssign      bool
 }
 
 func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revision int) (set conclusionTaskSet) {
@@ -31,11 +31,11 @@ func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revisi
 	b := a.Tasks.Board()
 	for _, r := range slices.Concat(b.AssignedByUser, b.AssignedToUser) {
 		if r.Source.Meeting == meetingID && r.Source.Item == item {
-			set.Assigned = append(set.Assigned, r)
+			set.AssignedTasks = append(set.AssignedTasks, r)
 		}
 	}
 	if g := a.Assign.TaskAssignOptions(); g.CanAssign {
-		set.CanAssign, set.People, set.Suggested = true, g.People, a.Assign.SuggestConclusionTasks(meetingID, item)
+		set.CanAssign, set.People, set.SuggestedTasks = true, g.People, a.Assign.SuggestConclusionTasks(meetingID, item)
 		set.BlankDraft = a.Assign.NewConclusionTask(meetingID, item)
 	}
 	return set
@@ -43,11 +43,11 @@ func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revisi
 
 // conclusionTaskCards returns cards for the tasks that a conclusion suggests and for those already assigned.
 func (a *Area) conclusionTaskCards(set conclusionTaskSet) (out []fyne.CanvasObject) {
-	if !set.CanAssign && len(set.Assigned) == 0 {
+	if !set.CanAssign && len(set.AssignedTasks) == 0 {
 		return nil
 	}
 	out = append(out, widget.Inset(0, 8, widget.NewText(i18n.T("task.from_conclusion"), widget.StyleHeading)))
-	for _, w := range set.Suggested {
+	for _, w := range set.SuggestedTasks {
 		lead, due := "", i18n.T("task.no_due")
 		if at := slices.IndexFunc(set.People, func(p device.PersonRow) bool { return p.ID == w.Assignee }); at >= 0 {
 			lead = set.People[at].Name
@@ -56,13 +56,13 @@ func (a *Area) conclusionTaskCards(set conclusionTaskSet) (out []fyne.CanvasObje
 			due = i18n.T("task.due", display.FormatDueDate(w.DueDate))
 		}
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.Plus}, Title: display.Truncate(w.Description, maxTaskTitleRunes), Subtitle: display.JoinWithDots(lead, due), ShowChevron: true}
-		out = append(out, widget.NewCard(data, func() { a.openAssignForm(w) }))
+		out = append(out, widget.NewCard(data, func() { a.openAssignTaskForm(w) }))
 	}
-	for _, r := range set.Assigned {
+	for _, r := range set.AssignedTasks {
 		out = append(out, a.taskCard(r))
 	}
 	if set.CanAssign {
-		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.give_other"), widget.Outlined, func() { a.openAssignForm(set.BlankDraft) }).WithIcon(icons.Plus)))
+		out = append(out, widget.Flow(theme.Gap, widget.NewButton(i18n.T("task.give_other"), widget.Outlined, func() { a.openAssignTaskForm(set.BlankDraft) }).WithIcon(icons.Plus)))
 	}
 	return out
 }

@@ -36,7 +36,7 @@ func (v *taskExportPage) Title() string { return i18n.T("task.save") }
 
 func (v *taskExportPage) Model() any {
 	v.status = v.Agenda.Meetings().Status
-	return []any{v.status, i18n.Current()}
+	return []any{v.status, i18n.CurrentLanguage()}
 }
 
 func (v *taskExportPage) Draw() fyne.CanvasObject {

@@ -26,10 +26,10 @@ func taskReportScreens() map[string]struct {
 	then func(*screentest.Harness)
 } {
 	dark := screentest.EnglishOptions(theme.Dark)
-	board := func(s *screentest.Harness) { s.Push(&taskBoard{Area: areaOf(s), scroll: pane.NewScroll()}) }
-	save := func(s *screentest.Harness) { s.Push(&taskExportPage{Area: areaOf(s), scroll: pane.NewScroll()}) }
-	figures := func(s *screentest.Harness) { s.Push(newTaskStatsPage(areaOf(s))) }
-	calendar := func(s *screentest.Harness) { s.Push(newTaskCalendar(areaOf(s))) }
+	board := func(s *screentest.Harness) { s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll()}) }
+	save := func(s *screentest.Harness) { s.Push(&taskExportPage{Area: areaUnderTest(s), scroll: pane.NewScroll()}) }
+	figures := func(s *screentest.Harness) { s.Push(newTaskStatsPage(areaUnderTest(s))) }
+	calendar := func(s *screentest.Harness) { s.Push(newTaskCalendar(areaUnderTest(s))) }
 	withAddress := func(s *screentest.Harness) {
 		s.Fake.TaskCalendar(true, func(string, error) {})
 		calendar(s)
@@ -39,20 +39,20 @@ func taskReportScreens() map[string]struct {
 		look shell.Options
 		then func(*screentest.Harness)
 	}{
-		"tasks-office-phone":   {screentest.Phone, screentest.VietnameseOptions(1), board},
-		"tasks-save":           {screentest.Tablet, screentest.VietnameseOptions(1), save},
-		"tasks-save-phone":     {screentest.Phone, dark, save},
-		"tasks-calendar-none":  {screentest.Phone, screentest.VietnameseOptions(1), calendar},
-		"tasks-calendar":       {screentest.Tablet, screentest.VietnameseOptions(1), withAddress},
-		"tasks-calendar-phone": {screentest.Phone, dark, withAddress},
+		"tasks-office-phone":   {screentest.PhoneSize, screentest.VietnameseOptions(1), board},
+		"tasks-save":           {screentest.TabletSize, screentest.VietnameseOptions(1), save},
+		"tasks-save-phone":     {screentest.PhoneSize, dark, save},
+		"tasks-calendar-none":  {screentest.PhoneSize, screentest.VietnameseOptions(1), calendar},
+		"tasks-calendar":       {screentest.TabletSize, screentest.VietnameseOptions(1), withAddress},
+		"tasks-calendar-phone": {screentest.PhoneSize, dark, withAddress},
 		"tasks-figures":        {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), figures},
-		"tasks-figures-phone":  {screentest.Phone, dark, figures},
-		"tasks-figures-200":    {screentest.Tablet, screentest.VietnameseOptions(2), figures},
+		"tasks-figures-phone":  {screentest.PhoneSize, dark, figures},
+		"tasks-figures-200":    {screentest.TabletSize, screentest.VietnameseOptions(2), figures},
 		"tasks-figures-months": {fyne.NewSize(800, 1280), screentest.EnglishOptions(theme.Dark), func(s *screentest.Harness) {
 			figures(s)
 			s.RunQueuedWork()
 			v := s.Top().(*taskStatsPage)
-			v.byMonth, v.year = true, "2026"
+			v.groupByMonth, v.year = true, "2026"
 			s.Redraw()
 		}},
 	}
@@ -71,18 +71,18 @@ func TestExportTaskList(t *testing.T) {
 		saved = append(saved, name+" "+string(data))
 		done(nil)
 	}
-	s := screentest.New(t, f, o, screentest.Tablet)
-	s.Push(&taskBoard{Area: areaOf(s), scroll: pane.NewScroll()})
+	s := screentest.New(t, f, o, screentest.TabletSize)
+	s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll()})
 	if !s.TapIcon(i18n.T("common.save")) {
 		t.Fatal("the board has no export button")
 	}
-	f.Commands = nil
+	f.RecordedCommands = nil
 	s.Tap(i18n.T("papers.excel"))
 	s.RunQueuedWork()
 	s.Tap(i18n.T("papers.word"))
 	s.RunQueuedWork()
 	s.ExpectCommands("tasks as xlsx, over: false", "tasks as docx, over: false")
-	if want := []string{"danh-sach-viec.xlsx xlsx", "danh-sach-viec.docx docx"}; !slices.Equal(saved, want) || !s.Shows(i18n.T("vote.chair.saved")) {
+	if want := []string{"danh-sach-viec.xlsx xlsx", "danh-sach-viec.docx docx"}; !slices.Equal(saved, want) || !s.ShowsText(i18n.T("vote.chair.saved")) {
 		t.Errorf("saved files: %q", saved)
 	}
 	s.Top().(*taskExportPage).includeClosed = true
@@ -90,7 +90,7 @@ func TestExportTaskList(t *testing.T) {
 	s.Tap(i18n.T("papers.pdf"))
 	s.RunQueuedWork()
 	s.ExpectCommands("tasks as pdf, over: true")
-	if len(saved) != 2 || !s.Shows(i18n.Refusal("network")) {
+	if len(saved) != 2 || !s.ShowsText(i18n.Refusal("network")) {
 		t.Errorf("the refusal is not shown, or a file was saved: %q", saved)
 	}
 }
@@ -99,11 +99,11 @@ func TestExportTaskList(t *testing.T) {
 func TestTaskStatistics(t *testing.T) {
 	f := fakeWithTasks()
 	f.Err = device.NewError("network")
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	s.Push(&taskBoard{Area: areaOf(s), scroll: pane.NewScroll()})
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll()})
 	s.TapIcon(i18n.T("task.figures"))
 	s.RunQueuedWork()
-	if !s.Shows(i18n.Refusal("network")) {
+	if !s.ShowsText(i18n.Refusal("network")) {
 		t.Fatal("the load error is not shown")
 	}
 	f.Err = nil
@@ -111,13 +111,13 @@ func TestTaskStatistics(t *testing.T) {
 	s.RunQueuedWork()
 	v := s.Top().(*taskStatsPage)
 	for _, want := range []string{i18n.N("task.given_count", 82), i18n.T("task.in_time") + " 48", i18n.T("task.late") + " 7", "Sở Xây dựng", i18n.T("task.no_unit")} {
-		if !s.Shows(want) {
+		if !s.ShowsText(want) {
 			t.Errorf("no %q", want)
 		}
 	}
-	v.byMonth, v.year = true, "2025"
+	v.groupByMonth, v.year = true, "2025"
 	v.refreshChart()
-	if !s.Shows(monthText("2025-12")) || s.Shows(monthText("2026-10")) || !s.Shows(i18n.N("task.given_count", 10)) {
+	if !s.ShowsText(monthText("2025-12")) || s.ShowsText(monthText("2026-10")) || !s.ShowsText(i18n.N("task.given_count", 10)) {
 		t.Error("the months do not match the selected year")
 	}
 }
@@ -127,8 +127,8 @@ func TestCalendarFeedURL(t *testing.T) { synctest.Test(t, testCalendarFeedURL) }
 
 func testCalendarFeedURL(t *testing.T) {
 	f := fakeWithTasks()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	s.Push(newTasksPage(areaOf(s)))
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.Push(newTasksPage(areaUnderTest(s)))
 	press := func(keys ...string) {
 		for _, key := range keys {
 			s.Tap(i18n.T(key))
@@ -145,20 +145,20 @@ func testCalendarFeedURL(t *testing.T) {
 		t.Error("the URL was renewed without confirmation")
 	}
 	sure := func(key string) {
-		time.Sleep(2 * widget.PressGuardDelay) // advances synctest's fake clock
+		time.Sleep(2 * widget.DoubleTapGuardDelay) // advances synctest's fake clock
 		press(key)
 	}
-	if sure("task.calendar_renew"); f.CalendarURL == first || !s.Shows(f.CalendarURL) {
+	if sure("task.calendar_renew"); f.CalendarURL == first || !s.ShowsText(f.CalendarURL) {
 		t.Errorf("the URL is still %q, or is not shown", f.CalendarURL)
 	}
 	f.Err = device.NewError("network")
 	press("task.calendar_end")
-	if sure("task.calendar_end"); !s.Shows(f.CalendarURL) || !s.Shows(i18n.Refusal("network")) {
+	if sure("task.calendar_end"); !s.ShowsText(f.CalendarURL) || !s.ShowsText(i18n.Refusal("network")) {
 		t.Error("a refused revocation is shown as done")
 	}
 	f.Err = nil
 	press("task.calendar_end")
-	if sure("task.calendar_end"); f.CalendarURL != "" || !s.Shows(i18n.T("task.calendar_what")) {
+	if sure("task.calendar_end"); f.CalendarURL != "" || !s.ShowsText(i18n.T("task.calendar_what")) {
 		t.Errorf("the URL is still %q after revoking", f.CalendarURL)
 	}
 }

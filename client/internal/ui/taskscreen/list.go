@@ -19,8 +19,8 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// dueSoonDays is how many working days before its due date a task counts as due soon.
-const dueSoonDays = 5
+// dueSoonWorkingDays is how many working days before its due date a task counts as due soon.
+const dueSoonWorkingDays = 5
 
 // taskSummary holds the task counts shown above the meeting list.
 type taskSummary struct {
@@ -60,7 +60,7 @@ func (a *Area) tasksCard(summary taskSummary) []fyne.CanvasObject {
 type tasksPage struct {
 	shell.BaseView
 	*Area
-	data       tasks.Board
+	board      tasks.Board
 	status     agenda.Status
 	canAssign  bool
 	showClosed bool
@@ -77,22 +77,22 @@ type tasksModel struct {
 }
 
 func (v *tasksPage) Model() any {
-	v.data, v.status, v.canAssign = v.Tasks.Board(), v.Agenda.Meetings().Status, v.Assign.CanAssignTasks()
-	return tasksModel{v.data, v.status, v.canAssign, i18n.Current()}
+	v.board, v.status, v.canAssign = v.Tasks.Board(), v.Agenda.Meetings().Status, v.Assign.CanAssignTasks()
+	return tasksModel{v.board, v.status, v.canAssign, i18n.CurrentLanguage()}
 }
 
 func (v *tasksPage) Title() string { return i18n.T("task.mine") }
 
 func (v *tasksPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("meetings.title"), v.Shell.Pop, v.Title())
-	objects := v.groups()
+	objects := v.buildTaskGroups()
 	if len(objects) == 0 {
 		objects = append(objects, v.emptyState())
 	}
 	if v.canAssign {
 		objects = append(objects, v.newTaskButton())
 	}
-	if len(v.data.AssignedToUser)+len(v.data.AssignedByUser) > 0 {
+	if len(v.board.AssignedToUser)+len(v.board.AssignedByUser) > 0 {
 		objects = append(objects, v.calendarButton())
 	}
 	return widget.Frame(top, widget.WithNotices(pane.ScrollBody(v.scroll, pane.ListWidth, objects...), pane.BannerStack(v.Shell.StatusBanners(v.status))), nil)
@@ -100,7 +100,7 @@ func (v *tasksPage) Draw() fyne.CanvasObject {
 
 func (v *tasksPage) emptyState() fyne.CanvasObject {
 	switch {
-	case v.data.Loaded:
+	case v.board.Loaded:
 		return widget.EmptyState(icons.Check, i18n.T("task.none"), i18n.T("task.none_help"), nil)
 	case v.status.ConnState == session.Offline:
 		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("task.offline_help"), nil)
@@ -108,10 +108,10 @@ func (v *tasksPage) emptyState() fyne.CanvasObject {
 	return widget.EmptyState(icons.List, i18n.T("common.loading"), "", nil)
 }
 
-// groups groups the tasks by urgency.
-func (v *tasksPage) groups() []fyne.CanvasObject {
+// buildTaskGroups groups the tasks by urgency.
+func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 	var waiting, late, soon, going, finished []tasks.Row
-	for _, r := range slices.Concat(v.data.AssignedToUser, v.data.AssignedByUser) {
+	for _, r := range slices.Concat(v.board.AssignedToUser, v.board.AssignedByUser) {
 		switch {
 		case r.NeedsAction:
 			waiting = append(waiting, r)
@@ -120,7 +120,7 @@ func (v *tasksPage) groups() []fyne.CanvasObject {
 			finished = append(finished, r)
 		case r.Overdue:
 			late = append(late, r)
-		case r.Due != "" && r.DaysFromDeadline <= dueSoonDays && r.State != task.Submitted:
+		case r.Due != "" && r.DaysFromDeadline <= dueSoonWorkingDays && r.State != task.Submitted:
 			soon = append(soon, r)
 		default:
 			going = append(going, r)
@@ -139,8 +139,8 @@ func (v *tasksPage) groups() []fyne.CanvasObject {
 	group("task.late", late)
 	group("task.soon", soon)
 	group("task.going", going)
-	if len(v.data.AssignedByUser) > 0 {
-		out = append(out, v.assignedTasksCard(v.data.AssignedByUser))
+	if len(v.board.AssignedByUser) > 0 {
+		out = append(out, v.assignedTasksCard(v.board.AssignedByUser))
 	}
 	if v.showClosed {
 		group("task.over", finished)
@@ -168,7 +168,7 @@ func (a *Area) taskCard(r tasks.Row) fyne.CanvasObject {
 	if r.IsApprover && !r.IsAssignee {
 		who = i18n.T("task.by", r.Assignee.Name)
 	}
-	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(who, dueLabel(r)), Chips: taskChips(r), ShowChevron: true}
+	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(who, dueDateLabel(r)), Chips: taskChips(r), ShowChevron: true}
 	return widget.NewCard(data, func() { a.openTask(r.ID) })
 }
 
@@ -186,8 +186,8 @@ func taskIcon(r tasks.Row) widget.Badge {
 	return widget.Badge{Icon: icons.Clock}
 }
 
-// dueLabel formats the due date, or returns "" if the task has none or is closed.
-func dueLabel(r tasks.Row) string {
+// dueDateLabel formats the due date, or returns "" if the task has none or is closed.
+func dueDateLabel(r tasks.Row) string {
 	if r.Due == "" || r.IsFinished() {
 		return ""
 	}
@@ -224,7 +224,7 @@ func taskChips(r tasks.Row) []*widget.Chip {
 	case r.Due == "" || r.IsFinished() || r.State == task.Submitted:
 	case r.DaysFromDeadline == 0:
 		add(i18n.T("task.today"), widget.ChipNotice, icons.Clock)
-	case r.DaysFromDeadline <= dueSoonDays:
+	case r.DaysFromDeadline <= dueSoonWorkingDays:
 		add(i18n.N("task.days_left", r.DaysFromDeadline), widget.ChipNeutral, icons.Clock)
 	}
 	if r.Unseen && !r.NeedsAction {

@@ -8,7 +8,7 @@ import (
 // NotifyUpdates shows a toast and a system notification for task updates and, once each morning, for due tasks. It
 // waits while a ballot is open.
 func (a *Area) NotifyUpdates() {
-	if !a.Shell.CanInterrupt() {
+	if !a.Shell.CanShowPrompts() {
 		return
 	}
 	w := a.Tasks.TakeTaskAlerts()
@@ -25,7 +25,7 @@ func (a *Area) NotifyUpdates() {
 	default:
 		return
 	}
-	a.Shell.Toast(caption)
+	a.Shell.ShowToast(caption)
 	if a.Shell.Options.SystemNotify != nil {
 		a.Shell.Options.SystemNotify(i18n.T("app.title"), caption)
 	}

@@ -36,7 +36,7 @@ func (a *Area) selectedPersonCard(labelKey string, chosen device.PersonRow, chan
 }
 
 func (a *Area) pickPerson(labelKey string, onPicked func(device.PersonRow)) {
-	a.pickFrom(labelKey, func() (all, recent []device.PersonRow) {
+	a.pickPersonFrom(labelKey, func() (all, recent []device.PersonRow) {
 		g := a.Assign.TaskAssignOptions()
 		return g.People, g.RecentAssignees
 	}, onPicked)
@@ -58,7 +58,7 @@ func helperButtons(helpers []meeting.PersonID, assignee meeting.PersonID, nameOf
 	return widget.Flow(theme.Gap, append(out, add)...)
 }
 
-func (a *Area) pickFrom(labelKey string, people func() (all, recent []device.PersonRow), onPicked func(device.PersonRow)) {
+func (a *Area) pickPersonFrom(labelKey string, people func() (all, recent []device.PersonRow), onPicked func(device.PersonRow)) {
 	v := &personPicker{Area: a, labelKey: labelKey, people: people, onPicked: onPicked, scroll: pane.NewScroll()}
 	a.Shell.Push(v)
 	if !fyne.CurrentDevice().IsMobile() { // do not open the on-screen keyboard automatically
@@ -91,17 +91,17 @@ func (v *personPicker) Title() string { return i18n.T(v.labelKey) }
 
 func (v *personPicker) Model() any {
 	all, recent := v.people()
-	v.data = personPickerModel{all, recent, i18n.Current()}
+	v.data = personPickerModel{all, recent, i18n.CurrentLanguage()}
 	return v.data
 }
 
 func (v *personPicker) Draw() fyne.CanvasObject {
-	if v.searchField == nil || v.language != i18n.Current() {
-		v.language, v.searchField = i18n.Current(), input.NewTextField("", i18n.T("desk.find_name"))
+	if v.searchField == nil || v.language != i18n.CurrentLanguage() {
+		v.language, v.searchField = i18n.CurrentLanguage(), input.NewTextField("", i18n.T("desk.find_name"))
 		v.searchField.OnChanged = func(string) { v.refreshList() }
 		v.searchField.OnCancelled = v.Shell.Pop
 		v.searchField.OnSubmitted = func(string) {
-			if found := v.matches(); len(found) > 0 {
+			if found := v.matchingPeople(); len(found) > 0 {
 				v.pick(found[0])
 			}
 		}
@@ -110,7 +110,7 @@ func (v *personPicker) Draw() fyne.CanvasObject {
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), v.scroll, nil)
 }
 
-func (v *personPicker) matches() []device.PersonRow {
+func (v *personPicker) matchingPeople() []device.PersonRow {
 	return text.FilterByName(v.data.People, v.searchField.Text(), func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
 }
 
@@ -121,7 +121,7 @@ func (v *personPicker) refreshList() {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: display.Initials(p.Name)}, Title: p.Name, Subtitle: display.JoinWithDots(p.Position, p.Unit)}, func() { v.pick(p) }))
 		}
 	}
-	found := v.matches()
+	found := v.matchingPeople()
 	if v.searchField.Text() == "" && len(v.data.Recent) > 0 {
 		objects = append(objects, widget.NewText(i18n.T("task.usual"), widget.StyleHeading))
 		add(v.data.Recent)
@@ -132,7 +132,7 @@ func (v *personPicker) refreshList() {
 	case len(found) == 0:
 		objects = append(objects, widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary))
 	case len(found) > maxPeopleListed:
-		objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.Number(len(found)-maxPeopleListed)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.FormatNumber(len(found)-maxPeopleListed)), widget.StyleSecondary))
 	}
 	pane.ScrollBody(v.scroll, pane.ListWidth, objects...)
 }
@@ -182,7 +182,7 @@ func newDatePicker(a *Area, dueDate string, then func(string)) *datePicker {
 func (v *datePicker) Title() string { return i18n.T("task.due_label") }
 
 func (v *datePicker) Model() any {
-	v.data = datePickerModel{v.Tasks.TaskMonthCalendar(v.month), v.month, i18n.Current()}
+	v.data = datePickerModel{v.Tasks.TaskMonthCalendar(v.month), v.month, i18n.CurrentLanguage()}
 	return v.data
 }
 

@@ -30,9 +30,9 @@ var reminderPresets = []reminderPreset{
 func (r reminderPreset) description() string {
 	switch before := task.DefaultReminderRules.Before; {
 	case r.rules == nil:
-		return i18n.T("task.remind.usual_help", i18n.Number(before[0]), i18n.Number(before[1]))
+		return i18n.T("task.remind.usual_help", i18n.FormatNumber(before[0]), i18n.FormatNumber(before[1]))
 	case len(r.rules.Before) > 1:
-		return i18n.T("task.remind.often_help", i18n.Number(r.rules.Before[0]))
+		return i18n.T("task.remind.often_help", i18n.FormatNumber(r.rules.Before[0]))
 	case len(r.rules.Before) == 1:
 		return i18n.T("task.remind.last_help")
 	}
@@ -62,7 +62,7 @@ func (v *reminderPage) Title() string { return i18n.T("task.remind") }
 
 func (v *reminderPage) Model() any {
 	r, _ := v.page.Tasks.Task(v.page.id)
-	return []any{r.Rules, i18n.Current()}
+	return []any{r.Rules, i18n.CurrentLanguage()}
 }
 
 func (v *reminderPage) Draw() fyne.CanvasObject {
@@ -79,7 +79,7 @@ func (v *reminderPage) Draw() fyne.CanvasObject {
 			if err == nil {
 				a.Shell.Pop()
 			}
-			v.page.handleResult(err)
+			v.page.showCommandResult(err)
 		}))
 	}
 	objects = append(objects, widget.NewText(i18n.T("task.remind.when"), widget.StyleSecondary))

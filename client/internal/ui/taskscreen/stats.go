@@ -26,14 +26,14 @@ import (
 type taskStatsPage struct {
 	shell.BaseView
 	*Area
-	scroll  *widget.Scroll
-	status  agenda.Status
-	list    *pane.Component
-	stats   []task.Stats
-	loaded  bool
-	err     error  // set if loading failed
-	byMonth bool   // group by month instead of unit
-	year    string // "" for all years
+	scroll       *widget.Scroll
+	status       agenda.Status
+	list         *pane.Component
+	stats        []task.Stats
+	loaded       bool
+	err          error  // set if loading failed
+	groupByMonth bool   // group by month instead of unit
+	year         string // "" for all years
 }
 
 // maxYearChoices limits the years offered in addition to "all".
@@ -59,7 +59,7 @@ func (v *taskStatsPage) Title() string { return i18n.T("task.figures") }
 
 func (v *taskStatsPage) Model() any {
 	v.status = v.Agenda.Meetings().Status
-	return []any{v.status, v.stats, v.loaded, device.ErrorCode(v.err), i18n.Current()}
+	return []any{v.status, v.stats, v.loaded, device.ErrorCode(v.err), i18n.CurrentLanguage()}
 }
 
 func (v *taskStatsPage) Draw() fyne.CanvasObject {
@@ -86,14 +86,14 @@ func (v *taskStatsPage) Draw() fyne.CanvasObject {
 // filterControls returns the grouping choice, and the year filter if there are several years.
 func (v *taskStatsPage) filterControls() []fyne.CanvasObject {
 	at := 0
-	if v.byMonth {
+	if v.groupByMonth {
 		at = 1
 	}
 	out := []fyne.CanvasObject{input.NewChoice([]string{i18n.T("task.by_unit"), i18n.T("task.by_month")}, at, func(i int) {
-		v.byMonth = i == 1
+		v.groupByMonth = i == 1
 		v.refreshChart()
 	})}
-	if years := v.years(); len(years) > 1 {
+	if years := v.recentYears(); len(years) > 1 {
 		names := append([]string{i18n.T("task.all_years")}, years...)
 		out = append(out, input.NewChoice(names, slices.Index(years, v.year)+1, func(i int) {
 			v.year = append([]string{""}, years...)[i]
@@ -103,8 +103,8 @@ func (v *taskStatsPage) filterControls() []fyne.CanvasObject {
 	return out
 }
 
-// years returns the most recent years in which tasks were assigned.
-func (v *taskStatsPage) years() []string {
+// recentYears returns the most recent years in which tasks were assigned.
+func (v *taskStatsPage) recentYears() []string {
 	seen := map[string]bool{}
 	for _, f := range v.stats {
 		seen[yearOf(f)] = true
@@ -117,7 +117,7 @@ func (v *taskStatsPage) years() []string {
 func yearOf(stats task.Stats) string { return stats.Month[:min(4, len(stats.Month))] }
 
 func (v *taskStatsPage) refreshChart() {
-	if v.list.Show([]any{v.byMonth, v.year}, v.buildChart) {
+	if v.list.RebuildIfChanged([]any{v.groupByMonth, v.year}, v.buildChart) {
 		v.scroll.Refresh()
 	}
 }
@@ -130,7 +130,7 @@ func (v *taskStatsPage) buildChart() fyne.CanvasObject {
 			continue
 		}
 		key := f.Unit
-		if v.byMonth {
+		if v.groupByMonth {
 			key = f.Month
 		}
 		sum := addStats(by[key], f)
@@ -138,7 +138,7 @@ func (v *taskStatsPage) buildChart() fyne.CanvasObject {
 		by[key], total = sum, addStats(total, f)
 	}
 	rows := slices.SortedFunc(maps.Values(by), func(a, b task.Stats) int {
-		if v.byMonth {
+		if v.groupByMonth {
 			return cmp.Compare(b.Month, a.Month)
 		}
 		return cmp.Or(cmp.Compare(b.Overdue, a.Overdue), cmp.Compare(totalTasks(b), totalTasks(a)), cmp.Compare(a.Unit, b.Unit))
@@ -150,7 +150,7 @@ func (v *taskStatsPage) buildChart() fyne.CanvasObject {
 	out := []fyne.CanvasObject{widget.NewPanel(statsRow(i18n.N("task.given_count", totalTasks(total)), widget.StyleHeading, total, totalTasks(total)))}
 	for _, r := range rows {
 		name := cmp.Or(r.Unit, i18n.T("task.no_unit"))
-		if v.byMonth {
+		if v.groupByMonth {
 			name = monthText(r.Month)
 		}
 		out = append(out, widget.Inset(theme.Gap, 6, statsRow(name, widget.StyleStrong, r, longest)))
@@ -179,15 +179,15 @@ func statsRow(name string, style widget.Style, stats task.Stats, fullBarCount in
 		word string
 	}{
 		{chart.BarSegment{Count: stats.OnTime, Color: theme.Positive}, "task.in_time"},
-		{chart.BarSegment{Count: stats.Late, Color: theme.Positive, PaleFill: theme.PositiveSoft}, "task.done_late"},
+		{chart.BarSegment{Count: stats.Late, Color: theme.Positive, PaleFill: theme.PositiveBackground}, "task.done_late"},
 		{chart.BarSegment{Count: stats.Overdue, Color: theme.Negative}, "task.late"},
-		{chart.BarSegment{Count: stats.Open, Color: theme.Accent, PaleFill: theme.AccentSoft}, "task.going"},
+		{chart.BarSegment{Count: stats.Open, Color: theme.Accent, PaleFill: theme.AccentBackground}, "task.going"},
 	}
 	var shares []chart.BarSegment
 	var figures []fyne.CanvasObject
 	for _, p := range parts {
 		if shares = append(shares, p.BarSegment); p.Count > 0 {
-			figures = append(figures, widget.Row(8, -1, chart.NewLegendKey(p.BarSegment), widget.NewText(i18n.T(p.word)+" "+i18n.Number(p.Count), widget.StyleBody)))
+			figures = append(figures, widget.Row(8, -1, chart.NewLegendSwatch(p.BarSegment), widget.NewText(i18n.T(p.word)+" "+i18n.FormatNumber(p.Count), widget.StyleBody)))
 		}
 	}
 	return widget.Column(8, widget.NewText(name, style), chart.NewStackedBar(fullBarCount, shares...), widget.Flow(18, figures...))

@@ -20,85 +20,88 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// taskStep describes a task action that needs a form for a comment, a date or a person.
-type taskStep struct {
+// taskFormAction describes a task action that needs a form for a comment, a date or a person.
+type taskFormAction struct {
 	labelKey        string
 	commentOptional bool // the comment may be empty
 	needsDate       bool
 	needsPerson     bool
 	send            func(f *taskForm) error
-	// sendWithFiles is used instead of send for steps that accept attachments.
+	// sendWithFiles is used instead of send for actions that accept attachments.
 	sendWithFiles func(text string, files []task.File) error
 }
 
-// stepBuilder builds a step for the current user. The assigner, for example, need not give a reason.
-type stepBuilder func(v *taskPage) taskStep
+// formActionBuilder describes a task action for the current user. The form depends on the user: for example, the
+// assigner need not give a reason.
+type formActionBuilder func(v *taskPage) taskFormAction
 
-func reportStep(v *taskPage) taskStep {
-	return taskStep{labelKey: "task.do.report", sendWithFiles: func(text string, files []task.File) error { return v.Steps.ReportOnTask(v.id, text, files...) }}
+func reportProgressAction(v *taskPage) taskFormAction {
+	return taskFormAction{labelKey: "task.do.report", sendWithFiles: func(text string, files []task.File) error { return v.Steps.ReportOnTask(v.id, text, files...) }}
 }
 
-func submitStep(v *taskPage) taskStep {
-	return taskStep{labelKey: "task.do.hand_in", commentOptional: true, sendWithFiles: func(text string, files []task.File) error {
+func submitResultAction(v *taskPage) taskFormAction {
+	return taskFormAction{labelKey: "task.do.hand_in", commentOptional: true, sendWithFiles: func(text string, files []task.File) error {
 		return v.Steps.SubmitTaskResult(v.id, text, files...)
 	}}
 }
 
-func askStep(v *taskPage) taskStep {
-	return taskStep{labelKey: "task.do.ask", send: func(f *taskForm) error { return v.Steps.AskTaskQuestion(v.id, f.comment()) }}
+func askQuestionAction(v *taskPage) taskFormAction {
+	return taskFormAction{labelKey: "task.do.ask", send: func(f *taskForm) error { return v.Steps.AskTaskQuestion(v.id, f.comment()) }}
 }
 
-func answerStep(v *taskPage) taskStep {
+func answerQuestionAction(v *taskPage) taskFormAction {
 	word := "task.do.tell"
 	if !v.data.Row.Question.IsZero() {
 		word = "task.answer"
 	}
-	return taskStep{labelKey: word, send: func(f *taskForm) error { return v.Steps.AnswerTaskQuestion(v.id, f.comment()) }}
+	return taskFormAction{labelKey: word, send: func(f *taskForm) error { return v.Steps.AnswerTaskQuestion(v.id, f.comment()) }}
 }
 
-func returnStep(v *taskPage) taskStep {
+func returnResultAction(v *taskPage) taskFormAction {
 	row := v.data.Row // the state that the user saw
-	return taskStep{labelKey: "task.return", send: func(f *taskForm) error { return v.Steps.ReturnTask(row, f.comment()) }}
+	return taskFormAction{labelKey: "task.return", send: func(f *taskForm) error { return v.Steps.ReturnTask(row, f.comment()) }}
 }
 
-func withdrawStep(v *taskPage) taskStep {
-	return taskStep{labelKey: "task.do.withdraw", send: func(f *taskForm) error { return v.Steps.WithdrawTask(v.id, f.comment()) }}
+func withdrawTaskAction(v *taskPage) taskFormAction {
+	return taskFormAction{labelKey: "task.do.withdraw", send: func(f *taskForm) error { return v.Steps.WithdrawTask(v.id, f.comment()) }}
 }
 
-func dueDateStep(v *taskPage) taskStep {
-	s := taskStep{labelKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) error { return v.Steps.SetTaskDue(v.id, f.dueDate, f.comment()) }}
+func changeDueDateAction(v *taskPage) taskFormAction {
+	s := taskFormAction{labelKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) error { return v.Steps.SetTaskDue(v.id, f.dueDate, f.comment()) }}
 	if v.data.Row.IsApprover {
 		s.labelKey, s.commentOptional = "task.do.set_due", true
 	}
 	return s
 }
 
-func reassignStep(v *taskPage) taskStep {
-	s := taskStep{labelKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) error { return v.Steps.ReassignTask(v.id, f.person.ID, f.comment()) }}
+func reassignTaskAction(v *taskPage) taskFormAction {
+	s := taskFormAction{labelKey: "task.do.pass", needsPerson: true, send: func(f *taskForm) error { return v.Steps.ReassignTask(v.id, f.person.ID, f.comment()) }}
 	if v.data.Row.IsApprover {
 		s.labelKey, s.commentOptional = "task.do.change_lead", true
 	}
 	return s
 }
 
-// formOpener returns a button handler that opens the form of a step.
-func (v *taskPage) formOpener(build stepBuilder) func() { return func() { v.openForm(build(v)) } }
+// newFormOpenHandler returns a button handler that opens the form of a task action.
+func (v *taskPage) newFormOpenHandler(build formActionBuilder) func() {
+	return func() { v.openForm(build(v)) }
+}
 
-func (v *taskPage) openForm(s taskStep) {
-	f := &taskForm{Area: v.Area, page: v, step: s, scroll: pane.NewScroll(), dueDate: v.data.Row.Due}
+func (v *taskPage) openForm(s taskFormAction) {
+	f := &taskForm{Area: v.Area, page: v, action: s, scroll: pane.NewScroll(), dueDate: v.data.Row.Due}
 	v.Shell.Push(f)
 	if !s.needsDate && !s.needsPerson && !fyne.CurrentDevice().IsMobile() {
 		v.Shell.Window.Canvas().Focus(f.Field.Focusable())
 	}
 }
 
-// taskForm is the screen for filling in and sending a task step.
+// taskForm is the screen for filling in and sending a task action, such as a progress report.
 type taskForm struct {
 	shell.BaseView
 	shell.DraftField
 	*Area
 	page              *taskPage
-	step              taskStep
+	action            taskFormAction
 	scroll            *widget.Scroll
 	dueDate           string
 	person            device.PersonRow
@@ -106,21 +109,21 @@ type taskForm struct {
 	waitingForUploads bool // the step is sent automatically when its uploads finish
 }
 
-// stepFieldLines is the height of a task text field in lines.
-const stepFieldLines = 4
+// commentFieldLines is the height of a task text field in lines.
+const commentFieldLines = 4
 
-func (f *taskForm) Title() string { return i18n.T(f.step.labelKey) }
+func (f *taskForm) Title() string { return i18n.T(f.action.labelKey) }
 
 // Model omits everything that changes during typing; the upload list updates itself.
 func (f *taskForm) Model() any {
-	if f.attachments != nil && f.Language == i18n.Current() {
+	if f.attachments != nil && f.Language == i18n.CurrentLanguage() {
 		f.showFiles()
 	}
-	return []any{i18n.Current(), theme.Scale(), f.person, f.dueDate}
+	return []any{i18n.CurrentLanguage(), theme.Scale(), f.person, f.dueDate}
 }
 
-// draftKey returns the storage key of the step's draft and attachments.
-func (f *taskForm) draftKey() string { return stepDraftKey(f.page.id, f.step.labelKey) }
+// draftKey returns the storage key of the form's draft and attachments.
+func (f *taskForm) draftKey() string { return stepDraftKey(f.page.id, f.action.labelKey) }
 
 func stepDraftKey(id task.ID, labelKey string) string { return "task/" + string(id) + "/" + labelKey }
 
@@ -129,25 +132,25 @@ func (f *taskForm) comment() string { return strings.TrimSpace(f.Field.Text()) }
 func (f *taskForm) Draw() fyne.CanvasObject {
 	f.EnsureField(f.Shell, f.draftKey(), func() *input.TextField {
 		label := i18n.T("task.words")
-		if f.step.commentOptional {
+		if f.action.commentOptional {
 			label = i18n.T("task.words_if_any")
 		}
-		text := input.NewTextArea(label, "", stepFieldLines)
+		text := input.NewTextArea(label, "", commentFieldLines)
 		text.OnSubmitted = func(string) { f.send() }
 		return text
 	})
 	f.Field.OnChanged = func(string) { f.onTextChanged() } // set afterwards, so that restoring the draft does not trigger it
 	objects := []fyne.CanvasObject{widget.NewText(taskTitle(f.page.data.Row.Task), widget.StyleStrong.Colored(theme.Secondary))}
-	if q := f.page.data.Row.Question; f.step.labelKey == "task.answer" && !q.IsZero() {
+	if q := f.page.data.Row.Question; f.action.labelKey == "task.answer" && !q.IsZero() {
 		objects = append(objects, pane.Paragraphs(q.Text, widget.StyleLead))
 	}
-	if f.step.needsPerson {
+	if f.action.needsPerson {
 		objects = append(objects, f.personCard("task.lead", f.person, func(p device.PersonRow) {
 			f.person = p
 			f.Shell.Redraw()
 		}))
 	}
-	if f.step.needsDate {
+	if f.action.needsDate {
 		objects = append(objects, f.dueDateCard(f.dueDate, func(due string) {
 			f.dueDate = due
 			f.Shell.Redraw()
@@ -155,7 +158,7 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 	}
 	objects = append(objects, f.Field)
 	f.attachments = nil
-	if f.step.sendWithFiles != nil && f.Shell.Options.PickFiles != nil {
+	if f.action.sendWithFiles != nil && f.Shell.Options.PickFiles != nil {
 		f.attachments = pane.NewComponent()
 		f.showFiles()
 		objects = append(objects, f.attachments.Object())
@@ -169,14 +172,14 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 func (f *taskForm) showFiles() {
 	with := f.Steps.StepAttachments(f.draftKey())
 	for i := range with.Files {
-		display.QuantizeUpload(&with.Files[i])
+		display.RoundUploadProgress(&with.Files[i])
 	}
-	if f.attachments.Show(with, func() fyne.CanvasObject { return f.files(with) }) {
+	if f.attachments.RebuildIfChanged(with, func() fyne.CanvasObject { return f.buildAttachmentList(with) }) {
 		f.scroll.Refresh()
 	}
 }
 
-func (f *taskForm) files(attachments tasks.Attachments) fyne.CanvasObject {
+func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, u := range attachments.Files {
 		detach := func(upload string) { f.Steps.DetachFromStep(f.draftKey(), upload) }
@@ -207,17 +210,17 @@ func (f *taskForm) send() {
 	var why string
 	with := f.Steps.StepAttachments(f.draftKey())
 	switch {
-	case f.step.needsPerson && f.person.ID == "":
-		f.Shell.Toast(i18n.T("task.choose_person"))
+	case f.action.needsPerson && f.person.ID == "":
+		f.Shell.ShowToast(i18n.T("task.choose_person"))
 		return
-	case f.step.needsDate && f.dueDate == f.page.data.Row.Due:
-		f.Shell.Toast(i18n.T("task.choose_day"))
+	case f.action.needsDate && f.dueDate == f.page.data.Row.Due:
+		f.Shell.ShowToast(i18n.T("task.choose_day"))
 		return
-	case f.comment() == "" && !f.step.commentOptional && len(with.Files) == 0:
+	case f.comment() == "" && !f.action.commentOptional && len(with.Files) == 0:
 		why = i18n.T("desk.needed")
 	case len([]rune(f.comment())) > task.MaxText:
 		why = i18n.Refusal("too_long")
-	case f.step.sendWithFiles != nil:
+	case f.action.sendWithFiles != nil:
 		waits, err := f.sendWithFiles()
 		if f.waitingForUploads = waits; waits {
 			f.Shell.Update()
@@ -225,7 +228,7 @@ func (f *taskForm) send() {
 		}
 		why = refusalText(err)
 	default:
-		why = refusalText(f.step.send(f))
+		why = refusalText(f.action.send(f))
 	}
 	if why != "" {
 		f.Field.SetError(why)
@@ -234,10 +237,10 @@ func (f *taskForm) send() {
 	}
 	f.Draft.Discard()
 	f.Shell.Pop()
-	f.page.handleResult(nil)
+	f.page.showCommandResult(nil)
 }
 
-// onTextChanged cancels the automatic send of a step that waits for uploads, because the user is editing it again.
+// onTextChanged cancels an automatic send that is waiting for uploads, because the user is editing the text again.
 func (f *taskForm) onTextChanged() {
 	if f.attachments != nil && f.Steps.StepAttachments(f.draftKey()).SendPending {
 		f.Steps.CancelSendStep(f.draftKey())
@@ -258,11 +261,11 @@ func refusalText(err error) string {
 	return i18n.ErrorMessage(err)
 }
 
-// sendWithFiles sends the step once its uploads have finished. The draft stays on the device until then.
+// sendWithFiles sends the form once its uploads have finished. The draft stays on the device until then.
 func (f *taskForm) sendWithFiles() (queued bool, err error) {
 	a, text, name := f.Area, f.comment(), f.draftKey()
 	return a.Steps.SendStep(name, func(files []task.File) error {
-		err := f.step.sendWithFiles(text, files)
+		err := f.action.sendWithFiles(text, files)
 		if err == nil {
 			a.Shell.Drafts.SaveDraft(name, "")
 			mainthread.Do(f.onAutoSent)
@@ -271,11 +274,11 @@ func (f *taskForm) sendWithFiles() (queued bool, err error) {
 	})
 }
 
-// onAutoSent closes the form after the step has been sent automatically.
+// onAutoSent closes the form after it has been sent automatically.
 func (f *taskForm) onAutoSent() {
 	if !f.Shell.IsClosed() && f.Shell.Top() == shell.View(f) && f.waitingForUploads {
 		f.Draft.Discard()
 		f.Shell.Pop()
-		f.page.handleResult(nil)
+		f.page.showCommandResult(nil)
 	}
 }

@@ -21,33 +21,33 @@ func fakeWithSubtasks() *screentest.Fake {
 		return tasks.Row{IsApprover: true, DaysFromDeadline: 12, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: lead, State: state, Parent: going.ID, AssignedAt: screentest.SampleMeetingTime, UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	nam := task.Party{Person: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng"}
-	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", directorHa, task.Accepted)
+	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", sampleDirector, task.Accepted)
 	late.Overdue, late.DaysFromDeadline = true, 2
 	f.TaskBoard.AssignedByUser = append(f.TaskBoard.AssignedByUser, late,
 		part("p1", "Tổng hợp hiện trạng hạ tầng số của các xã, phường", "2026-12-10", nam, task.Accepted),
 		part("p3", "Lấy ý kiến các sở về dự thảo kế hoạch", "2026-12-18", nam, task.Open),
-		part("p4", "Mời chuyên gia góp ý", "", directorHa, task.Confirmed))
+		part("p4", "Mời chuyên gia góp ý", "", sampleDirector, task.Confirmed))
 	f.History = f.History[2:]
 	return f
 }
 
-func subtaskScreens() map[string]taskScreen {
+func subtaskScreens() map[string]taskScreenCase {
 	upright := fyne.NewSize(800, 1280)
 	give := func(s *screentest.Harness) {
-		areaOf(s).openTask("going")
+		areaUnderTest(s).openTask("going")
 		s.Top().(*taskPage).assignSubtask()
 		s.Window.Canvas().Unfocus()
 	}
-	return map[string]taskScreen{
+	return map[string]taskScreenCase{
 		"task-parts": {upright, screentest.VietnameseOptions(1), fakeWithSubtasks, taskOpener("going")},
-		"task-parts-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithSubtasks, func(s *screentest.Harness) {
-			areaOf(s).openTask("going")
+		"task-parts-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithSubtasks, func(s *screentest.Harness) {
+			areaUnderTest(s).openTask("going")
 			scroll := s.Top().(*taskPage).scroll
 			scroll.Offset = fyne.NewPos(0, 580)
 			scroll.Refresh()
 		}},
 		"task-give-part":       {upright, screentest.VietnameseOptions(1), fakeWithSubtasks, give},
-		"task-give-part-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithSubtasks, give},
+		"task-give-part-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithSubtasks, give},
 	}
 }
 
@@ -58,9 +58,9 @@ func TestSubtaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, subtask
 // An assignee can create a subtask even without the general right to assign tasks.
 func TestAssignSubtask(t *testing.T) {
 	f := fakeWithSubtasks()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	areaOf(s).openTask("going")
-	if !s.Shows(i18n.T("task.parts_done", "1", "4")) {
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).openTask("going")
+	if !s.ShowsText(i18n.T("task.parts_done", "1", "4")) {
 		t.Error("the progress of the subtasks is not shown")
 	}
 	s.Tap(i18n.T("common.more"))
@@ -80,14 +80,14 @@ func TestAssignSubtask(t *testing.T) {
 	}
 }
 
-// A subtask is never assigned to the parent's assigner, whatever the text says. A date in its text overrides the
-// parent's.
+// A subtask is never assigned to the person who assigned the parent task, even if the text names that person. A date in
+// the text replaces the parent's due date.
 func TestSubtaskCannotGoToAssigner(t *testing.T) {
 	f := fakeWithSubtasks()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	areaOf(s).openTask("going")
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	areaUnderTest(s).openTask("going")
 	s.Top().(*taskPage).assignSubtask()
-	v := s.Top().(*assignForm)
+	v := s.Top().(*assignTaskForm)
 	if v.canAssignTo("khoi") || v.canAssignTo(screentest.SampleUser.ID) || !v.canAssignTo("nam") {
 		t.Errorf("candidates = %+v", v.candidates.People)
 	}

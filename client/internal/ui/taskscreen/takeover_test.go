@@ -14,18 +14,18 @@ import (
 // fakeWithOrphanedTask returns a fake with a task that the user entered for a chair who has since left.
 func fakeWithOrphanedTask() *screentest.Fake {
 	f := fakeWithTasks()
-	gone := chairKhoi
+	gone := sampleChair
 	gone.RemovedAt = screentest.SampleMeetingTime
 	f.TaskBoard.AssignedByUser = append([]tasks.Row{{CanTakeOver: true, NeedsAction: true, IsApprover: true, DaysFromDeadline: 9, Task: task.Task{ID: "left", Description: "Rà soát quy hoạch sử dụng đất của các xã sau sắp xếp", Due: "2026-12-04",
-		Assigner: gone, Clerk: screentest.SampleUser.ID, Assignee: directorHa, State: task.Accepted, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}}, f.TaskBoard.AssignedByUser...)
+		Assigner: gone, Clerk: screentest.SampleUser.ID, Assignee: sampleDirector, State: task.Accepted, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}}, f.TaskBoard.AssignedByUser...)
 	f.History = f.History[3:]
 	return f
 }
 
-func orphanedTaskScreens() map[string]taskScreen {
-	return map[string]taskScreen{
+func orphanedTaskScreens() map[string]taskScreenCase {
+	return map[string]taskScreenCase{
 		"task-left":       {fyne.NewSize(800, 1280), screentest.VietnameseOptions(1), fakeWithOrphanedTask, taskOpener("left")},
-		"task-left-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithOrphanedTask, taskOpener("left")},
+		"task-left-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithOrphanedTask, taskOpener("left")},
 	}
 }
 
@@ -36,10 +36,10 @@ func TestOrphanedTaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, or
 // A task whose assigner has left appears among a secretary's pending tasks, and one tap takes it over.
 func TestSecretaryTakesOverTask(t *testing.T) {
 	f := fakeWithOrphanedTask()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	openTaskList(s)
-	f.Commands = nil
-	if !s.Shows(i18n.T("task.no_giver")) {
+	f.RecordedCommands = nil
+	if !s.ShowsText(i18n.T("task.no_giver")) {
 		t.Error("the list does not show that the assigner has left")
 	}
 	s.Tap(taskTitle(f.TaskBoard.AssignedByUser[0].Task))
@@ -47,7 +47,7 @@ func TestSecretaryTakesOverTask(t *testing.T) {
 	s.ExpectCommands("take over left")
 	f.TaskBoard.AssignedByUser[0].CanTakeOver = false
 	s.Update()
-	if s.Shows(i18n.T("task.do.take_over")) {
+	if s.ShowsText(i18n.T("task.do.take_over")) {
 		t.Error("the takeover is still offered")
 	}
 }

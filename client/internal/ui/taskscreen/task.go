@@ -48,7 +48,7 @@ func (v *taskPage) Model() any {
 		a.Tasks.MarkTaskSeen(v.id)
 	}
 	row.Unseen = false
-	v.data = taskModel{row, exists, a.Tasks.TaskHistory(v.id), v.relatedTasks(row), a.Tasks.TaskOrigin(v.id), a.Agenda.Meetings().Status, i18n.Current()}
+	v.data = taskModel{row, exists, a.Tasks.TaskHistory(v.id), v.relatedTasks(row), a.Tasks.TaskOrigin(v.id), a.Agenda.Meetings().Status, i18n.CurrentLanguage()}
 	return v.data
 }
 
@@ -68,7 +68,7 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 		}
 		objects = append(objects, widget.Flow(8, all...))
 	}
-	asks := v.pendingDecisions()
+	asks := v.buildPendingDecisionPanels()
 	asks = append(asks, v.takeoverPanel(len(asks) == 0)...)
 	objects = append(objects, pane.Paragraphs(r.Description, widget.StyleLead))
 	objects = append(append(objects, asks...), v.detailsPanel())
@@ -84,7 +84,7 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	}
 	if o := v.data.Origin; o.Meeting != "" {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("task.origin"), Subtitle: o.Title, ShowChevron: true}, func() {
-			v.OpenOrigin(o)
+			v.OpenTaskOrigin(o)
 		}))
 	}
 	objects = append(objects, widget.Inset(0, 8, widget.NewText(i18n.T("task.history"), widget.StyleHeading)))
@@ -108,16 +108,16 @@ func (v *taskPage) detailsPanel() fyne.CanvasObject {
 	} else if !r.IsFinished() {
 		add("task.due_label", i18n.T("task.no_due"))
 	}
-	add("task.lead", partyText(r.Assignee))
+	add("task.lead", personDescription(r.Assignee))
 	helpers := ""
 	for i, p := range r.Helpers {
 		if i > 0 {
 			helpers += "\n"
 		}
-		helpers += partyText(p)
+		helpers += personDescription(p)
 	}
 	add("task.helpers", helpers)
-	add("task.giver", partyText(r.Assigner))
+	add("task.giver", personDescription(r.Assigner))
 	add("task.paper", v.data.Origin.Document)
 	if r.IsApprover && r.Rules != nil && !r.IsFinished() {
 		add("task.remind", reminderPresetLabel(r.Rules))
@@ -125,8 +125,8 @@ func (v *taskPage) detailsPanel() fyne.CanvasObject {
 	return widget.NewPanel(widget.Column(theme.Gap, lines...))
 }
 
-// partyText formats a person's name, position and unit. People who have left the roster are still named.
-func partyText(p task.Party) string {
+// personDescription formats a person's name, position and unit. People who have left the roster are still named.
+func personDescription(p task.Party) string {
 	left := ""
 	if !p.RemovedAt.IsZero() {
 		left = i18n.T("task.left")
@@ -216,7 +216,7 @@ func (v *taskPage) relatedTasks(r tasks.Row) relatedTasks {
 }
 
 // assignSubtask opens the form for assigning a subtask.
-func (v *taskPage) assignSubtask() { v.openAssignForm(v.Assign.NewSubtask(v.id)) }
+func (v *taskPage) assignSubtask() { v.openAssignTaskForm(v.Assign.NewSubtask(v.id)) }
 
 // subtaskSection lists the subtasks with their assignees and progress.
 func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
@@ -233,7 +233,7 @@ func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
 		}
 	}
 	out = append(out, widget.Inset(0, 8, widget.Column(2, widget.NewText(i18n.T("task.parts"), widget.StyleHeading),
-		widget.NewText(i18n.T("task.parts_done", i18n.Number(done), i18n.Number(all)), widget.StyleSecondary))))
+		widget.NewText(i18n.T("task.parts_done", i18n.FormatNumber(done), i18n.FormatNumber(all)), widget.StyleSecondary))))
 	for _, r := range parts {
 		out = append(out, v.subtaskCard(r))
 	}
@@ -245,7 +245,7 @@ func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
 
 // subtaskCard builds the card of a subtask, which always shows a status.
 func (a *Area) subtaskCard(r tasks.Row) fyne.CanvasObject {
-	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(r.Assignee.Name, dueLabel(r)), Chips: taskChips(r), ShowChevron: true}
+	data := widget.CardData{Badge: taskIcon(r), Title: taskTitle(r.Task), Subtitle: display.JoinWithDots(r.Assignee.Name, dueDateLabel(r)), Chips: taskChips(r), ShowChevron: true}
 	if len(data.Chips) == 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("task.going"), widget.ChipNeutral))
 	}

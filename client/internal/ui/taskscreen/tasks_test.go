@@ -22,25 +22,25 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// areaOf returns the Area that the harness runs.
-func areaOf(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
+// areaUnderTest returns the Area that the harness runs.
+func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 var (
-	chairKhoi   = task.Party{Person: "khoi", Name: "Trần Minh Khôi", Position: "Chủ tịch UBND tỉnh"}
-	directorHa  = task.Party{Person: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính"}
-	currentUser = task.Party{Person: screentest.SampleUser.ID, Name: screentest.SampleUser.Name, Position: screentest.SampleUser.Position}
+	sampleChair    = task.Party{Person: "khoi", Name: "Trần Minh Khôi", Position: "Chủ tịch UBND tỉnh"}
+	sampleDirector = task.Party{Person: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính"}
+	currentUser    = task.Party{Person: screentest.SampleUser.ID, Name: screentest.SampleUser.Name, Position: screentest.SampleUser.Position}
 )
 
 // fakeWithTasks returns a fake of a deputy chair who has tasks from the chair and has assigned others.
 func fakeWithTasks() *screentest.Fake {
 	f := screentest.SignedInFake()
 	mine := func(id, what, due string, state task.State, days int, late bool) tasks.Row {
-		return tasks.Row{IsAssignee: true, Overdue: late, DaysFromDeadline: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: chairKhoi, Assignee: currentUser, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -20), UpdatedAt: screentest.SampleMeetingTime}}
+		return tasks.Row{IsAssignee: true, Overdue: late, DaysFromDeadline: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: sampleChair, Assignee: currentUser, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -20), UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	fresh := mine("new", "Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh", "2026-12-11", task.Open, 14, false)
 	fresh.NeedsAction, fresh.Unseen = true, true
 	given := func(id, what, due string, state task.State) tasks.Row {
-		return tasks.Row{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: directorHa, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}
+		return tasks.Row{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: sampleDirector, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	judge := given("judge", "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp", "2026-11-24", task.Submitted)
 	judge.NeedsAction, judge.Result = true, task.Step{Files: []task.File{{Hash: "h", Name: "Tờ trình 131.pdf", Pages: 27}}, ID: "h1", Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime, Text: "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC."}
@@ -58,36 +58,36 @@ func fakeWithTasks() *screentest.Fake {
 		AssignedByUser: []tasks.Row{judge, asks, theirs}}
 	f.History = []tasks.HistoryEntry{
 		{Step: task.Step{Kind: task.Reported{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime, Text: "Đã họp với các sở, đang tổng hợp ý kiến."}, AuthorName: screentest.SampleUser.Name},
-		{Step: task.Step{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, AuthorName: directorHa.Name},
+		{Step: task.Step{Kind: task.TaskSubmitted{}.Kind(), By: "ha", At: screentest.SampleMeetingTime.Add(-time.Hour), Text: "Đã tiếp thu đủ ý kiến của các thành viên."}, AuthorName: sampleDirector.Name},
 		{Step: task.Step{Kind: task.TaskAccepted{}.Kind(), By: screentest.SampleUser.ID, At: screentest.SampleMeetingTime.AddDate(0, 0, -2)}, AuthorName: screentest.SampleUser.Name},
-		{Step: task.Step{Kind: task.Assigned{}.Kind(), By: "lan", For: "khoi", At: screentest.SampleMeetingTime.AddDate(0, 0, -3), To: currentUser}, AuthorName: "Đỗ Thị Lan", OnBehalfOfName: chairKhoi.Name}}
+		{Step: task.Step{Kind: task.Assigned{}.Kind(), By: "lan", For: "khoi", At: screentest.SampleMeetingTime.AddDate(0, 0, -3), To: currentUser}, AuthorName: "Đỗ Thị Lan", OnBehalfOfName: sampleChair.Name}}
 	f.Origin = tasks.Origin{Title: "Phiên họp thường kỳ tháng 11 năm 2026", Meeting: "m", Item: "i2"}
 	return f
 }
 
-func openTaskList(s *screentest.Harness) { s.Push(newTasksPage(areaOf(s))) }
+func openTaskList(s *screentest.Harness) { s.Push(newTasksPage(areaUnderTest(s))) }
 
 func taskOpener(id task.ID) func(*screentest.Harness) {
-	return func(s *screentest.Harness) { areaOf(s).openTask(id) }
+	return func(s *screentest.Harness) { areaUnderTest(s).openTask(id) }
 }
 
-func stepFormOpener(id task.ID, build stepBuilder) func(*screentest.Harness) {
+func stepFormOpener(id task.ID, build formActionBuilder) func(*screentest.Harness) {
 	return func(s *screentest.Harness) {
-		areaOf(s).openTask(id)
+		areaUnderTest(s).openTask(id)
 		s.Top().(*taskPage).openForm(build(s.Top().(*taskPage)))
 		s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
 	}
 }
 
-type taskScreen struct {
+type taskScreenCase struct {
 	size    fyne.Size
 	options shell.Options
 	fake    func() *screentest.Fake
 	setup   func(*screentest.Harness)
 }
 
-// taskScreens returns the cases that have a golden image.
-func taskScreens() map[string]taskScreen {
+// taskScreenCases returns the cases that have a golden image.
+func taskScreenCases() map[string]taskScreenCase {
 	dark := shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1}, PickFiles: screentest.StubPickFiles, Consoles: screentest.StubConsoles}
 	upright := fyne.NewSize(800, 1280)
 	nobody := func() *screentest.Fake {
@@ -106,41 +106,44 @@ func taskScreens() map[string]taskScreen {
 		f.TaskBoard.AssignedToUser[0].State, f.TaskBoard.AssignedToUser[0].NeedsAction, f.TaskBoard.AssignedToUser[0].Unsent = task.Accepted, false, true
 		return f
 	}
-	return map[string]taskScreen{
-		"tasks-home-phone":     {screentest.Phone, screentest.VietnameseOptions(1), gives, func(*screentest.Harness) {}},
+	return map[string]taskScreenCase{
+		"tasks-home-phone":     {screentest.PhoneSize, screentest.VietnameseOptions(1), gives, func(*screentest.Harness) {}},
 		"tasks":                {upright, screentest.VietnameseOptions(1), fakeWithTasks, openTaskList},
-		"tasks-phone":          {screentest.Phone, screentest.VietnameseOptions(1), fakeWithTasks, openTaskList},
-		"tasks-dark":           {screentest.Tablet, dark, fakeWithTasks, openTaskList},
-		"tasks-200":            {screentest.Phone, screentest.VietnameseOptions(2), fakeWithTasks, openTaskList},
-		"tasks-none":           {screentest.Tablet, screentest.EnglishOptions(theme.Light), nobody, openTaskList},
-		"task-new":             {screentest.Phone, screentest.VietnameseOptions(1), fakeWithTasks, taskOpener("new")},
-		"task-going-away":      {screentest.Tablet, screentest.VietnameseOptions(1), away, taskOpener("new")},
+		"tasks-phone":          {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, openTaskList},
+		"tasks-dark":           {screentest.TabletSize, dark, fakeWithTasks, openTaskList},
+		"tasks-200":            {screentest.PhoneSize, screentest.VietnameseOptions(2), fakeWithTasks, openTaskList},
+		"tasks-none":           {screentest.TabletSize, screentest.EnglishOptions(theme.Light), nobody, openTaskList},
+		"task-new":             {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, taskOpener("new")},
+		"task-going-away":      {screentest.TabletSize, screentest.VietnameseOptions(1), away, taskOpener("new")},
 		"task-judge":           {upright, screentest.VietnameseOptions(1), fakeWithTasks, taskOpener("judge")},
-		"task-more-time-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithTasks, taskOpener("asks")},
-		"task-200":             {screentest.Phone, screentest.VietnameseOptions(2), fakeWithTasks, taskOpener("late")},
-		"task-give":            {upright, screentest.VietnameseOptions(1), gives, func(s *screentest.Harness) { areaOf(s).openAssignForm(tasks.Draft{}); s.Window.Canvas().Unfocus() }},
-		"task-give-phone": {screentest.Phone, screentest.VietnameseOptions(1), gives, func(s *screentest.Harness) {
-			areaOf(s).openAssignForm(tasks.Draft{Description: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
+		"task-more-time-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, taskOpener("asks")},
+		"task-200":             {screentest.PhoneSize, screentest.VietnameseOptions(2), fakeWithTasks, taskOpener("late")},
+		"task-give": {upright, screentest.VietnameseOptions(1), gives, func(s *screentest.Harness) {
+			areaUnderTest(s).openAssignTaskForm(tasks.Draft{})
+			s.Window.Canvas().Unfocus()
+		}},
+		"task-give-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), gives, func(s *screentest.Harness) {
+			areaUnderTest(s).openAssignTaskForm(tasks.Draft{Description: "Sở Tài chính báo cáo phương án trước ngày 15/12"})
 		}},
 		"task-conclusion": {upright, screentest.VietnameseOptions(1), func() *screentest.Fake {
 			f := screentest.FakeWithConclusion(screentest.SampleConclusion)
 			f.MayAssign, f.SuggestedDrafts = true, []tasks.Draft{{Description: "Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến tại phiên họp, hoàn thiện hồ sơ trình Hội đồng nhân dân trước ngày 10/12/2026.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
 			return f
 		}, func(s *screentest.Harness) { screentest.AreaOf[*minutesscreen.Area](s).OpenConclusion("m", "i2") }},
-		"task-write-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithTasks, stepFormOpener("late", dueDateStep)},
-		"task-files": {screentest.Phone, screentest.VietnameseOptions(1), func() *screentest.Fake {
+		"task-write-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, stepFormOpener("late", changeDueDateAction)},
+		"task-files": {screentest.PhoneSize, screentest.VietnameseOptions(1), func() *screentest.Fake {
 			f := fakeWithTasks()
 			f.Attachments = tasks.Attachments{SendPending: true, Files: []admin.Upload{{ID: "a", Name: "Báo cáo tiến độ khu đô thị.docx", Stage: admin.UploadDone},
 				{ID: "b", Name: "Ảnh hiện trường.jpg", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: admin.UploadSending}}}
 			return f
-		}, stepFormOpener("late", reportStep)},
+		}, stepFormOpener("late", reportProgressAction)},
 		"tasks-given": {upright, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) {
-			s.Push(&taskBoard{Area: areaOf(s), scroll: pane.NewScroll(), query: tasks.Query{GroupBy: tasks.ByUnit}})
+			s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll(), query: tasks.Query{GroupBy: tasks.ByUnit}})
 		}},
-		"tasks-given-phone": {screentest.Phone, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(&taskBoard{Area: areaOf(s), scroll: pane.NewScroll()}) }},
-		"task-day":          {screentest.Phone, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(newDatePicker(areaOf(s), "2026-11-27", func(string) {})) }},
-		"task-person": {screentest.Tablet, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) {
-			areaOf(s).pickPerson("task.lead", func(device.PersonRow) {})
+		"tasks-given-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(&taskBoard{Area: areaUnderTest(s), scroll: pane.NewScroll()}) }},
+		"task-day":          {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) { s.Push(newDatePicker(areaUnderTest(s), "2026-11-27", func(string) {})) }},
+		"task-person": {screentest.TabletSize, screentest.VietnameseOptions(1), fakeWithTasks, func(s *screentest.Harness) {
+			areaUnderTest(s).pickPerson("task.lead", func(device.PersonRow) {})
 			s.Window.Canvas().Unfocus()
 		}},
 	}
@@ -150,14 +153,14 @@ func taskScreens() map[string]taskScreen {
 func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	f := fakeWithTasks()
 	f.MayAssign = true
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Phone)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
 	s.Tap(i18n.T("task.give"))
 	s.TypeText("Sở Tài chính báo cáo phương án trước ngày 15/12")
 	s.Tap(i18n.T("task.give_now"))
 	if len(f.AssignedDrafts) != 1 || f.AssignedDrafts[0].Assignee != "ha" || f.AssignedDrafts[0].DueDate != "2026-12-15" || f.AssignedDrafts[0].Description != "Sở Tài chính báo cáo phương án trước ngày 15/12" {
 		t.Fatalf("%+v", f.AssignedDrafts)
 	}
-	if len(s.Views()) != 1 || len(f.Texts) != 0 {
+	if len(s.Views()) != 1 || len(f.TextsByName) != 0 {
 		t.Error("the form or its draft remains after assigning")
 	}
 	s.Tap(i18n.T("task.give"))
@@ -170,12 +173,12 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	s.TypeText(", Sở Tài chính phối hợp") // a manual choice is kept
 	f.Err = device.NewError("not_allowed")
 	s.Tap(i18n.T("task.give_now"))
-	if len(f.Texts) == 0 || len(s.Views()) != 2 {
+	if len(f.TextsByName) == 0 || len(s.Views()) != 2 {
 		t.Error("the input is lost after a refusal")
 	}
-	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Phone) // simulate a restart
+	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize) // simulate a restart
 	s.Tap(i18n.T("task.give"))
-	if got := s.Top().(*assignForm).Field.Text(); !strings.HasPrefix(got, "Chuẩn bị hội nghị") {
+	if got := s.Top().(*assignTaskForm).Field.Text(); !strings.HasPrefix(got, "Chuẩn bị hội nghị") {
 		t.Errorf("text after a restart = %q", got)
 	}
 }
@@ -184,7 +187,7 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 func TestAssignTaskFromConclusion(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
 	f.MayAssign, f.SuggestedDrafts = true, []tasks.Draft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	screentest.AreaOf[*minutesscreen.Area](s).OpenConclusion("m", "i2")
 	s.Tap(f.SuggestedDrafts[0].Description)
 	s.Tap(i18n.T("task.give_now"))
@@ -193,7 +196,7 @@ func TestAssignTaskFromConclusion(t *testing.T) {
 	}
 	f.MayAssign = false
 	s.Update()
-	if s.Shows(i18n.T("task.from_conclusion")) {
+	if s.ShowsText(i18n.T("task.from_conclusion")) {
 		t.Error("a delegate is offered to assign tasks")
 	}
 }
@@ -207,8 +210,8 @@ func typeComment(s *screentest.Harness, text string) {
 // The test covers every step of a task, as the assignee and as the assigner.
 func TestTaskLifecycle(t *testing.T) {
 	f := fakeWithTasks()
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
-	f.Commands = nil
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
+	f.RecordedCommands = nil
 	s.Tap(i18n.T("task.mine"))
 	s.Tap(taskTitle(f.TaskBoard.AssignedToUser[0].Task))
 	s.Tap(i18n.T("task.do.accept"))
@@ -220,7 +223,7 @@ func TestTaskLifecycle(t *testing.T) {
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("ask on new: Có gồm trụ sở cấp xã không?")
 	s.Pop()
-	areaOf(s).openTask("late")
+	areaUnderTest(s).openTask("late")
 	s.Tap(i18n.T("common.more"))
 	s.Tap(i18n.T("task.do.more_time"))
 	typeComment(s, "Chờ số liệu")
@@ -233,13 +236,13 @@ func TestTaskLifecycle(t *testing.T) {
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("hand in late: , 0 files")
 	s.Pop()
-	areaOf(s).openTask("judge")
+	areaUnderTest(s).openTask("judge")
 	s.Tap(i18n.T("task.return"))
 	typeComment(s, "Thiếu phụ lục")
 	s.Tap(i18n.T("common.send"))
 	s.Tap(i18n.T("task.confirm"))
 	s.ExpectCommands("return h1 of judge: Thiếu phụ lục", "confirm h1 of judge")
-	areaOf(s).openTask("asks")
+	areaUnderTest(s).openTask("asks")
 	s.Tap(i18n.T("task.grant"))
 	s.ExpectCommands("due of asks: 2026-12-04, ")
 	s.Tap(i18n.T("task.decline"))
@@ -247,35 +250,36 @@ func TestTaskLifecycle(t *testing.T) {
 	s.ExpectCommands("decline w1 of asks: ")
 	f.TaskBoard.AssignedByUser = nil
 	s.Update()
-	if !s.Shows(i18n.T("task.gone")) {
+	if !s.ShowsText(i18n.T("task.gone")) {
 		t.Error("a task that is no longer visible is still shown")
 	}
 }
 
-// A step is sent automatically when its uploads finish. Its draft stays on the device until then.
+// A task action with attachments is sent automatically when the uploads finish. Its draft stays on the device until
+// then.
 func TestTaskStepWaitsForUploads(t *testing.T) {
 	f := fakeWithTasks()
 	o := screentest.VietnameseOptions(1)
 	o.PickFiles = func(_ fyne.Window, chosen func([]admin.File)) { chosen([]admin.File{{Name: "Báo cáo.docx"}}) }
-	s := screentest.New(t, f, o, screentest.Tablet)
-	areaOf(s).openTask("late")
+	s := screentest.New(t, f, o, screentest.TabletSize)
+	areaUnderTest(s).openTask("late")
 	s.Tap(i18n.T("task.do.report"))
 	typeComment(s, "Đã làm việc")
 	s.Tap(i18n.T("task.add_file"))
 	s.Tap(i18n.T("common.send"))
-	if !s.Shows(i18n.T("task.waits_for_files")) || len(f.Texts) == 0 || len(f.Commands) > 0 {
-		t.Fatalf("commands: %q, drafts: %q", f.Commands, f.Texts)
+	if !s.ShowsText(i18n.T("task.waits_for_files")) || len(f.TextsByName) == 0 || len(f.RecordedCommands) > 0 {
+		t.Fatalf("commands: %q, drafts: %q", f.RecordedCommands, f.TextsByName)
 	}
 	typeComment(s, " mới") // typing again cancels the automatic send
-	if f.QueuedSend != nil || s.Shows(i18n.T("task.waits_for_files")) {
+	if f.PendingSendFunc != nil || s.ShowsText(i18n.T("task.waits_for_files")) {
 		t.Error("editing does not cancel the automatic send")
 	}
 	s.Tap(i18n.T("common.send"))
 	f.Attachments.Files[0].Stage = admin.UploadDone
-	f.QueuedSend(make([]task.File, 1))
+	f.PendingSendFunc(make([]task.File, 1))
 	s.RunQueuedWork()
 	s.ExpectCommands("report on late: Đã làm việc mới, 1 files")
-	if _, on := s.Top().(*taskPage); !on || len(f.Texts) != 0 {
+	if _, on := s.Top().(*taskPage); !on || len(f.TextsByName) != 0 {
 		t.Error("the form or its draft remains after sending")
 	}
 }
@@ -284,11 +288,11 @@ func TestTaskStepWaitsForUploads(t *testing.T) {
 func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 	f, o, reported := fakeWithTasks(), screentest.VietnameseOptions(1), []string(nil)
 	o.SystemNotify = func(_, text string) { reported = append(reported, text) }
-	s := screentest.New(t, f, o, screentest.Tablet)
+	s := screentest.New(t, f, o, screentest.TabletSize)
 	f.Alerts.Changed = f.TaskBoard.AssignedToUser[:1]
 	s.Update()
 	s.Update()
-	if want := i18n.T("task.arrived", taskTitle(f.TaskBoard.AssignedToUser[0].Task)); len(reported) != 1 || reported[0] != want || !s.Shows(want) {
+	if want := i18n.T("task.arrived", taskTitle(f.TaskBoard.AssignedToUser[0].Task)); len(reported) != 1 || reported[0] != want || !s.ShowsText(want) {
 		t.Errorf("notifications: %q", reported)
 	}
 	f.Alerts.Reminders = make([]tasks.Reminder, 3)
@@ -300,20 +304,20 @@ func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 
 // Assigned tasks can be found by text, status and unit.
 func TestTaskBoardFilters(t *testing.T) {
-	s := screentest.New(t, fakeWithTasks(), screentest.VietnameseOptions(1), screentest.Tablet)
-	s.Push(newTasksPage(areaOf(s)))
+	s := screentest.New(t, fakeWithTasks(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	s.Push(newTasksPage(areaUnderTest(s)))
 	s.Tap(i18n.T("task.given"))
 	v := s.Top().(*taskBoard)
 	v.searchField.SetText("ngân sách")
 	v.updateQuery(func(a *tasks.Query) { a.GroupBy, a.Status = tasks.ByUnit, tasks.FilterLate })
-	if want := (tasks.Query{Status: tasks.FilterLate, GroupBy: tasks.ByUnit, Search: "ngân sách"}); s.Fake.Query != want || !s.Shows("Sở Tài chính") {
+	if want := (tasks.Query{Status: tasks.FilterLate, GroupBy: tasks.ByUnit, Search: "ngân sách"}); s.Fake.Query != want || !s.ShowsText("Sở Tài chính") {
 		t.Errorf("query = %+v", s.Fake.Query)
 	}
 }
 
-func TestTaskScreenshots(t *testing.T) { assertScreenshots(t, taskScreens()) }
+func TestTaskScreenshots(t *testing.T) { assertScreenshots(t, taskScreenCases()) }
 
-func assertScreenshots(t *testing.T, screens map[string]taskScreen) {
+func assertScreenshots(t *testing.T, screens map[string]taskScreenCase) {
 	for name, c := range screens {
 		t.Run(name, func(t *testing.T) {
 			s := screentest.New(t, c.fake(), c.options, c.size)
@@ -323,9 +327,9 @@ func assertScreenshots(t *testing.T, screens map[string]taskScreen) {
 	}
 }
 
-func TestTaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, taskScreens()) }
+func TestTaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, taskScreenCases()) }
 
-func assertNotClipped(t *testing.T, screens map[string]taskScreen) {
+func assertNotClipped(t *testing.T, screens map[string]taskScreenCase) {
 	uitest.RequireScreenshots(t)
 	for name, c := range screens {
 		for _, d := range uitest.Devices {

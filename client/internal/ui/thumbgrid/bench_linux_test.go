@@ -36,9 +36,9 @@ func BenchmarkThumbsScroll(b *testing.B) {
 			app := test.NewApp()
 			b.Cleanup(app.Quit)
 			queue := make(chan func(), 1<<16)
-			b.Cleanup(mainthread.Replace(func(f func()) { queue <- f }))
+			b.Cleanup(mainthread.ReplaceRunner(func(f func()) { queue <- f }))
 			w := test.NewWindow(nil)
-			w.Resize(screentest.Tablet)
+			w.Resize(screentest.TabletSize)
 			f := screentest.SignedInFake()
 			f.Doc.PageCount, f.ReaderView.Pages = pages, pages
 			s := screentest.Attach(f, w, screentest.VietnameseOptions(1))
@@ -59,7 +59,7 @@ func BenchmarkThumbsScroll(b *testing.B) {
 						}
 					}
 					all = append(all, threadCPUTime(b)-began)
-					saved = max(saved, len(g.cache))
+					saved = max(saved, len(g.imagesByPage))
 				}
 			}
 			slices.Sort(all)
@@ -72,7 +72,7 @@ func BenchmarkThumbsScroll(b *testing.B) {
 			b.ReportMetric(100*float64(all[len(all)/2])/float64(frameDuration), "p50-%-of-frame")
 			b.ReportMetric(100*float64(all[(len(all)-1)*99/100])/float64(frameDuration), "p99-%-of-frame")
 			b.ReportMetric(100*float64(late)/float64(len(all)), "%-dropped")
-			b.ReportMetric(float64(saved)/maxCachedThumbs, "kept/bound")
+			b.ReportMetric(float64(saved)/maxCachedThumbnails, "kept/bound")
 		})
 	}
 }

@@ -21,13 +21,13 @@ import (
 )
 
 const (
-	thumbWidth = 92
-	// maxCachedThumbs limits the thumbnails in memory, which take about 230 kB each.
-	maxCachedThumbs = 120
-	// maxQueuedThumbs limits the fetch queue, so that pages scrolled past are not fetched.
-	maxQueuedThumbs = 96
-	// maxBoundCells limits the tracked grid cells. It is several times what fits on the largest screen.
-	maxBoundCells = 400
+	thumbnailWidth = 92
+	// maxCachedThumbnails limits the thumbnails in memory, which take about 230 kB each.
+	maxCachedThumbnails = 120
+	// maxQueuedThumbnails limits the fetch queue, so that pages scrolled past are not fetched.
+	maxQueuedThumbnails = 96
+	// maxTrackedCells limits the tracked grid cells. It is several times what fits on the largest screen.
+	maxTrackedCells = 400
 )
 
 // Grid is a virtualized grid of page thumbnails. Images are fetched in the background, most recently requested
@@ -42,9 +42,9 @@ type Grid struct {
 	heightToWidth   float32 // height of a cell divided by its width
 
 	// These fields are accessed only on the main goroutine.
-	cellsByPage map[int]*thumb // keyed by page
-	cache       map[int]*image.RGBA
-	recentPages []int // cached pages, most recently used last
+	cellsByPage       map[int]*thumbnailCell // keyed by page
+	imagesByPage      map[int]*image.RGBA
+	recentlyUsedPages []int // cached pages, most recently used last
 
 	cancel     context.CancelFunc
 	workers    sync.WaitGroup
@@ -53,15 +53,15 @@ type Grid struct {
 	fetchQueue []int // pages to fetch, most urgent last
 }
 
-// New returns a grid of the pages of doc and starts fetching them. goToPage receives the tapped page. Call Close to
+// New returns a grid of the pages of doc and starts fetching them. goTo receives the tapped page. Call Close to
 // release it.
 func New(doc display.Document, current int, goTo func(int)) *Grid {
-	g := &Grid{Document: doc, currentPage: current, goToPage: goTo, cellsByPage: map[int]*thumb{}, cache: map[int]*image.RGBA{}, wake: make(chan struct{}, 1)}
+	g := &Grid{Document: doc, currentPage: current, goToPage: goTo, cellsByPage: map[int]*thumbnailCell{}, imagesByPage: map[int]*image.RGBA{}, wake: make(chan struct{}, 1)}
 	w, h := doc.PageSize(1)
 	g.heightToWidth = min(max(h/w, 0.6), 1.42)
-	g.GridWrap = fynewidget.NewGridWrap(doc.Pages, func() fyne.CanvasObject { return newThumb(g) }, func(i int, o fyne.CanvasObject) {
-		if t, ok := o.(*thumb); ok {
-			g.bind(t, i+1)
+	g.GridWrap = fynewidget.NewGridWrap(doc.Pages, func() fyne.CanvasObject { return newThumbnailCell(g) }, func(i int, o fyne.CanvasObject) {
+		if t, ok := o.(*thumbnailCell); ok {
+			g.bindCellToPage(t, i+1)
 		}
 	})
 	var ctx context.Context
@@ -106,17 +106,17 @@ func (g *Grid) SetCurrent(page int) {
 	}
 }
 
-// bind shows a page in a grid cell.
-func (g *Grid) bind(t *thumb, page int) {
+// bindCellToPage shows a page in a grid cell.
+func (g *Grid) bindCellToPage(t *thumbnailCell, page int) {
 	if g.cellsByPage[t.page] == t {
 		delete(g.cellsByPage, t.page)
 	}
 	t.page = page
 	g.cellsByPage[page] = t
-	if len(g.cellsByPage) > maxBoundCells {
+	if len(g.cellsByPage) > maxTrackedCells {
 		// Fyne may have discarded cells that were scrolled out of view.
 		for far := range g.cellsByPage {
-			if far < page-maxBoundCells/3 || far > page+maxBoundCells/3 {
+			if far < page-maxTrackedCells/3 || far > page+maxTrackedCells/3 {
 				delete(g.cellsByPage, far)
 			}
 		}
@@ -127,7 +127,7 @@ func (g *Grid) bind(t *thumb, page int) {
 
 // imageFor returns the cached thumbnail of a page, or queues a fetch and returns nil.
 func (g *Grid) imageFor(page int) *image.RGBA {
-	img := g.cache[page]
+	img := g.imagesByPage[page]
 	if img != nil {
 		g.markUsed(page)
 		return img
@@ -140,7 +140,7 @@ func (g *Grid) imageFor(page int) *image.RGBA {
 		}
 	}
 	g.fetchQueue = append(g.fetchQueue, page)
-	g.fetchQueue = g.fetchQueue[max(len(g.fetchQueue)-maxQueuedThumbs, 0):]
+	g.fetchQueue = g.fetchQueue[max(len(g.fetchQueue)-maxQueuedThumbnails, 0):]
 	g.mu.Unlock()
 	g.wakeWorker()
 	return nil
@@ -155,22 +155,22 @@ func (g *Grid) wakeWorker() {
 
 // markUsed marks a thumbnail as most recently used.
 func (g *Grid) markUsed(page int) {
-	for i, p := range g.recentPages {
+	for i, p := range g.recentlyUsedPages {
 		if p == page {
-			g.recentPages = append(g.recentPages[:i], g.recentPages[i+1:]...)
+			g.recentlyUsedPages = append(g.recentlyUsedPages[:i], g.recentlyUsedPages[i+1:]...)
 			break
 		}
 	}
-	g.recentPages = append(g.recentPages, page)
+	g.recentlyUsedPages = append(g.recentlyUsedPages, page)
 }
 
-// store caches and shows a fetched thumbnail. It runs on the main goroutine.
-func (g *Grid) store(page int, img *image.RGBA) {
-	g.cache[page] = img
+// storeThumbnail caches and shows a fetched thumbnail. It runs on the main goroutine.
+func (g *Grid) storeThumbnail(page int, img *image.RGBA) {
+	g.imagesByPage[page] = img
 	g.markUsed(page)
-	for len(g.recentPages) > maxCachedThumbs {
-		delete(g.cache, g.recentPages[0])
-		g.recentPages = g.recentPages[1:]
+	for len(g.recentlyUsedPages) > maxCachedThumbnails {
+		delete(g.imagesByPage, g.recentlyUsedPages[0])
+		g.recentlyUsedPages = g.recentlyUsedPages[1:]
 	}
 	if t := g.cellsByPage[page]; t != nil && t.page == page {
 		t.setImage(img)
@@ -205,42 +205,42 @@ func (g *Grid) fetchLoop(ctx context.Context) {
 			g.wakeWorker() // wake the other worker
 			img, err := g.Document.PageImage(ctx, page, protocol.WidthThumb)
 			if err == nil {
-				mainthread.Do(func() { g.store(page, img) })
+				mainthread.Do(func() { g.storeThumbnail(page, img) })
 			}
 		}
 	}
 }
 
-// thumb is a grid cell with the thumbnail and number of a page.
-type thumb struct {
+// thumbnailCell is a grid cell with the thumbnail and number of a page.
+type thumbnailCell struct {
 	fynewidget.BaseWidget
 	grid    *Grid
 	page    int
 	frame   *canvas.Rectangle
 	picture *canvas.Image
 	number  *canvas.Text
-	// Badge for annotated pages: a pencil in one corner.
-	pencilBackground *canvas.Circle
-	pencil           *widget.Icon
-	// Badge for bookmarked pages: a ribbon in the other corner.
-	ribbonBackground *canvas.Rectangle
-	ribbon           *widget.Icon
+	// annotatedIconBackground and annotatedIcon form the badge of an annotated page.
+	annotatedIconBackground *canvas.Circle
+	annotatedIcon           *widget.Icon
+	// bookmarkIconBackground and bookmarkIcon form the badge of a bookmarked page.
+	bookmarkIconBackground *canvas.Rectangle
+	bookmarkIcon           *widget.Icon
 }
 
 // badgeSize is the size of a thumbnail badge at 100 % scale.
 const badgeSize = 26
 
-func newThumb(g *Grid) *thumb {
-	t := &thumb{grid: g, frame: canvas.NewRectangle(theme.Color(theme.PageBackground)), picture: &canvas.Image{}, number: &canvas.Text{},
-		pencilBackground: canvas.NewCircle(theme.Color(theme.Accent)), pencil: widget.NewIcon(icons.Pencil, theme.OnAccent, badgeSize*0.6),
-		ribbonBackground: canvas.NewRectangle(theme.Color(theme.Accent)), ribbon: widget.NewIcon(icons.Bookmark, theme.OnAccent, badgeSize*0.6)}
+func newThumbnailCell(g *Grid) *thumbnailCell {
+	t := &thumbnailCell{grid: g, frame: canvas.NewRectangle(theme.Color(theme.PageBackground)), picture: &canvas.Image{}, number: &canvas.Text{},
+		annotatedIconBackground: canvas.NewCircle(theme.Color(theme.Accent)), annotatedIcon: widget.NewIcon(icons.Pencil, theme.TextOnAccent, badgeSize*0.6),
+		bookmarkIconBackground: canvas.NewRectangle(theme.Color(theme.Accent)), bookmarkIcon: widget.NewIcon(icons.Bookmark, theme.TextOnAccent, badgeSize*0.6)}
 	t.picture.FillMode = canvas.ImageFillContain
 	t.number.Alignment = fyne.TextAlignCenter
 	t.ExtendBaseWidget(t)
 	return t
 }
 
-func (t *thumb) setImage(img *image.RGBA) {
+func (t *thumbnailCell) setImage(img *image.RGBA) {
 	if img == nil {
 		t.picture.Hide()
 		return
@@ -252,7 +252,7 @@ func (t *thumb) setImage(img *image.RGBA) {
 }
 
 // paint updates the page number, the current-page highlight and the badges.
-func (t *thumb) paint(current bool) {
+func (t *thumbnailCell) paint(current bool) {
 	edge, stroke, ink := theme.Separator, float32(1), theme.Secondary
 	if current {
 		edge, stroke, ink = theme.Accent, 3, theme.Foreground
@@ -261,26 +261,26 @@ func (t *thumb) paint(current bool) {
 	t.number.Text, t.number.Color, t.number.TextSize = strconv.Itoa(t.page), theme.Color(ink), theme.Size(theme.SubText)
 	t.number.TextStyle.Bold = current
 	_, wrote := slices.BinarySearch(t.grid.annotatedPages, t.page)
-	t.pencilBackground.Hidden, t.pencil.Hidden = !wrote, !wrote
-	t.pencilBackground.FillColor = theme.Color(theme.Accent)
+	t.annotatedIconBackground.Hidden, t.annotatedIcon.Hidden = !wrote, !wrote
+	t.annotatedIconBackground.FillColor = theme.Color(theme.Accent)
 	_, marked := slices.BinarySearch(t.grid.bookmarkedPages, t.page)
-	t.ribbonBackground.Hidden, t.ribbon.Hidden = !marked, !marked
-	t.ribbonBackground.FillColor = theme.Color(theme.Accent)
-	t.ribbonBackground.Refresh()
-	t.ribbon.Refresh()
+	t.bookmarkIconBackground.Hidden, t.bookmarkIcon.Hidden = !marked, !marked
+	t.bookmarkIconBackground.FillColor = theme.Color(theme.Accent)
+	t.bookmarkIconBackground.Refresh()
+	t.bookmarkIcon.Refresh()
 	t.frame.Refresh()
 	t.number.Refresh()
-	t.pencilBackground.Refresh()
-	t.pencil.Refresh()
+	t.annotatedIconBackground.Refresh()
+	t.annotatedIcon.Refresh()
 }
 
-func (t *thumb) Tapped(*fyne.PointEvent) { t.grid.goToPage(t.page) }
+func (t *thumbnailCell) Tapped(*fyne.PointEvent) { t.grid.goToPage(t.page) }
 
 // Dragged implements fyne.Draggable, so that touch and mouse can scroll the grid on every platform.
-func (t *thumb) Dragged(e *fyne.DragEvent) { t.grid.drag(e.Dragged.DY) }
+func (t *thumbnailCell) Dragged(e *fyne.DragEvent) { t.grid.drag(e.Dragged.DY) }
 
 // DragEnd implements fyne.Draggable. It starts kinetic scrolling.
-func (t *thumb) DragEnd() { widget.Fling(t.grid, t.grid.drag) }
+func (t *thumbnailCell) DragEnd() { widget.StartInertialScroll(t.grid, t.grid.drag) }
 
 // drag scrolls the grid and reports whether the offset changed.
 func (g *Grid) drag(dy float32) (moved bool) {
@@ -289,24 +289,24 @@ func (g *Grid) drag(dy float32) (moved bool) {
 	return g.GetScrollOffset() != before
 }
 
-func (t *thumb) MinSize() fyne.Size {
-	w := theme.Scaled(thumbWidth)
+func (t *thumbnailCell) MinSize() fyne.Size {
+	w := theme.Scaled(thumbnailWidth)
 	return fyne.NewSize(w, w*t.grid.heightToWidth+theme.Scaled(30))
 }
 
-func (t *thumb) CreateRenderer() fyne.WidgetRenderer { return &thumbRenderer{t} }
+func (t *thumbnailCell) CreateRenderer() fyne.WidgetRenderer { return &thumbnailCellRenderer{t} }
 
-type thumbRenderer struct{ *thumb }
+type thumbnailCellRenderer struct{ *thumbnailCell }
 
-func (r *thumbRenderer) Destroy() {}
+func (r *thumbnailCellRenderer) Destroy() {}
 
-func (r *thumbRenderer) Refresh() {}
+func (r *thumbnailCellRenderer) Refresh() {}
 
-func (r *thumbRenderer) Objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{r.frame, r.picture, r.number, r.pencilBackground, r.pencil, r.ribbonBackground, r.ribbon}
+func (r *thumbnailCellRenderer) Objects() []fyne.CanvasObject {
+	return []fyne.CanvasObject{r.frame, r.picture, r.number, r.annotatedIconBackground, r.annotatedIcon, r.bookmarkIconBackground, r.bookmarkIcon}
 }
 
-func (r *thumbRenderer) Layout(size fyne.Size) {
+func (r *thumbnailCellRenderer) Layout(size fyne.Size) {
 	h := size.Width * r.grid.heightToWidth
 	const edge = 3 // width of the frame around the current page
 	r.frame.Move(fyne.NewPos(edge, edge))
@@ -317,12 +317,12 @@ func (r *thumbRenderer) Layout(size fyne.Size) {
 	r.number.Resize(fyne.NewSize(size.Width, theme.Scaled(26)))
 	side := theme.Scaled(badgeSize)
 	corner := fyne.NewPos(size.Width-side-2*edge, 2*edge)
-	r.pencilBackground.Move(corner)
-	r.pencilBackground.Resize(fyne.NewSquareSize(side))
-	r.pencil.Move(corner.AddXY(side*0.2, side*0.2))
-	r.pencil.Resize(fyne.NewSquareSize(side * 0.6))
-	r.ribbonBackground.Move(fyne.NewPos(3*edge, edge))
-	r.ribbonBackground.Resize(fyne.NewSize(side, side*1.2))
-	r.ribbon.Move(fyne.NewPos(3*edge+side*0.2, edge+side*0.3))
-	r.ribbon.Resize(fyne.NewSquareSize(side * 0.6))
+	r.annotatedIconBackground.Move(corner)
+	r.annotatedIconBackground.Resize(fyne.NewSquareSize(side))
+	r.annotatedIcon.Move(corner.AddXY(side*0.2, side*0.2))
+	r.annotatedIcon.Resize(fyne.NewSquareSize(side * 0.6))
+	r.bookmarkIconBackground.Move(fyne.NewPos(3*edge, edge))
+	r.bookmarkIconBackground.Resize(fyne.NewSize(side, side*1.2))
+	r.bookmarkIcon.Move(fyne.NewPos(3*edge+side*0.2, edge+side*0.3))
+	r.bookmarkIcon.Resize(fyne.NewSquareSize(side * 0.6))
 }

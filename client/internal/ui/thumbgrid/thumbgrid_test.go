@@ -12,10 +12,10 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-func longReader(t *testing.T, pages int) (*screentest.Harness, *Grid) {
+func openReaderWithLongDocument(t *testing.T, pages int) (*screentest.Harness, *Grid) {
 	f := screentest.SignedInFake()
 	f.Doc.PageCount, f.ReaderView.Pages, f.ReaderView.Page, f.ReaderView.Position.Place.Page = pages, pages, 500, 500
-	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.Tablet)
+	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	return s, openGrid(t, s)
 }
 
@@ -23,7 +23,7 @@ func longReader(t *testing.T, pages int) (*screentest.Harness, *Grid) {
 func openGrid(t testing.TB, s *screentest.Harness) *Grid {
 	s.OpenReader("m")
 	s.TypeText("g")
-	cells := screentest.FindAll[*thumb](s)
+	cells := screentest.FindAll[*thumbnailCell](s)
 	if len(cells) == 0 {
 		t.Fatal("the pages panel has no thumbnails")
 	}
@@ -31,8 +31,8 @@ func openGrid(t testing.TB, s *screentest.Harness) *Grid {
 }
 
 // Only visible cells exist, and memory stays bounded while scrolling through a long document.
-func TestThumbsOfAThousandPages(t *testing.T) {
-	s, g := longReader(t, 1000)
+func TestThumbnailsOfAThousandPages(t *testing.T) {
+	s, g := openReaderWithLongDocument(t, 1000)
 	if g.cellsByPage[500] == nil {
 		g.ScrollTo(499)
 	}
@@ -41,17 +41,17 @@ func TestThumbsOfAThousandPages(t *testing.T) {
 		g.ScrollToOffset(offset)
 		limit = max(limit, len(g.cellsByPage))
 		s.RunQueuedWork()
-		if len(g.cache) > maxCachedThumbs || len(g.recentPages) > maxCachedThumbs {
-			t.Fatalf("%d thumbnails are cached", len(g.cache))
+		if len(g.imagesByPage) > maxCachedThumbnails || len(g.recentlyUsedPages) > maxCachedThumbnails {
+			t.Fatalf("%d thumbnails are cached", len(g.imagesByPage))
 		}
 	}
-	if limit > maxBoundCells+1 {
+	if limit > maxTrackedCells+1 {
 		t.Errorf("%d cells are bound", limit)
 	}
 	g.mu.Lock()
 	waiting := len(g.fetchQueue)
 	g.mu.Unlock()
-	if waiting > maxQueuedThumbs {
+	if waiting > maxQueuedThumbnails {
 		t.Errorf("%d thumbnails are queued", waiting)
 	}
 	// Once scrolling stops, the visible thumbnails load. Cells out of view keep their old page.
@@ -63,7 +63,7 @@ func TestThumbsOfAThousandPages(t *testing.T) {
 	for deadline := time.Now().Add(20 * time.Second); ; {
 		missing := 0
 		for page, place := range g.cellsByPage {
-			if place.page == page && g.cache[page] == nil {
+			if place.page == page && g.imagesByPage[page] == nil {
 				missing++
 			}
 		}
@@ -78,7 +78,7 @@ func TestThumbsOfAThousandPages(t *testing.T) {
 }
 
 func TestTapOnThumbnailOpensPage(t *testing.T) {
-	s, g := longReader(t, 1000)
+	s, g := openReaderWithLongDocument(t, 1000)
 	g.ScrollTo(41)
 	place := g.cellsByPage[42]
 	if place == nil {
@@ -91,8 +91,8 @@ func TestTapOnThumbnailOpensPage(t *testing.T) {
 	}
 	place = g.cellsByPage[45]
 	place.Tapped(nil)
-	if !s.HasCommand("page 45") {
-		t.Errorf("commands: %v", s.Fake.Commands)
+	if !s.HasRecordedCommand("page 45") {
+		t.Errorf("commands: %v", s.Fake.RecordedCommands)
 	}
 	s.Fake.ReaderView.Page = 900
 	s.Update()
@@ -102,8 +102,8 @@ func TestTapOnThumbnailOpensPage(t *testing.T) {
 }
 
 // Only annotated pages have the badge, also after a change and in reused cells.
-func TestThumbsMarkAnnotatedPages(t *testing.T) {
-	s, g := longReader(t, 1000)
+func TestThumbnailsMarkAnnotatedPages(t *testing.T) {
+	s, g := openReaderWithLongDocument(t, 1000)
 	g.ScrollTo(499)
 	check := func(written ...int) {
 		t.Helper()
@@ -115,8 +115,8 @@ func TestThumbsMarkAnnotatedPages(t *testing.T) {
 				continue
 			}
 			want := slices.Contains(written, page)
-			if place.pencil.Hidden == want || place.pencilBackground.Hidden == want {
-				t.Errorf("annotated pages %v: page %d has a badge = %t", written, page, !place.pencil.Hidden)
+			if place.annotatedIcon.Hidden == want || place.annotatedIconBackground.Hidden == want {
+				t.Errorf("annotated pages %v: page %d has a badge = %t", written, page, !place.annotatedIcon.Hidden)
 			}
 			if want {
 				seen++
@@ -138,7 +138,7 @@ func TestThumbsMarkAnnotatedPages(t *testing.T) {
 func BenchmarkThumbs(b *testing.B) {
 	app := test.NewApp()
 	b.Cleanup(app.Quit)
-	b.Cleanup(mainthread.Replace(func(func()) {}))
+	b.Cleanup(mainthread.ReplaceRunner(func(func()) {}))
 	doc := &screentest.FakeDocument{PageCount: 1000}
 	g := New(doc, 1, func(int) {})
 	b.Cleanup(g.Close)

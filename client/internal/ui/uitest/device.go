@@ -17,18 +17,19 @@ type Device struct {
 }
 
 var (
-	smallPhone     = fyne.NewSize(320, 568)
-	phone          = fyne.NewSize(360, 640)
-	portraitTablet = fyne.NewSize(800, 1280)
-	tablet         = fyne.NewSize(1280, 800)
-	wideDesktop    = fyne.NewSize(5120, 1440)
+	smallPhoneSize     = fyne.NewSize(320, 568)
+	phoneSize          = fyne.NewSize(360, 640)
+	portraitTabletSize = fyne.NewSize(800, 1280)
+	tabletSize         = fyne.NewSize(1280, 800)
+	wideDesktopSize    = fyne.NewSize(5120, 1440)
 )
 
-// Devices lists the configurations with the least space, and the widest one. At 100 % scale one language is enough.
+// Devices lists the test configurations: those with the least space, and the widest one. At 100 % scale, only one
+// language is checked.
 var Devices = []Device{
-	{i18n.Vietnamese, 1, []fyne.Size{smallPhone, wideDesktop}},
-	{i18n.Vietnamese, 2, []fyne.Size{smallPhone, phone, portraitTablet, tablet}},
-	{i18n.English, 2, []fyne.Size{phone, portraitTablet, tablet}},
+	{i18n.Vietnamese, 1, []fyne.Size{smallPhoneSize, wideDesktopSize}},
+	{i18n.Vietnamese, 2, []fyne.Size{smallPhoneSize, phoneSize, portraitTabletSize, tabletSize}},
+	{i18n.English, 2, []fyne.Size{phoneSize, portraitTabletSize, tabletSize}},
 }
 
 // String returns a subtest name for the device.

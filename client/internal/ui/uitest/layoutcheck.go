@@ -140,7 +140,7 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, 
 		}
 	}
 	var pressed *paintedItem
-	if _, ok := o.(fyne.Tappable); ok && !l.isExempt(o) && !parent.inEntry {
+	if _, ok := o.(fyne.Tappable); ok && !l.isExemptFromChecks(o) && !parent.inEntry {
 		pressed = l.checkControl(o, box, parent)
 		parent.button = pressed
 	}
@@ -154,8 +154,9 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, 
 	}
 }
 
-// isExempt reports whether o is not checked as a control: a dialog's scrim or one of Fyne's internal widgets.
-func (l *layoutChecker) isExempt(o fyne.Widget) bool {
+// isExemptFromChecks reports whether the checks for controls skip o. They skip a dialog's backdrop and Fyne's internal
+// widgets.
+func (l *layoutChecker) isExemptFromChecks(o fyne.Widget) bool {
 	if _, ok := o.(*widget.Dialog); ok {
 		return true
 	}
@@ -283,7 +284,8 @@ func forEachOverlap(items []paintedItem, tolerance float32, f func(a, b paintedI
 	}
 }
 
-// isCovered reports whether an opaque background painted after a, and before the given order, hides that part of a.
+// isCovered reports whether an opaque background hides the given part of a. Only backgrounds painted after a and
+// earlier than the paint order before count.
 func (l *layoutChecker) isCovered(a paintedItem, before int, part rect) bool {
 	for _, c := range l.opaqueBackgrounds {
 		if c.paintOrder > max(a.paintOrder, a.lastChildOrder) && c.paintOrder < before && c.bounds.contains(part, 1) {

@@ -161,8 +161,8 @@ func describePaint(fill, stroke color.Color, width float32) string {
 // iconSampleSize is the side, in pixels, at which an icon is drawn to identify it. Its strokes then have opaque pixels.
 const iconSampleSize = 32
 
-// iconsByMask maps the alpha channel of each icon to its name, because a canvas.Raster exposes only pixels.
-var iconsByMask = sync.OnceValue(func() map[string]icons.Name {
+// iconNamesByAlphaMask maps the alpha channel of each icon to its name, because a canvas.Raster exposes only pixels.
+var iconNamesByAlphaMask = sync.OnceValue(func() map[string]icons.Name {
 	names := map[string]icons.Name{}
 	for _, name := range icons.Names() {
 		mask, _ := maskAndColor(theme.DrawIcon(name, color.Black, iconSampleSize, iconSampleSize))
@@ -176,7 +176,7 @@ func describeIcon(img image.Image) (label, style string) {
 	if c.A == 0 {
 		return "", ""
 	}
-	return strings.TrimSpace("icon " + string(iconsByMask()[mask])), hexColor(c)
+	return strings.TrimSpace("icon " + string(iconNamesByAlphaMask()[mask])), hexColor(c)
 }
 
 // maskAndColor returns the alpha channel of img and the colour of its most opaque pixel.
@@ -208,6 +208,6 @@ func hexColor(c color.Color) string {
 	return out
 }
 
-// round rounds to whole units. Centred objects often lie exactly on a half, so the threshold is moved off it: rounding
-// errors, which differ between processors, then do not change the result.
+// round rounds to whole units, with a threshold slightly below one half. Centred objects often lie exactly on a half,
+// where floating-point differences between processors would otherwise change the result.
 func round(v float32) int { return int(math.Floor(float64(v) + 0.503)) }

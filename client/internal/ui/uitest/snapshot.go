@@ -20,20 +20,20 @@ import (
 
 // Environment variables, set by `make snapshots` and `make screenshots`.
 const (
-	updateEnv = "UPDATE_SNAPSHOTS" // if not empty, golden files are rewritten instead of compared
-	renderEnv = "SCREENSHOT_DIR"   // an existing folder that receives a PNG of every screen
+	updateSnapshotsEnvVar = "UPDATE_SNAPSHOTS" // if not empty, golden files are rewritten instead of compared
+	screenshotDirEnvVar   = "SCREENSHOT_DIR"   // an existing folder that receives a PNG of every screen
 )
 
-// imageHeader starts the optional first line of a snapshot. The rest of the line is the path of the screen's golden
-// image, relative to the module root.
-const imageHeader = "# image: "
+// imagePathHeaderPrefix starts the optional first line of a snapshot. The rest of the line is the path of the screen's
+// golden image, relative to the module root.
+const imagePathHeaderPrefix = "# image: "
 
 // Limits for waiting on background work. Only idle time counts, so a loaded machine cannot cause a failure.
 const (
-	pollInterval  = 20 * time.Millisecond
-	settleTime    = 500 * time.Millisecond // without any activity, before a screen is saved; longer than the UI's debounce timers
-	mismatchAfter = 3 * time.Second        // in total, before a difference is reported
-	maxWait       = 2 * time.Minute        // for a screen that never becomes idle
+	pollInterval           = 20 * time.Millisecond
+	idleTimeBeforeCompare  = 500 * time.Millisecond // without any activity, before a screen is saved; longer than the UI's debounce timers
+	idleTimeBeforeMismatch = 3 * time.Second        // in total, before a difference is reported
+	maxWait                = 2 * time.Minute        // for a screen that never becomes idle
 )
 
 // RunQueuedFunc runs one function queued for the UI goroutine, waiting up to wait for it, and reports whether there
@@ -53,7 +53,7 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc
 		return
 	}
 	g := readGolden(name)
-	update, renderDir := os.Getenv(updateEnv) != "", os.Getenv(renderEnv)
+	update, renderDir := os.Getenv(updateSnapshotsEnvVar) != "", os.Getenv(screenshotDirEnvVar)
 	if update || renderDir != "" {
 		waitUntilIdle(pump)
 	}
@@ -64,7 +64,7 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc
 	}
 	if update {
 		err = errors.Join(err, g.update(c))
-	} else if diff := g.await(c, pump); diff != "" {
+	} else if diff := g.waitForMatch(c, pump); diff != "" {
 		failed := filepath.Join("testdata", "failed", name+".png")
 		err = errors.Join(err, writePNG(".", failed, c.Capture()))
 		actual, _ := filepath.Abs(failed)
@@ -75,22 +75,22 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc
 	}
 }
 
-// golden holds the expected state of one screen.
-type golden struct {
+// goldenSnapshot holds the expected state of one screen.
+type goldenSnapshot struct {
 	path, header, text  string
 	imageDir, imagePath string       // imagePath is relative to imageDir, and empty if pixels are not compared
 	image               *image.NRGBA // nil if the file is missing or invalid
 }
 
 // readGolden loads the golden files of a screen. Unreadable files count as empty, so they match no screen.
-func readGolden(name string) golden {
-	g := golden{path: filepath.Join("testdata", name+".snap"), imageDir: "."}
+func readGolden(name string) goldenSnapshot {
+	g := goldenSnapshot{path: filepath.Join("testdata", name+".snap"), imageDir: "."}
 	data, _ := os.ReadFile(g.path)
 	g.text = string(data)
 	sibling := filepath.Join("testdata", name+".png")
-	if first, rest, _ := strings.Cut(g.text, "\n"); strings.HasPrefix(first, imageHeader) {
+	if first, rest, _ := strings.Cut(g.text, "\n"); strings.HasPrefix(first, imagePathHeaderPrefix) {
 		g.header, g.text = first+"\n", rest
-		g.imageDir, g.imagePath = moduleRoot(), strings.TrimPrefix(first, imageHeader)
+		g.imageDir, g.imagePath = moduleRoot(), strings.TrimPrefix(first, imagePathHeaderPrefix)
 	} else if _, err := os.Stat(sibling); err == nil {
 		g.imagePath = filepath.ToSlash(sibling)
 	}
@@ -102,7 +102,7 @@ func readGolden(name string) golden {
 }
 
 // diff describes how c differs from g, or returns "" if it does not.
-func (g golden) diff(c fyne.Canvas) string {
+func (g goldenSnapshot) diff(c fyne.Canvas) string {
 	if got := outline(c); got != g.text {
 		return fmt.Sprintf("the screen differs from %s (- expected, + actual):\n%s", g.path, diffLines(g.text, got))
 	}
@@ -112,8 +112,8 @@ func (g golden) diff(c fyne.Canvas) string {
 	return ""
 }
 
-// await runs background work until c matches g, and returns the remaining difference if it never does.
-func (g golden) await(c fyne.Canvas, pump RunQueuedFunc) string {
+// waitForMatch runs background work until c matches g, and returns the remaining difference if it never does.
+func (g goldenSnapshot) waitForMatch(c fyne.Canvas, pump RunQueuedFunc) string {
 	if pump == nil {
 		return g.diff(c)
 	}
@@ -122,10 +122,10 @@ func (g golden) await(c fyne.Canvas, pump RunQueuedFunc) string {
 		for pump(0) {
 		}
 		diff := g.diff(c)
-		if diff == "" || idle >= mismatchAfter || time.Now().After(deadline) {
+		if diff == "" || idle >= idleTimeBeforeMismatch || time.Now().After(deadline) {
 			return diff
 		}
-		for idle < mismatchAfter && time.Now().Before(deadline) && !pump(pollInterval) {
+		for idle < idleTimeBeforeMismatch && time.Now().Before(deadline) && !pump(pollInterval) {
 			if !otherGoroutinesRunning() {
 				idle += pollInterval
 			}
@@ -135,7 +135,7 @@ func (g golden) await(c fyne.Canvas, pump RunQueuedFunc) string {
 
 // update rewrites the golden files. It touches an unchanged image too, because `make snapshots` deletes the files that
 // no test has written.
-func (g golden) update(c fyne.Canvas) error {
+func (g goldenSnapshot) update(c fyne.Canvas) error {
 	if err := writeFile(".", g.path, []byte(g.header+outline(c))); err != nil || g.imagePath == "" {
 		return err
 	}
@@ -145,10 +145,10 @@ func (g golden) update(c fyne.Canvas) error {
 	return os.Chtimes(filepath.Join(g.imageDir, g.imagePath), time.Now(), time.Now())
 }
 
-// waitUntilIdle runs background work until there has been none for settleTime.
+// waitUntilIdle runs background work until there has been none for idleTimeBeforeCompare.
 func waitUntilIdle(pump RunQueuedFunc) {
 	var idle time.Duration
-	for deadline := time.Now().Add(maxWait); pump != nil && idle < settleTime && time.Now().Before(deadline); {
+	for deadline := time.Now().Add(maxWait); pump != nil && idle < idleTimeBeforeCompare && time.Now().Before(deadline); {
 		if idle += pollInterval; pump(pollInterval) || otherGoroutinesRunning() {
 			idle = 0
 		}

@@ -43,7 +43,7 @@ func newSampleScreen(t *testing.T, files map[string]string) *sampleScreen {
 	t.Helper()
 	RequireScreenshots(t)
 	t.Chdir(t.TempDir())
-	t.Setenv(renderEnv, "")
+	t.Setenv(screenshotDirEnvVar, "")
 	files["go.mod"] = ""
 	for path, content := range files {
 		if err := writeFile(".", path, []byte(content)); err != nil {
@@ -58,9 +58,9 @@ func newSampleScreen(t *testing.T, files map[string]string) *sampleScreen {
 	w := test.NewTempWindow(t, container.NewVBox(s.text, s.icon, s.button, picture))
 	w.Resize(fyne.NewSize(200, 200))
 	s.canvas = w.Canvas()
-	t.Setenv(updateEnv, "1")
+	t.Setenv(updateSnapshotsEnvVar, "1")
 	AssertSnapshot(t, "sample", s.canvas, nil)
-	t.Setenv(updateEnv, "")
+	t.Setenv(updateSnapshotsEnvVar, "")
 	AssertSnapshot(t, "sample", s.canvas, nil)
 	return s
 }
@@ -78,7 +78,7 @@ func TestSnapshotReportsChanges(t *testing.T) {
 		"icon":       {map[string]string{}, func(s *sampleScreen) { s.icon.Set(icons.Eye, theme.Accent) }, "icon eye"},
 		"state":      {map[string]string{}, func(s *sampleScreen) { s.button.Disable() }, "disabled"},
 		"pixels":     {map[string]string{"testdata/sample.png": ""}, repaint, "pixels differ"},
-		"docs image": {map[string]string{"testdata/sample.snap": imageHeader + "docs/guide.png\n"}, repaint, "guide.png"},
+		"docs image": {map[string]string{"testdata/sample.snap": imagePathHeaderPrefix + "docs/guide.png\n"}, repaint, "guide.png"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newSampleScreen(t, c.files)

@@ -9,12 +9,12 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// autoFit centres a column vertically, in the largest of several sizes that fits. Content that is still too tall is
-// paged automatically, because nobody can scroll a projector.
-type autoFit struct {
+// autoSizedContent centres a column vertically, in the largest of several sizes that fits. Content that is still too
+// tall is paged automatically, because nobody can scroll a projector.
+type autoSizedContent struct {
 	fynewidget.BaseWidget
 	build         func(sizeIndex int) fyne.CanvasObject
-	sizeCount     int
+	textSizeCount int
 	slideIndex    int // increases over time to show the next part
 	scroll        *widget.Scroll
 	fittedSize    fyne.Size // area for which the size was chosen
@@ -24,30 +24,31 @@ type autoFit struct {
 // FitToProjector shows content on the projector as large as fits. build is called with a size index from 0 (largest)
 // to sizeCount-1. slideIndex must increase over time; each step shows the next part of content that does not fit.
 func FitToProjector(slideIndex, sizeCount int, build func(sizeIndex int) fyne.CanvasObject) fyne.CanvasObject {
-	m := &autoFit{build: build, sizeCount: sizeCount, slideIndex: slideIndex, scroll: widget.NewScroll(widget.Column(0))}
+	m := &autoSizedContent{build: build, textSizeCount: sizeCount, slideIndex: slideIndex, scroll: widget.NewScroll(widget.Column(0))}
 	m.ExtendBaseWidget(m)
 	return m
 }
 
 // fit builds the largest content that fits the given area.
-func (m *autoFit) fit(available fyne.Size) {
+func (m *autoSizedContent) fit(available fyne.Size) {
 	if m.fittedSize == available {
 		return
 	}
 	m.fittedSize = available
-	for size := range m.sizeCount {
+	for size := range m.textSizeCount {
 		content := m.build(size)
 		content.Resize(available) // the first pass sets the width
 		m.contentHeight = content.MinSize().Height
-		if m.contentHeight <= available.Height || size == m.sizeCount-1 {
-			m.scroll.SetColumn(content)
+		if m.contentHeight <= available.Height || size == m.textSizeCount-1 {
+			m.scroll.SetContentAndScrollToTop(content)
 			return
 		}
 	}
 }
 
-// scrollOffset returns the offset of the current part. Parts overlap, so that every line is whole in at least one.
-func (m *autoFit) scrollOffset(viewHeight float32) float32 {
+// scrollOffset returns the scroll offset for the current slide. Slides overlap, so that every line is fully visible on
+// at least one of them.
+func (m *autoSizedContent) scrollOffset(viewHeight float32) float32 {
 	over := m.contentHeight - viewHeight
 	if over <= 0 || viewHeight <= 0 {
 		return 0
@@ -57,16 +58,18 @@ func (m *autoFit) scrollOffset(viewHeight float32) float32 {
 	return min(float32(m.slideIndex%parts)*step, over)
 }
 
-func (m *autoFit) CreateRenderer() fyne.WidgetRenderer { return &autoFitRenderer{m} }
+func (m *autoSizedContent) CreateRenderer() fyne.WidgetRenderer { return &autoSizedContentRenderer{m} }
 
-type autoFitRenderer struct{ *autoFit }
+type autoSizedContentRenderer struct{ *autoSizedContent }
 
-func (r *autoFitRenderer) Destroy()                     {}
-func (r *autoFitRenderer) Objects() []fyne.CanvasObject { return []fyne.CanvasObject{r.scroll} }
-func (r *autoFitRenderer) MinSize() fyne.Size           { return fyne.NewSize(280, 120) }
-func (r *autoFitRenderer) Refresh()                     { r.scroll.Refresh() }
+func (r *autoSizedContentRenderer) Destroy() {}
+func (r *autoSizedContentRenderer) Objects() []fyne.CanvasObject {
+	return []fyne.CanvasObject{r.scroll}
+}
+func (r *autoSizedContentRenderer) MinSize() fyne.Size { return fyne.NewSize(280, 120) }
+func (r *autoSizedContentRenderer) Refresh()           { r.scroll.Refresh() }
 
-func (r *autoFitRenderer) Layout(size fyne.Size) {
+func (r *autoSizedContentRenderer) Layout(size fyne.Size) {
 	r.fit(size)
 	h := min(r.contentHeight, size.Height)
 	setBounds(r.scroll, 0, (size.Height-h)/2, size.Width, h)

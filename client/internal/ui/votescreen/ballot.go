@@ -1,4 +1,4 @@
-// Package votescreen is the voting UI. Ballot is the delegate's overlay, Chair and Desk are the panels for running and
+// Package votescreen is the voting UI. Ballot is the delegate's overlay, ChairPanel and SecretaryPanel are for running and
 // preparing votes, and ProjectorView shows the question and the result on the projector.
 package votescreen
 
@@ -49,8 +49,8 @@ type Ballot struct {
 	draftStore pane.DraftStore
 	// OnViewDocument is called to open the document that the vote is about, after the ballot has been minimised.
 	OnViewDocument func(ballot votes.BallotView)
-	// Save lets the user save the form of their written opinion. It is nil if saving is not supported.
-	Save Saver
+	// SaveFile lets the user save the form of their written opinion. It is nil if saving is not supported.
+	SaveFile FileSaver
 
 	lifecycle *pane.Lifecycle
 	overlay   *overlay
@@ -62,18 +62,18 @@ type Ballot struct {
 	// remarkField is reused across rebuilds, so that it keeps its text.
 	remarkField *input.TextField
 	lastErr     error // error of the last attempt
-	// dismissedVotes holds the votes that the user has closed, with their state at that time.
-	dismissedVotes map[agenda.VoteRef]meeting.VoteState
-	updates        voteUpdates
-	// snoozedOpinions holds the postponed written opinions, with their reminder count at that time.
-	snoozedOpinions map[agenda.VoteRef]int
-	drafts          ballotDrafts
-	storedDraft     string // draft of the shown opinion as stored on the device
-	reminderCount   int
-	voterList       *nameList // voters in the shown result
-	formSaved       bool      // the user's opinion form was saved
+	// statesOfDismissedVotes holds the votes that the user has closed, with their state at that time.
+	statesOfDismissedVotes map[agenda.VoteRef]meeting.VoteState
+	updates                voteUpdates
+	// reminderCountsOfSnoozedOpinions holds the postponed written opinions, with their reminder count at that time.
+	reminderCountsOfSnoozedOpinions map[agenda.VoteRef]int
+	drafts                          ballotDrafts
+	storedDraft                     string // draft of the shown opinion as stored on the device
+	reminderCount                   int
+	voterList                       *nameList // voters in the shown result
+	opinionFormSaved                bool      // the user's opinion form was saved
 
-	shownModel     any
+	lastDrawnModel any
 	timeLeftChip   *widget.Chip
 	turnoutText    *widget.Text
 	choiceButtons  []*widget.BallotButton
@@ -83,7 +83,7 @@ type Ballot struct {
 
 // NewBallot creates the overlay. It stays empty until Refresh finds a vote.
 func NewBallot(actions BallotActions, store pane.DraftStore) *Ballot {
-	b := &Ballot{actions: actions, draftStore: store, dismissedVotes: map[agenda.VoteRef]meeting.VoteState{}, snoozedOpinions: map[agenda.VoteRef]int{},
+	b := &Ballot{actions: actions, draftStore: store, statesOfDismissedVotes: map[agenda.VoteRef]meeting.VoteState{}, reminderCountsOfSnoozedOpinions: map[agenda.VoteRef]int{},
 		drafts: ballotDrafts{}, lifecycle: pane.NewLifecycle(), voterList: newNameList(8)}
 	b.overlay = newOverlay()
 	return b
@@ -118,8 +118,8 @@ func (b *Ballot) Back() bool {
 // Close hides the ballot and clears its state, for example when the user leaves the room.
 func (b *Ballot) Close() {
 	b.isShown = false
-	b.dismissedVotes, b.updates = map[agenda.VoteRef]meeting.VoteState{}, voteUpdates{}
-	b.snoozedOpinions, b.drafts = map[agenda.VoteRef]int{}, ballotDrafts{}
+	b.statesOfDismissedVotes, b.updates = map[agenda.VoteRef]meeting.VoteState{}, voteUpdates{}
+	b.reminderCountsOfSnoozedOpinions, b.drafts = map[agenda.VoteRef]int{}, ballotDrafts{}
 	b.overlay.show(nil, false)
 }
 
@@ -133,10 +133,10 @@ func (b *Ballot) minimize() {
 
 // dismiss closes the shown vote. It reappears when its state changes.
 func (b *Ballot) dismiss() {
-	b.dismissedVotes[b.view.VoteRef] = b.view.State
+	b.statesOfDismissedVotes[b.view.VoteRef] = b.view.State
 	b.updates.markSeen(b.view.VoteRef)
 	delete(b.drafts, b.view.VoteRef)
-	b.isShown, b.step, b.selection, b.remarkField, b.lastErr, b.minimized, b.formSaved = false, stepChoosing, nil, nil, nil, false, false
+	b.isShown, b.step, b.selection, b.remarkField, b.lastErr, b.minimized, b.opinionFormSaved = false, stepChoosing, nil, nil, nil, false, false
 	b.Refresh()
 }
 
@@ -149,8 +149,8 @@ func (b *Ballot) Refresh() {
 		}
 	}
 	b.updates.update(b.actions)
-	if b.isShown && b.shouldYield() {
-		b.stashDraft()
+	if b.isShown && b.shouldShowOtherVote() {
+		b.keepDraftInMemory()
 		b.updates.markSeen(b.view.VoteRef)
 		b.isShown, b.minimized = false, false
 	}
@@ -158,12 +158,12 @@ func (b *Ballot) Refresh() {
 		b.showNextVote()
 	}
 	if !b.isShown {
-		b.shownModel = nil
+		b.lastDrawnModel = nil
 		b.overlay.show(nil, false)
 		return
 	}
-	if m := b.model(); !reflect.DeepEqual(m, b.shownModel) {
-		b.shownModel = m
+	if m := b.model(); !reflect.DeepEqual(m, b.lastDrawnModel) {
+		b.lastDrawnModel = m
 		b.timeLeftChip, b.turnoutText, b.choiceButtons, b.continueButton, b.countLabel = nil, nil, nil, nil, nil
 		b.overlay.show(b.build(), b.minimized)
 	}
@@ -174,7 +174,7 @@ func (b *Ballot) Refresh() {
 // showNextVote shows the first vote that needs the user's ballot or has an update for them.
 func (b *Ballot) showNextVote() {
 	for _, v := range b.ballotsByPriority() {
-		if state, over := b.dismissedVotes[v.VoteRef]; over && state == v.State && !v.MayVote {
+		if state, over := b.statesOfDismissedVotes[v.VoteRef]; over && state == v.State && !v.MayVote {
 			continue
 		}
 		if b.isSnoozed(v) {
@@ -185,7 +185,7 @@ func (b *Ballot) showNextVote() {
 		b.setView(v)
 		return
 	}
-	if v, ok := b.actions.Ballot(b.updates.pendingVote); ok && b.updates.hasPending() {
+	if v, ok := b.actions.Ballot(b.updates.voteWithUnseenUpdate); ok && b.updates.hasUnseenUpdate() {
 		b.isShown, b.step, b.minimized, b.storedDraft = true, stepSent, true, "" // show the result as a banner, so that it does not interrupt
 		b.setView(v)
 	}
@@ -213,7 +213,7 @@ func (b *Ballot) model() any {
 	if v.Status.ConnState != session.Offline {
 		v.Status.ConnState = session.Live
 	}
-	return []any{v, b.step, b.minimized, device.ErrorCode(b.lastErr), b.formSaved, b.isOpen(), i18n.Current(), currentScale(), b.isNarrowerThan(420), b.isNarrowerThan(600), b.isNarrowerThan(760), b.isShort()}
+	return []any{v, b.step, b.minimized, device.ErrorCode(b.lastErr), b.opinionFormSaved, b.isVoteOpen(), i18n.CurrentLanguage(), currentScale(), b.isNarrowerThan(420), b.isNarrowerThan(600), b.isNarrowerThan(760), b.isWindowShort()}
 }
 
 // updateCounters updates the remaining time and the turnout.
@@ -243,7 +243,7 @@ func (b *Ballot) castBallot() {
 	}
 	wrong := ""
 	switch {
-	case b.lacksReason():
+	case b.isRequiredRemarkMissing():
 		wrong = i18n.T("vote.ahead.words_needed")
 	case utf8.RuneCountInString(ballot.Remark) > poll.MaxRemark:
 		wrong = i18n.T("vote.remark_long", poll.MaxRemark, utf8.RuneCountInString(ballot.Remark))

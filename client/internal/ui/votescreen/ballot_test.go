@@ -13,8 +13,8 @@ import (
 )
 
 func TestOfflineBallotShowsWaiting(t *testing.T) {
-	d := &fakeBallotActions{views: []votes.BallotView{openBallot()}}
-	b, canvas := showBallot(t, d, lightTheme, tablet)
+	d := &fakeBallotActions{views: []votes.BallotView{newlyOpenedBallot()}}
+	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	switchToView(votedBallot(votes.BallotWaiting, poll.NamedLive))(b)
 	if !showsText(canvas, i18n.T("vote.waiting")) {
 		t.Error("not told that it waits")
@@ -26,8 +26,8 @@ func TestOfflineBallotShowsWaiting(t *testing.T) {
 }
 
 func TestLocalRefusalKeepsChoice(t *testing.T) {
-	d := &fakeBallotActions{views: []votes.BallotView{openBallot()}, err: device.NewError("bad_state")}
-	b, canvas := showBallot(t, d, lightTheme, tablet)
+	d := &fakeBallotActions{views: []votes.BallotView{newlyOpenedBallot()}, err: device.NewError("bad_state")}
+	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.choose([]int{0})
 	b.castBallot()
 	if !showsText(canvas, i18n.T("vote.your_choice")) || b.lastErr == nil {
@@ -43,8 +43,8 @@ func TestFiveHundredOptionsAndALongQuestion(t *testing.T) {
 	}
 	v.Question = strings.Repeat("Thông qua nội dung. ", 500)
 	d := &fakeBallotActions{views: []votes.BallotView{v}}
-	b, _ := showBallot(t, d, lightTheme, phone)
-	b.toggle(499)
+	b, _ := showBallot(t, d, lightTheme, phoneSize)
+	b.toggleChoice(499)
 	if !b.choiceButtons[499].Selected() {
 		t.Error("the last option cannot be chosen")
 	}

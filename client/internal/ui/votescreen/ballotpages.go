@@ -24,28 +24,28 @@ const (
 // remarkLines is the number of visible lines in the remark field.
 const remarkLines = 4
 
-// phraseText renders a phrase in the current language.
-func phraseText(p poll.Phrase) string {
+// translatePhrase renders a phrase in the current language.
+func translatePhrase(p poll.Phrase) string {
 	if p.Empty() {
 		return ""
 	}
 	return p.Render(i18n.T)
 }
 
-func toneOf(s poll.Side) widget.Tone {
+func appearanceOfSide(s poll.Side) widget.VoteAppearance {
 	switch s {
 	case poll.For:
-		return widget.ToneFor
+		return widget.VoteAppearanceFor
 	case poll.Against:
-		return widget.ToneAgainst
+		return widget.VoteAppearanceAgainst
 	case poll.Neutral:
-		return widget.ToneNeutral
+		return widget.VoteAppearanceNeutral
 	}
-	return widget.TonePlain
+	return widget.VoteAppearancePlain
 }
 
-// isOpen reports whether the vote accepts ballots, as far as this device knows.
-func (b *Ballot) isOpen() bool { return b.view.State == meeting.Polling }
+// isVoteOpen reports whether the vote accepts ballots, as far as this device knows.
+func (b *Ballot) isVoteOpen() bool { return b.view.State == meeting.Polling }
 
 func (b *Ballot) build() *overlayPage {
 	v := b.view
@@ -59,9 +59,9 @@ func (b *Ballot) build() *overlayPage {
 		return b.messagePage(icons.X, theme.Secondary, i18n.T("vote.cancelled"), v.Reason)
 	case b.step != stepSent && (v.MayVote || v.MayChange):
 		if b.step == stepConfirming {
-			return b.confirmPage()
+			return b.buildConfirmationPage()
 		}
-		return b.choosePage()
+		return b.buildChoicePage()
 	}
 	return b.statusPage()
 }
@@ -73,8 +73,8 @@ func (b *Ballot) header() []fyne.CanvasObject {
 	if v.IsWrittenOpinion {
 		kind = "vote.ahead.answer"
 	}
-	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(i18n.T(kind)), widget.StyleStrong.Colored(theme.Accent)), modeChip(v.Mode)}
-	if v.HasDeadline && b.isOpen() && !v.IsWrittenOpinion {
+	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(i18n.T(kind)), widget.StyleStrong.Colored(theme.Accent)), buildVotingModeChip(v.Mode)}
+	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
 		b.timeLeftChip = widget.NewChip(timeLeftText(v.Remaining), widget.ChipNeutral).WithIcon(icons.Clock)
 		chips = append(chips, b.timeLeftChip)
 	}
@@ -83,7 +83,7 @@ func (b *Ballot) header() []fyne.CanvasObject {
 	}
 	style := widget.StyleTitle
 	switch {
-	case b.isNarrowerThan(420), b.isShort(), len([]rune(v.Question)) > 300:
+	case b.isNarrowerThan(420), b.isWindowShort(), len([]rune(v.Question)) > 300:
 		style = widget.StyleLead
 	case b.isNarrowerThan(760), len([]rune(v.Question)) > 160, b.step == stepConfirming:
 		style = widget.StyleHeading
@@ -97,13 +97,14 @@ func (b *Ballot) isNarrowerThan(width float32) bool {
 	return w > 0 && w < theme.Scaled(width)
 }
 
-// isShort reports whether the window is so short for the text size that the choices must come before the details.
-func (b *Ballot) isShort() bool {
+// isWindowShort reports whether the window is so short for the text size that the choices must come before the
+// details.
+func (b *Ballot) isWindowShort() bool {
 	h := b.overlay.Size().Height
 	return h > 0 && h < theme.Scaled(480)
 }
 
-func modeChip(m poll.Mode) fyne.CanvasObject {
+func buildVotingModeChip(m poll.Mode) fyne.CanvasObject {
 	chip := widget.NewChip(i18n.T("vote.mode."+string(m)), widget.ChipNotice)
 	if m == poll.Secret {
 		return chip.WithIcon(icons.Lock)
@@ -114,7 +115,7 @@ func modeChip(m poll.Mode) fyne.CanvasObject {
 // details returns the deadline, the required majority and the link to the document.
 func (b *Ballot) details() []fyne.CanvasObject {
 	v := b.view
-	out := append(deadlineLine(v.IsWrittenOpinion, v.Deadline), widget.NewText(phraseText(v.Threshold), widget.StyleSecondary.Colored(theme.Secondary)))
+	out := append(deadlineLine(v.IsWrittenOpinion, v.Deadline), widget.NewText(translatePhrase(v.Threshold), widget.StyleSecondary.Colored(theme.Secondary)))
 	if v.Subject.Item == "" {
 		return out
 	}
@@ -128,9 +129,9 @@ func (b *Ballot) details() []fyne.CanvasObject {
 	return append(out, widget.Flow(8, widget.NewButton(label, widget.Outlined, b.viewDocument).WithIcon(icons.FileText)))
 }
 
-func (b *Ballot) choosePage() *overlayPage {
+func (b *Ballot) buildChoicePage() *overlayPage {
 	objects, facts := b.header(), b.details()
-	if !b.isShort() {
+	if !b.isWindowShort() {
 		objects, facts = append(objects, facts...), nil
 	}
 	objects = append(objects, b.refusalBanner()...)
@@ -167,22 +168,22 @@ func (b *Ballot) singleChoiceButtons() fyne.CanvasObject {
 	v := b.view
 	long := len(v.Choices) > 5
 	for _, c := range v.Choices {
-		long = long || len([]rune(phraseText(c.Label))) > 40
+		long = long || len([]rune(translatePhrase(c.Label))) > 40
 	}
 	buttons := make([]fyne.CanvasObject, len(v.Choices))
 	for i, c := range v.Choices {
-		button := widget.NewBallotButton(toneOf(c.Side), phraseText(c.Label), func() { b.choose([]int{i}) })
+		button := widget.NewBallotButton(appearanceOfSide(c.Side), translatePhrase(c.Label), func() { b.choose([]int{i}) })
 		if long && v.Method == poll.ChooseOne {
-			button.AsRow(c.Position)
-		} else if b.isNarrowerThan(600) || b.isShort() {
-			button.WithIconBeside()
+			button.AsListRow(c.Position)
+		} else if b.isNarrowerThan(600) || b.isWindowShort() {
+			button.WithIconBesideLabel()
 		}
 		buttons[i] = button
 	}
 	if long {
 		return widget.Column(10, buttons...)
 	}
-	return widget.EqualOrStacked(16, 180, buttons...)
+	return widget.EqualColumnsOrStack(16, 180, buttons...)
 }
 
 // multiChoiceButtons returns a list in which several choices can be checked.
@@ -190,9 +191,9 @@ func (b *Ballot) multiChoiceButtons() []fyne.CanvasObject {
 	v := b.view
 	lines := make([]fyne.CanvasObject, len(v.Choices))
 	for i, c := range v.Choices {
-		button := widget.NewBallotButton(widget.TonePlain, phraseText(c.Label), nil).AsRow(c.Position)
+		button := widget.NewBallotButton(widget.VoteAppearancePlain, translatePhrase(c.Label), nil).AsListRow(c.Position)
 		button.SetSelected(isSelected(b.selection, i))
-		button.OnTapped = func() { b.toggle(i) }
+		button.OnTapped = func() { b.toggleChoice(i) }
 		lines[i] = button
 		b.choiceButtons = append(b.choiceButtons, button)
 	}
@@ -202,7 +203,7 @@ func (b *Ballot) multiChoiceButtons() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.pick_up_to", v.MaxMarks), widget.StyleStrong), widget.Column(8, lines...)}
 }
 
-func (b *Ballot) toggle(i int) {
+func (b *Ballot) toggleChoice(i int) {
 	var next []int
 	for j := range b.view.Choices {
 		if isSelected(b.selection, j) != (j == i) {
@@ -243,14 +244,14 @@ func (b *Ballot) gradeButtons() []fyne.CanvasObject {
 	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.Filled, func() { b.choose(b.selection) }).WithHeight(widget.HeightLarge)
 	var out []fyne.CanvasObject
 	for i, c := range v.Choices {
-		name := []fyne.CanvasObject{widget.NewText(phraseText(c.Label), widget.StyleLead)}
+		name := []fyne.CanvasObject{widget.NewText(translatePhrase(c.Label), widget.StyleLead)}
 		if c.Position != "" {
 			name = append(name, widget.NewText(c.Position, widget.StyleSecondary.Colored(theme.Secondary)))
 		}
 		row := make([]*widget.BallotButton, len(v.Grades))
 		objects := make([]fyne.CanvasObject, len(v.Grades))
 		for g, grade := range v.Grades {
-			row[g] = widget.NewBallotButton(widget.TonePlain, phraseText(grade.Label), nil).AsRow("")
+			row[g] = widget.NewBallotButton(widget.VoteAppearancePlain, translatePhrase(grade.Label), nil).AsListRow("")
 			row[g].SetSelected(b.selection[i] == g)
 			row[g].OnTapped = func() {
 				b.selection[i] = g
@@ -261,7 +262,7 @@ func (b *Ballot) gradeButtons() []fyne.CanvasObject {
 			}
 			objects[g] = row[g]
 		}
-		out = append(out, widget.Column(8, widget.Column(0, name...), widget.EqualOrStacked(8, 180, objects...)))
+		out = append(out, widget.Column(8, widget.Column(0, name...), widget.EqualColumnsOrStack(8, 180, objects...)))
 	}
 	b.updateMissingGrades()
 	return out
@@ -286,27 +287,27 @@ func (b *Ballot) updateMissingGrades() {
 func (b *Ballot) selectionPanels(selection []int) []fyne.CanvasObject {
 	v := b.view
 	var out []fyne.CanvasObject
-	line := func(tone widget.Tone, text string) {
+	line := func(tone widget.VoteAppearance, text string) {
 		strong, soft := tone.Colors()
 		row := widget.Row(14, 1, widget.NewIcon(tone.Icon(), strong, 32), widget.NewText(text, widget.StyleHeading.Colored(strong)))
-		out = append(out, widget.NewPanel(row).Colored(soft, strong))
+		out = append(out, widget.NewPanel(row).WithColors(soft, strong))
 	}
 	for i, m := range selection {
 		switch {
 		case v.Method == poll.Grade && i < len(v.Choices) && m >= 0 && m < len(v.Grades):
-			line(widget.TonePlain, fmt.Sprintf("%s: %s", phraseText(v.Choices[i].Label), phraseText(v.Grades[m].Label)))
+			line(widget.VoteAppearancePlain, fmt.Sprintf("%s: %s", translatePhrase(v.Choices[i].Label), translatePhrase(v.Grades[m].Label)))
 		case v.Method != poll.Grade && m >= 0 && m < len(v.Choices):
-			line(toneOf(v.Choices[m].Side), phraseText(v.Choices[m].Label))
+			line(appearanceOfSide(v.Choices[m].Side), translatePhrase(v.Choices[m].Label))
 		}
 	}
 	if len(out) == 0 {
-		line(widget.ToneNeutral, i18n.T("vote.option.blank"))
+		line(widget.VoteAppearanceNeutral, i18n.T("vote.option.blank"))
 	}
 	return out
 }
 
-// confirmPage asks for confirmation before the ballot is sent.
-func (b *Ballot) confirmPage() *overlayPage {
+// buildConfirmationPage asks for confirmation before the ballot is sent.
+func (b *Ballot) buildConfirmationPage() *overlayPage {
 	v := b.view
 	objects := append(b.header(), widget.NewText(i18n.T("vote.your_choice"), widget.StyleStrong.Colored(theme.Secondary)))
 	objects = append(objects, widget.Column(8, b.selectionPanels(b.selection)...))
@@ -326,10 +327,10 @@ func (b *Ballot) confirmPage() *overlayPage {
 	}
 	objects = append(objects, widget.NewText(help, widget.StyleSecondary.Colored(theme.Secondary)))
 	objects = append(objects, b.refusalBanner()...)
-	send := widget.NewButton("", widget.Filled, b.castBallot).WithHeight(widget.HeightExtraLarge).WithIcon(icons.Send).WithPressGuard()
+	send := widget.NewButton("", widget.Filled, b.castBallot).WithHeight(widget.HeightExtraLarge).WithIcon(icons.Send).WithDoubleTapGuard()
 	send.SetLabel(i18n.T("vote.send"))
 	again := widget.NewButton(i18n.T("vote.choose_again"), widget.Outlined, func() { b.Back() }).WithHeight(widget.HeightExtraLarge)
-	return &overlayPage{widget.Column(16, objects...), widget.EqualOrStacked(12, 130, again, send), narrowPageWidth}
+	return &overlayPage{widget.Column(16, objects...), widget.EqualColumnsOrStack(12, 130, again, send), narrowPageWidth}
 }
 
 func (b *Ballot) acceptsRemark() bool {
@@ -348,12 +349,12 @@ func (b *Ballot) statusPage() *overlayPage {
 	case votes.BallotSending:
 		return b.messagePage(icons.Send, theme.Accent, i18n.T("vote.sending"), i18n.T("vote.sending_help"))
 	case votes.BallotWaiting:
-		return b.messagePage(icons.CloudOff, theme.Notice, i18n.T("vote.waiting"), i18n.T("vote.waiting_help"))
+		return b.messagePage(icons.CloudOff, theme.NoticeColor, i18n.T("vote.waiting"), i18n.T("vote.waiting_help"))
 	case votes.BallotCounted:
 		title := i18n.T("vote.counted")
 		help := ""
 		if !v.CountedAt.IsZero() {
-			help = i18n.T("vote.counted_at", i18n.Clock(v.CountedAt.Local()))
+			help = i18n.T("vote.counted_at", i18n.FormatTimeOfDay(v.CountedAt.Local()))
 		}
 		return b.messagePage(icons.Check, theme.Positive, title, help)
 	case votes.BallotLate:
@@ -361,14 +362,14 @@ func (b *Ballot) statusPage() *overlayPage {
 	case votes.BallotRefused:
 		return b.messagePage(icons.TriangleAlert, theme.Negative, i18n.T("vote.refused"), i18n.Refusal(v.ErrorCode))
 	case votes.BallotOnOtherDevice:
-		return b.messagePage(icons.Info, theme.Notice, i18n.T("vote.away"), i18n.T("vote.away_help"))
+		return b.messagePage(icons.Info, theme.NoticeColor, i18n.T("vote.away"), i18n.T("vote.away_help"))
 	case votes.BallotNone:
 	}
 	return b.messagePage(icons.Clock, theme.Secondary, i18n.T("vote.ended"), i18n.T("vote.ended_none"))
 }
 
-var backgroundColors = map[fyne.ThemeColorName]fyne.ThemeColorName{theme.Positive: theme.PositiveSoft, theme.Negative: theme.NegativeSoft, theme.Accent: theme.AccentSoft, theme.Notice: theme.NoticeSoft,
-	theme.Secondary: theme.GreySoft}
+var backgroundColors = map[fyne.ThemeColorName]fyne.ThemeColorName{theme.Positive: theme.PositiveBackground, theme.Negative: theme.NegativeBackground, theme.Accent: theme.AccentBackground, theme.NoticeColor: theme.NoticeBackground,
+	theme.Secondary: theme.GreyBackground}
 
 // messagePage shows a large icon, a title, a help text and the next actions.
 func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, help string) *overlayPage {
@@ -385,13 +386,13 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 		b.turnoutText = widget.NewText(i18n.T("vote.turnout", v.Turnout, v.Voters), widget.StyleSecondary.Centered().Colored(theme.Secondary))
 		objects = append(objects, b.turnoutText)
 	}
-	objects = append(objects, b.ownFormButton()...)
+	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
 	back := widget.NewButton(i18n.T("vote.to_document"), widget.Filled, b.dismiss).WithHeight(widget.HeightLarge)
 	buttons := []fyne.CanvasObject{back}
 	if v.MayChange {
 		buttons = []fyne.CanvasObject{widget.NewButton(i18n.T("vote.change"), widget.Outlined, b.changeBallot).WithHeight(widget.HeightLarge), back}
 	}
-	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, widget.EqualOrStacked(12, 130, buttons...)), narrowPageWidth}
+	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, widget.EqualColumnsOrStack(12, 130, buttons...)), narrowPageWidth}
 }
 
 // selectionText returns the selected choices in one line. Callers must not leave a secret choice on the screen.
@@ -401,9 +402,9 @@ func (b *Ballot) selectionText(selection []int) string {
 	for i, m := range selection {
 		switch {
 		case v.Method == poll.Grade && i < len(v.Choices) && m >= 0 && m < len(v.Grades):
-			parts = append(parts, phraseText(v.Choices[i].Label)+": "+phraseText(v.Grades[m].Label))
+			parts = append(parts, translatePhrase(v.Choices[i].Label)+": "+translatePhrase(v.Grades[m].Label))
 		case v.Method != poll.Grade && m >= 0 && m < len(v.Choices):
-			parts = append(parts, phraseText(v.Choices[m].Label))
+			parts = append(parts, translatePhrase(v.Choices[m].Label))
 		}
 	}
 	if len(parts) == 0 {
@@ -422,8 +423,8 @@ func (b *Ballot) resultPage() *overlayPage {
 	v := b.view
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("vote.result"), widget.StyleStrong.Colored(theme.Accent)), widget.NewText(v.Question, widget.StyleLead)}
 	objects = append(objects, resultObjects(*v.Result, false, false)...)
-	objects = append(objects, namedBallots(b.voterList, *v.Result, nil)...)
-	objects = append(objects, b.ownFormButton()...)
+	objects = append(objects, buildBallotListByVoter(b.voterList, *v.Result, nil)...)
+	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
 	switch v.Check {
 	case votes.ListFound:
 		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.ShieldCheck, theme.Positive, 24), widget.NewText(i18n.T("vote.check.found"), widget.StyleSecondary.Colored(theme.Positive))))
@@ -443,7 +444,7 @@ func (b *Ballot) bannerPage() *overlayPage {
 	icon, color := icons.Vote, theme.Accent
 	switch {
 	case v.State == meeting.Announced:
-		text, action = phraseText(v.Result.Sentence), i18n.T("vote.result")
+		text, action = translatePhrase(v.Result.Sentence), i18n.T("vote.result")
 	case v.MayVote && v.IsWrittenOpinion:
 		text, action = i18n.T("vote.ahead.asked")+": "+v.Question, i18n.T("vote.ahead.answer")
 	case v.MayVote:
@@ -462,7 +463,7 @@ func (b *Ballot) bannerPage() *overlayPage {
 		text = string(r[:limit-1]) + "…"
 	}
 	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.Filled, open)}
-	if v.HasDeadline && b.isOpen() && !v.IsWrittenOpinion {
+	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
 		b.timeLeftChip = widget.NewChip(timeLeftText(v.Remaining), widget.ChipNeutral).WithIcon(icons.Clock)
 		buttons = append([]fyne.CanvasObject{b.timeLeftChip}, buttons...)
 	}

@@ -50,15 +50,15 @@ type ChairActions interface {
 	OpinionForm(vote agenda.VoteRef, person meeting.PersonID, done func(data []byte, err error))
 }
 
-// voteExtension is the time that one tap adds to a vote.
-const voteExtension = 2 * time.Minute
+// voteTimeExtension is the time that one tap adds to a vote.
+const voteTimeExtension = 2 * time.Minute
 
-// Chair is the panel for running the votes of the current item. All methods must be called on the main goroutine.
-type Chair struct {
+// ChairPanel is the panel for running the votes of the current item. All methods must be called on the main goroutine.
+type ChairPanel struct {
 	actions    ChairActions
 	draftStore pane.DraftStore
 	meetingID  string
-	save       Saver // nil if saving is not supported
+	saveFile   FileSaver // nil if saving is not supported
 	lifecycle  *pane.Lifecycle
 	stack      *pane.Stack
 	component  *pane.Component
@@ -67,35 +67,35 @@ type Chair struct {
 	noticeKey  string // i18n key of the last success message
 	// These are the name lists of the vote page: ballots cast, eligible voters, and voters who have not voted yet.
 	voterList, eligibleList, notVotedList *nameList
-	// nextButton and timeLeftChip are reused when the vote page is rebuilt.
-	nextButton   *widget.Button
-	timeLeftChip *widget.Chip
+	// cachedNextStepButton and timeLeftChip are reused when the vote page is rebuilt.
+	cachedNextStepButton *widget.Button
+	timeLeftChip         *widget.Chip
 	// listButtons holds the buttons of the list of all votes, which are also reused.
 	listButtons map[listButtonKey]*widget.Button
 }
 
-// NewChair creates the panel for the meeting with the given ID. save may be nil.
-func NewChair(actions ChairActions, drafts pane.DraftStore, meetingID string, save Saver) *Chair {
-	return &Chair{actions: actions, draftStore: drafts, meetingID: meetingID, save: save, lifecycle: pane.NewLifecycle(), component: pane.NewComponent(),
+// NewChairPanel creates the panel for the meeting with the given ID. save may be nil.
+func NewChairPanel(actions ChairActions, drafts pane.DraftStore, meetingID string, save FileSaver) *ChairPanel {
+	return &ChairPanel{actions: actions, draftStore: drafts, meetingID: meetingID, saveFile: save, lifecycle: pane.NewLifecycle(), component: pane.NewComponent(),
 		voterList: newNameList(8), eligibleList: newNameList(4), notVotedList: newNameList(4)}
 }
 
 // Attach sets the stack on which the panel opens its pages.
-func (c *Chair) Attach(stack *pane.Stack) { c.stack = stack }
+func (c *ChairPanel) Attach(stack *pane.Stack) { c.stack = stack }
 
 // Object returns the panel, for use in the chair's console.
-func (c *Chair) Object() fyne.CanvasObject { return c.component.Object() }
+func (c *ChairPanel) Object() fyne.CanvasObject { return c.component.Object() }
 
 // Close releases the panel. Later responses are discarded.
-func (c *Chair) Close() { c.lifecycle.End() }
+func (c *ChairPanel) Close() { c.lifecycle.End() }
 
 // currentVotes returns the votes of the current item.
-func (c *Chair) currentVotes() []votes.VoteRow {
+func (c *ChairPanel) currentVotes() []votes.VoteRow {
 	return slices.DeleteFunc(slices.Clone(c.view.Votes), func(r votes.VoteRow) bool { return r.Item != c.view.CurrentItem })
 }
 
 // Refresh shows the controller's current state and reports whether anything was rebuilt.
-func (c *Chair) Refresh() bool {
+func (c *ChairPanel) Refresh() bool {
 	c.view = c.actions.List(c.meetingID)
 	rows := c.currentVotes()
 	for _, r := range rows {
@@ -107,7 +107,7 @@ func (c *Chair) Refresh() bool {
 	for i, r := range rows {
 		still[i] = truncateTimeLeft(r)
 	}
-	return c.component.Show([]any{still, len(c.view.Votes), device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.build(rows) })
+	return c.component.RebuildIfChanged([]any{still, len(c.view.Votes), device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.build(rows) })
 }
 
 // truncateTimeLeft reduces the remaining time to the precision that a list row shows.
@@ -118,19 +118,19 @@ func truncateTimeLeft(vote votes.VoteRow) votes.VoteRow {
 	return vote
 }
 
-func (c *Chair) showResult(err error) {
+func (c *ChairPanel) showCommandResult(err error) {
 	c.lastErr, c.noticeKey = err, ""
 	c.Refresh()
 	c.stack.Refresh()
 }
 
-func (c *Chair) confirm(confirmation widget.Confirmation, onConfirm func()) {
+func (c *ChairPanel) confirm(confirmation widget.Confirmation, onConfirm func()) {
 	if on := pane.Canvas(c.stack.Object()); on != nil {
 		widget.NewConfirmDialog(confirmation, onConfirm).ShowOn(on)
 	}
 }
 
-func (c *Chair) build(rows []votes.VoteRow) fyne.CanvasObject {
+func (c *ChairPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	if len(c.view.Votes) == 0 {
 		return nil
 	}
@@ -146,9 +146,9 @@ func (c *Chair) build(rows []votes.VoteRow) fyne.CanvasObject {
 
 // statusBanners returns banners with the result of the last command. They are placed where they do not shift any
 // button.
-func (c *Chair) statusBanners() (out []fyne.CanvasObject) {
+func (c *ChairPanel) statusBanners() (out []fyne.CanvasObject) {
 	if c.lastErr != nil {
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.showResult(nil) }))
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(c.lastErr), i18n.T("common.close"), func() { c.showCommandResult(nil) }))
 	}
 	if c.noticeKey != "" {
 		out = append(out, widget.Flow(8, widget.NewChip(i18n.T(c.noticeKey), widget.ChipLive).WithIcon(icons.Check)))
@@ -161,7 +161,7 @@ func voteSummary(vote votes.VoteRow) string {
 	parts := []string{i18n.T("vote.mode." + string(vote.Mode))}
 	switch {
 	case vote.State == meeting.Prepared || vote.State == meeting.Posed:
-		if n, known := countReady(vote); known && !vote.IsWrittenOpinion {
+		if n, known := countConnectedVoters(vote); known && !vote.IsWrittenOpinion {
 			parts = append(parts, i18n.T("vote.chair.ready", n, len(vote.Electors)))
 		}
 	case vote.State == meeting.Polling:
@@ -175,12 +175,12 @@ func voteSummary(vote votes.VoteRow) string {
 	case vote.State == meeting.Cancelled:
 		parts = append(parts, vote.Reason)
 	case vote.Result != nil:
-		parts = append(parts, phraseText(vote.Result.Sentence))
+		parts = append(parts, translatePhrase(vote.Result.Sentence))
 	}
 	return strings.Join(parts, " · ")
 }
 
-func rowChips(vote votes.VoteRow) []*widget.Chip {
+func buildVoteStatusChips(vote votes.VoteRow) []*widget.Chip {
 	kind := widget.ChipNeutral
 	switch vote.State {
 	case meeting.Polling:
@@ -191,8 +191,8 @@ func rowChips(vote votes.VoteRow) []*widget.Chip {
 	return []*widget.Chip{widget.NewChip(i18n.T("vote.state."+string(vote.State)), kind)}
 }
 
-// countReady counts the voters with a connected device. known reports whether that information is available.
-func countReady(vote votes.VoteRow) (n int, known bool) {
+// countConnectedVoters counts the voters with a connected device. known reports whether that information is available.
+func countConnectedVoters(vote votes.VoteRow) (n int, known bool) {
 	for _, e := range vote.Electors {
 		known = known || e.ConnectionKnown
 		if e.Connected {
@@ -202,7 +202,7 @@ func countReady(vote votes.VoteRow) (n int, known bool) {
 	return n, known
 }
 
-func (c *Chair) findVote(vote agenda.VoteRef) (votes.VoteRow, bool) {
+func (c *ChairPanel) findVote(vote agenda.VoteRef) (votes.VoteRow, bool) {
 	i := slices.IndexFunc(c.view.Votes, func(r votes.VoteRow) bool { return r.VoteRef == vote })
 	if i < 0 {
 		return votes.VoteRow{}, false
@@ -211,7 +211,7 @@ func (c *Chair) findVote(vote agenda.VoteRef) (votes.VoteRow, bool) {
 }
 
 // openVotePage opens the page of one vote on top of the console.
-func (c *Chair) openVotePage(vote agenda.VoteRef) {
+func (c *ChairPanel) openVotePage(vote agenda.VoteRef) {
 	part := pane.NewFillComponent()
 	refresh := func() bool {
 		c.actions.RefreshVoteStatus(vote)
@@ -219,12 +219,12 @@ func (c *Chair) openVotePage(vote agenda.VoteRef) {
 		if ok {
 			c.timeLeftChip.Set(timeLeftText(r.Remaining), widget.ChipNeutral)
 			r.Remaining = 0 // do not rebuild every second, which would cancel a press in progress
-			part.Show([]any{r, device.ErrorCode(c.lastErr), c.noticeKey}, func() fyne.CanvasObject { return c.buildVotePage(r) })
+			part.RebuildIfChanged([]any{r, device.ErrorCode(c.lastErr), c.noticeKey}, func() fyne.CanvasObject { return c.buildVotePage(r) })
 		}
 		return ok
 	}
 	c.lastErr, c.noticeKey = nil, ""
-	c.nextButton = widget.NewButton("", widget.Filled, nil).WithHeight(widget.HeightExtraLarge).WithPressGuard()
+	c.cachedNextStepButton = widget.NewButton("", widget.Filled, nil).WithHeight(widget.HeightExtraLarge).WithDoubleTapGuard()
 	c.timeLeftChip = widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock)
 	c.voterList, c.eligibleList, c.notVotedList = newNameList(8), newNameList(4), newNameList(4)
 	if refresh() {
@@ -232,15 +232,15 @@ func (c *Chair) openVotePage(vote agenda.VoteRef) {
 	}
 }
 
-func (c *Chair) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
-	chips := []fyne.CanvasObject{rowChips(vote)[0], modeChip(vote.Mode)}
+func (c *ChairPanel) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
+	chips := []fyne.CanvasObject{buildVoteStatusChips(vote)[0], buildVotingModeChip(vote.Mode)}
 	if vote.HasDeadline && !vote.IsWrittenOpinion {
 		chips = append(chips, c.timeLeftChip)
 	}
 	if vote.CorrectionCount > 0 {
 		chips = append(chips, widget.NewChip(upperFirst(i18n.T("vote.corrected")), widget.ChipNotice))
 	}
-	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(vote.Question, widget.StyleHeading), widget.NewText(phraseText(vote.Threshold), widget.StyleSecondary)}
+	objects := []fyne.CanvasObject{widget.Flow(8, chips...), widget.NewText(vote.Question, widget.StyleHeading), widget.NewText(translatePhrase(vote.Threshold), widget.StyleSecondary)}
 	objects = append(objects, deadlineLine(vote.IsWrittenOpinion, vote.Deadline)...)
 	if vote.DeadlineUncertain {
 		objects = append(objects, widget.NewText(i18n.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
@@ -256,10 +256,10 @@ func (c *Chair) buildVotePage(vote votes.VoteRow) fyne.CanvasObject {
 }
 
 // buildStateSection shows the voters' readiness, the turnout or the result, depending on the vote's state.
-func (c *Chair) buildStateSection(vote votes.VoteRow) []fyne.CanvasObject {
+func (c *ChairPanel) buildStateSection(vote votes.VoteRow) []fyne.CanvasObject {
 	switch vote.State {
 	case meeting.Prepared, meeting.Posed:
-		return c.buildReadiness(vote)
+		return c.buildVoterConnectionList(vote)
 	case meeting.Polling:
 		return c.buildTurnout(vote)
 	case meeting.PollClosed:
@@ -283,22 +283,22 @@ func (c *Chair) buildStateSection(vote votes.VoteRow) []fyne.CanvasObject {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.only_you"), "", nil))
 	}
 	out = append(out, resultObjects(*vote.Result, false, false)...)
-	return append(out, namedBallots(c.voterList, *vote.Result, c.formDownloader(vote))...)
+	return append(out, buildBallotListByVoter(c.voterList, *vote.Result, c.newOpinionFormDownloader(vote))...)
 }
 
-// buildReadiness lists the voters and their devices. A tap toggles a voter between present and absent.
-func (c *Chair) buildReadiness(vote votes.VoteRow) []fyne.CanvasObject {
+// buildVoterConnectionList lists the voters and their devices. A tap toggles a voter between present and absent.
+func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasObject {
 	if vote.IsWrittenOpinion {
 		return opinionRecipients(c.eligibleList, vote)
 	}
-	n, known := countReady(vote)
+	n, known := countConnectedVoters(vote)
 	title := i18n.T("vote.chair.ready_title")
 	if known {
 		title = i18n.T("vote.chair.ready", n, len(vote.Electors))
 	}
 	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleLead)}
 	if !vote.Shortfall.Empty() {
-		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", phraseText(vote.Shortfall)), "", nil)}, out...)
+		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", translatePhrase(vote.Shortfall)), "", nil)}, out...)
 	}
 	if vote.CanOpen || vote.CanPose {
 		out = append(out, widget.NewText(i18n.T("vote.chair.tap_absent"), widget.StyleSecondary))
@@ -308,7 +308,7 @@ func (c *Chair) buildReadiness(vote votes.VoteRow) []fyne.CanvasObject {
 		rows[i] = nameRow{e.Name, func() []fyne.CanvasObject {
 			return []fyne.CanvasObject{widget.NewCard(c.voterCardData(e), func() {
 				c.actions.MarkAbsent(vote.VoteRef, e.ID, !e.Absent)
-				c.showResult(nil)
+				c.showCommandResult(nil)
 			})}
 		}}
 	}
@@ -319,7 +319,7 @@ func (c *Chair) buildReadiness(vote votes.VoteRow) []fyne.CanvasObject {
 	return out
 }
 
-func (c *Chair) voterCardData(voter votes.VoterRow) widget.CardData {
+func (c *ChairPanel) voterCardData(voter votes.VoterRow) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.User, Done: !voter.Absent}, Title: voter.Name, Subtitle: voter.Position, Compact: true}
 	presence := widget.NewChip(i18n.T("vote.chair.present"), widget.ChipLive)
 	if voter.Absent {
@@ -337,8 +337,8 @@ func (c *Chair) voterCardData(voter votes.VoterRow) widget.CardData {
 }
 
 // buildTurnout shows how many have voted and who has not, but never their choices.
-func (c *Chair) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
-	bar := chart.NewResultBar(44, chart.Segment{Count: vote.Turnout, Tone: widget.TonePlain}, chart.Segment{Count: max(vote.Voters-vote.Turnout, 0), IsNonVoters: true})
+func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
+	bar := chart.NewResultBar(44, chart.Segment{Count: vote.Turnout, Appearance: widget.VoteAppearancePlain}, chart.Segment{Count: max(vote.Voters-vote.Turnout, 0), IsNonVoters: true})
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", vote.Turnout, vote.Voters), widget.StyleTitle), bar}
 	if vote.Mode == poll.Secret {
 		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", vote.BallotsReceived), widget.StyleSecondary))
@@ -370,45 +370,45 @@ func (c *Chair) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
 	return append(out, c.notVotedList.object(rows))
 }
 
-func (c *Chair) extendVote(vote votes.VoteRow) {
-	by := voteExtension
+func (c *ChairPanel) extendVote(vote votes.VoteRow) {
+	by := voteTimeExtension
 	if vote.IsWrittenOpinion {
-		by = opinionExtension
+		by = opinionDeadlineExtension
 	}
-	c.showResult(c.actions.ExtendVote(vote.VoteRef, by))
+	c.showCommandResult(c.actions.ExtendVote(vote.VoteRef, by))
 }
 
-// nextStepButton returns the large button for the vote's next step, or nil. The button is reused: a new guarded button
-// ignores presses for a moment, so recreating it for every incoming ballot would block it while people vote.
-func (c *Chair) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
+// nextStepButton returns the large button for the vote's next step, or nil. A new button ignores presses for a moment,
+// so this one is reused. Recreating it for every incoming ballot would make it unusable while people vote.
+func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 	step := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
-		c.nextButton.OnTapped = do
-		c.nextButton.SetIcon(icon)
+		c.cachedNextStepButton.OnTapped = do
+		c.cachedNextStepButton.SetIcon(icon)
 		if vote.HasPendingCommand { // waiting for the server's response
 			key = "chair.under_way"
 		}
-		c.nextButton.SetLabel(i18n.T(key))
-		c.nextButton.SetEnabled(!vote.HasPendingCommand)
-		return c.nextButton
+		c.cachedNextStepButton.SetLabel(i18n.T(key))
+		c.cachedNextStepButton.SetEnabled(!vote.HasPendingCommand)
+		return c.cachedNextStepButton
 	}
 	switch {
 	case vote.CanPose:
-		return step("vote.chair.pose", icons.Presentation, func() { c.showResult(c.actions.PoseVote(vote.VoteRef)) })
+		return step("vote.chair.pose", icons.Presentation, func() { c.showCommandResult(c.actions.PoseVote(vote.VoteRef)) })
 	case vote.CanOpen && vote.IsWrittenOpinion:
-		return step("vote.ahead.send", icons.Send, func() { c.showResult(c.actions.OpenVote(vote.VoteRef)) })
+		return step("vote.ahead.send", icons.Send, func() { c.showCommandResult(c.actions.OpenVote(vote.VoteRef)) })
 	case vote.CanOpen:
-		return step("vote.chair.open", icons.Play, func() { c.confirmOpen(vote) })
+		return step("vote.chair.open", icons.Play, func() { c.confirmOpenVote(vote) })
 	case vote.CanClose && !vote.IsWrittenOpinion:
-		return step("vote.chair.close", icons.Check, func() { c.confirmClose(vote) })
+		return step("vote.chair.close", icons.Check, func() { c.confirmCloseVote(vote) })
 	case vote.CanAnnounce && vote.Result != nil:
-		return step("vote.chair.announce", icons.Tv, func() { c.showResult(c.actions.AnnounceVote(vote.VoteRef)) })
+		return step("vote.chair.announce", icons.Tv, func() { c.showCommandResult(c.actions.AnnounceVote(vote.VoteRef)) })
 	}
 	return nil
 }
 
-// confirmOpen opens the vote. It asks the chair first if the vote could not reach a decision.
-func (c *Chair) confirmOpen(vote votes.VoteRow) {
-	open := func() { c.showResult(c.actions.OpenVote(vote.VoteRef)) }
+// confirmOpenVote opens the vote. If the vote cannot reach a valid decision, it first asks the chair to confirm.
+func (c *ChairPanel) confirmOpenVote(vote votes.VoteRow) {
+	open := func() { c.showCommandResult(c.actions.OpenVote(vote.VoteRef)) }
 	if vote.Shortfall.Empty() {
 		open()
 		return
@@ -416,20 +416,20 @@ func (c *Chair) confirmOpen(vote votes.VoteRow) {
 	c.confirm(openVoteConfirmation(vote), open)
 }
 
-func (c *Chair) confirmClose(vote votes.VoteRow) {
-	c.confirm(closeVoteConfirmation(vote), func() { c.showResult(c.actions.CloseVote(vote.VoteRef)) })
+func (c *ChairPanel) confirmCloseVote(vote votes.VoteRow) {
+	c.confirm(closeVoteConfirmation(vote), func() { c.showCommandResult(c.actions.CloseVote(vote.VoteRef)) })
 }
 
 // secondaryButtons returns the buttons for the other actions on a vote.
-func (c *Chair) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
+func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	add := func(can bool, key string, kind widget.ButtonKind, icon icons.Name, do func()) {
 		if can {
 			out = append(out, widget.NewButton(i18n.T(key), kind, do).WithIcon(icon))
 		}
 	}
-	add(vote.CanRemind, "vote.chair.remind", widget.Outlined, icons.Bell, func() { c.showResult(c.actions.RemindVoters(vote.VoteRef)) })
-	add(vote.CanClose && vote.IsWrittenOpinion, "vote.ahead.close", widget.Outlined, icons.Check, func() { c.confirmClose(vote) })
+	add(vote.CanRemind, "vote.chair.remind", widget.Outlined, icons.Bell, func() { c.showCommandResult(c.actions.RemindVoters(vote.VoteRef)) })
+	add(vote.CanClose && vote.IsWrittenOpinion, "vote.ahead.close", widget.Outlined, icons.Check, func() { c.confirmCloseVote(vote) })
 	add(vote.CanExtend && vote.IsWrittenOpinion, "vote.ahead.extend", widget.Outlined, icons.Clock, func() { c.extendVote(vote) })
 	add(vote.CanExtend && !vote.IsWrittenOpinion, "vote.chair.extend", widget.Outlined, icons.Clock, func() { c.extendVote(vote) })
 	add(vote.CanEnterTally, "vote.figures.enter", widget.Outlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
@@ -442,10 +442,10 @@ func (c *Chair) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 }
 
 // repeatVote prepares the vote again and replaces the old vote's page with the new one.
-func (c *Chair) repeatVote(vote agenda.VoteRef, asOpenVote bool) {
+func (c *ChairPanel) repeatVote(vote agenda.VoteRef, asOpenVote bool) {
 	again, err := c.actions.RepeatVote(vote, asOpenVote)
 	if err != nil {
-		c.showResult(err)
+		c.showCommandResult(err)
 		return
 	}
 	c.view = c.actions.List(c.meetingID)
@@ -455,7 +455,7 @@ func (c *Chair) repeatVote(vote agenda.VoteRef, asOpenVote bool) {
 }
 
 // openCancelForm asks for the required reason and cancels the vote.
-func (c *Chair) openCancelForm(vote votes.VoteRow) {
+func (c *ChairPanel) openCancelForm(vote votes.VoteRow) {
 	field := input.NewTextArea(i18n.T("vote.chair.cancel_reason"), i18n.T("chair.reason_hint"), 3)
 	typed := pane.NewDraft(c.draftStore, "reason/cancel/"+draftKey(vote.VoteRef), field)
 	leave := func() { c.stack.Back() }
@@ -471,11 +471,11 @@ func (c *Chair) openCancelForm(vote votes.VoteRow) {
 		}
 		typed.Discard()
 		leave()
-		c.showResult(nil)
+		c.showCommandResult(nil)
 	}
 	field.OnSubmitted = func(string) { submit() }
 	field.OnCancelled = leave
 	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { typed.Discard(); leave() }), widget.NewButton(i18n.T("vote.chair.cancel"), widget.Danger, submit))
 	sheet := pane.FormLayout(i18n.T("vote.chair.cancel"), leave, buttons, widget.NewText(vote.Question, widget.StyleLead), field)
-	c.stack.Push(pane.Page{Object: sheet, Focus: field.Focusable()})
+	c.stack.Push(pane.Page{Object: sheet, InitialFocus: field.Focusable()})
 }

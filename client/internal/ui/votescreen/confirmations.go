@@ -8,7 +8,7 @@ import (
 )
 
 func openVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
-	return widget.Confirmation{Title: i18n.T("vote.chair.open_anyway"), HelpText: i18n.T("vote.chair.hopeless", phraseText(vote.Shortfall)), YesLabel: i18n.T("vote.chair.open"), NoLabel: i18n.T("common.cancel")}
+	return widget.Confirmation{Title: i18n.T("vote.chair.open_anyway"), HelpText: i18n.T("vote.chair.hopeless", translatePhrase(vote.Shortfall)), YesLabel: i18n.T("vote.chair.open"), NoLabel: i18n.T("common.cancel")}
 }
 
 func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
@@ -24,7 +24,7 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 
 // StepConfirmation returns the confirmation to show before a vote's next step, such as how many have not voted or the
 // result to be announced. ok is false if none is needed.
-func (c *Chair) StepConfirmation(id meeting.VoteID) (confirmation widget.Confirmation, ok bool) {
+func (c *ChairPanel) StepConfirmation(id meeting.VoteID) (confirmation widget.Confirmation, ok bool) {
 	c.view = c.actions.List(c.meetingID)
 	for _, r := range c.view.Votes {
 		switch {
@@ -36,7 +36,7 @@ func (c *Chair) StepConfirmation(id meeting.VoteID) (confirmation widget.Confirm
 			return closeVoteConfirmation(r), true
 		case r.State == meeting.Tallied && r.Result != nil:
 			yes := i18n.T("vote.chair.announce")
-			return widget.Confirmation{Title: yes + "?", HelpText: phraseText(r.Result.Sentence), YesLabel: yes, NoLabel: i18n.T("common.cancel")}, true
+			return widget.Confirmation{Title: yes + "?", HelpText: translatePhrase(r.Result.Sentence), YesLabel: yes, NoLabel: i18n.T("common.cancel")}, true
 		}
 	}
 	return widget.Confirmation{}, false

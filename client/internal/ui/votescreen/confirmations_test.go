@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// The console's main button asks the same questions as the vote's own page.
+// The main button of the chair's console shows the same confirmation dialogs as the vote's own page.
 func TestChairConfirmationsShowNumbers(t *testing.T) {
 	lacks := poll.Phrase{Key: "vote.chair.hopeless"}
 	posed := voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen, r.Shortfall = meeting.Posed, true, lacks })
@@ -19,13 +19,13 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 		row  votes.VoteRow
 		help string
 	}{
-		"hopeless":       {posed, i18n.T("vote.chair.hopeless", phraseText(lacks))},
-		"some are late":  {pollingRow(), i18n.T("vote.chair.close_help", 3)},
-		"to be told":     {talliedRow(), phraseText(talliedRow().Result.Sentence)},
+		"hopeless":       {posed, i18n.T("vote.chair.hopeless", translatePhrase(lacks))},
+		"some are late":  {openVoteRow(), i18n.T("vote.chair.close_help", 3)},
+		"to be told":     {talliedVoteRow(), translatePhrase(talliedVoteRow().Result.Sentence)},
 		"nothing to ask": {sure, ""},
 	} {
-		o := &fakeDeskActions{view: votesView(p.row)}
-		c, _ := showChair(t, o, lightTheme, tablet, nil)
+		o := &fakeVotePanelActions{view: votesView(p.row)}
+		c, _ := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		q, ok := c.StepConfirmation(p.row.Vote)
 		if q.HelpText != p.help || ok != (p.help != "") {
 			t.Errorf("%s: asked %v, %+v; want %q", name, ok, q, p.help)

@@ -22,17 +22,17 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-func showChair(t *testing.T, actions *fakeDeskActions, opt theme.Options, size fyne.Size, save Saver) (*Chair, fyne.Canvas) {
+func showChairPanel(t *testing.T, actions *fakeVotePanelActions, opt theme.Options, size fyne.Size, save FileSaver) (*ChairPanel, fyne.Canvas) {
 	t.Helper()
 	uitest.App(opt)
-	c := NewChair(actions, actions, "m", save)
+	c := NewChairPanel(actions, actions, "m", save)
 	t.Cleanup(c.Close)
 	w := chairWindow(t, c, size)
 	return c, w.Canvas()
 }
 
 // chairWindow shows the panel in a test window.
-func chairWindow(t testing.TB, c *Chair, size fyne.Size) fyne.Window {
+func chairWindow(t testing.TB, c *ChairPanel, size fyne.Size) fyne.Window {
 	stack := pane.NewStack(widget.NewScroll(widget.Inset(16, 16, widget.Column(12, c.Object()))))
 	c.Attach(stack)
 	w := test.NewTempWindow(t, stack.Object())
@@ -42,10 +42,10 @@ func chairWindow(t testing.TB, c *Chair, size fyne.Size) fyne.Window {
 	return w
 }
 
-func showDesk(t *testing.T, actions *fakeDeskActions, opt theme.Options, size fyne.Size) (*Desk, fyne.Canvas) {
+func showSecretaryPanel(t *testing.T, actions *fakeVotePanelActions, opt theme.Options, size fyne.Size) (*SecretaryPanel, fyne.Canvas) {
 	t.Helper()
 	uitest.App(opt)
-	d := NewDesk(actions, NewChair(actions, actions, "", nil), actions.Rules)
+	d := NewSecretaryPanel(actions, NewChairPanel(actions, actions, "", nil), actions.Rules)
 	t.Cleanup(d.Close)
 	stack := pane.NewStack(widget.NewScroll(widget.Inset(16, 16, widget.Column(12, d.Object()))))
 	d.Attach(stack)
@@ -58,31 +58,31 @@ func showDesk(t *testing.T, actions *fakeDeskActions, opt theme.Options, size fy
 
 func TestConsoleScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	at := preparedRow().VoteRef
-	open := func(c *Chair) { c.openVotePage(at) }
+	at := preparedVoteRow().VoteRef
+	open := func(c *ChairPanel) { c.openVotePage(at) }
 	for _, p := range []struct {
 		name     string
 		rows     []votes.VoteRow
 		size     fyne.Size
 		language i18n.Language
 		options  theme.Options
-		then     func(*Chair)
+		then     func(*ChairPanel)
 	}{
-		{"chair-list", []votes.VoteRow{preparedRow(), pollingRow(), talliedRow(), announcedRow()}, portrait, i18n.Vietnamese, lightTheme, nil},
-		{"chair-list-phone-en", []votes.VoteRow{preparedRow(), pollingRow(), talliedRow(), announcedRow()}, phone, i18n.English, lightTheme, nil},
-		{"chair-ready", []votes.VoteRow{preparedRow()}, tablet, i18n.Vietnamese, lightTheme, open},
-		{"chair-ready-phone-200", []votes.VoteRow{preparedRow()}, phone, i18n.Vietnamese, largeText, open},
-		{"chair-polling", []votes.VoteRow{pollingRow()}, tablet, i18n.Vietnamese, lightTheme, open},
-		{"chair-polling-en-dark", []votes.VoteRow{pollingRow()}, tablet, i18n.English, darkTheme, open},
-		{"chair-counting", []votes.VoteRow{countingRow()}, tablet, i18n.Vietnamese, lightTheme, open},
-		{"chair-counting-phone-en", []votes.VoteRow{countingRow()}, phone, i18n.English, lightTheme, open},
-		{"chair-tallied", []votes.VoteRow{talliedRow()}, tablet, i18n.Vietnamese, lightTheme, open},
-		{"chair-tallied-phone", []votes.VoteRow{talliedRow()}, phone, i18n.Vietnamese, lightTheme, open},
-		{"chair-public", []votes.VoteRow{announcedRow()}, portrait, i18n.Vietnamese, lightTheme, open},
-		{"chair-cancel", []votes.VoteRow{pollingRow()}, tablet, i18n.Vietnamese, lightTheme, func(c *Chair) { c.openCancelForm(pollingRow()) }},
+		{"chair-list", []votes.VoteRow{preparedVoteRow(), openVoteRow(), talliedVoteRow(), announcedVoteRow()}, portraitSize, i18n.Vietnamese, lightTheme, nil},
+		{"chair-list-phone-en", []votes.VoteRow{preparedVoteRow(), openVoteRow(), talliedVoteRow(), announcedVoteRow()}, phoneSize, i18n.English, lightTheme, nil},
+		{"chair-ready", []votes.VoteRow{preparedVoteRow()}, tabletSize, i18n.Vietnamese, lightTheme, open},
+		{"chair-ready-phone-200", []votes.VoteRow{preparedVoteRow()}, phoneSize, i18n.Vietnamese, largeText, open},
+		{"chair-polling", []votes.VoteRow{openVoteRow()}, tabletSize, i18n.Vietnamese, lightTheme, open},
+		{"chair-polling-en-dark", []votes.VoteRow{openVoteRow()}, tabletSize, i18n.English, darkTheme, open},
+		{"chair-counting", []votes.VoteRow{closingSecretVoteRow()}, tabletSize, i18n.Vietnamese, lightTheme, open},
+		{"chair-counting-phone-en", []votes.VoteRow{closingSecretVoteRow()}, phoneSize, i18n.English, lightTheme, open},
+		{"chair-tallied", []votes.VoteRow{talliedVoteRow()}, tabletSize, i18n.Vietnamese, lightTheme, open},
+		{"chair-tallied-phone", []votes.VoteRow{talliedVoteRow()}, phoneSize, i18n.Vietnamese, lightTheme, open},
+		{"chair-public", []votes.VoteRow{announcedVoteRow()}, portraitSize, i18n.Vietnamese, lightTheme, open},
+		{"chair-cancel", []votes.VoteRow{openVoteRow()}, tabletSize, i18n.Vietnamese, lightTheme, func(c *ChairPanel) { c.openCancelForm(openVoteRow()) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			c, canvas := showChair(t, &fakeDeskActions{view: votesView(p.rows...)}, o, size, func(string, []byte, func(error)) {})
+			c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(p.rows...)}, o, size, func(string, []byte, func(error)) {})
 			if p.then != nil {
 				p.then(c)
 			}
@@ -95,18 +95,18 @@ func TestConsoleScreenshots(t *testing.T) {
 		size     fyne.Size
 		language i18n.Language
 		options  theme.Options
-		then     func(*Desk)
+		then     func(*SecretaryPanel)
 	}{
 		{"desk", fyne.NewSize(420, 800), i18n.Vietnamese, lightTheme, nil},
-		{"desk-form", tablet, i18n.Vietnamese, lightTheme, func(d *Desk) {
+		{"desk-form", tabletSize, i18n.Vietnamese, lightTheme, func(d *SecretaryPanel) {
 			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 		}},
-		{"desk-form-election", portrait, i18n.Vietnamese, lightTheme, func(d *Desk) { d.openForm("v1", election) }},
-		{"desk-form-phone-en", phone, i18n.English, lightTheme, func(d *Desk) { d.openForm("v1", election) }},
-		{"desk-form-200", tablet, i18n.Vietnamese, largeText, func(d *Desk) { d.openForm("v1", election) }},
+		{"desk-form-election", portraitSize, i18n.Vietnamese, lightTheme, func(d *SecretaryPanel) { d.openForm("v1", election) }},
+		{"desk-form-phone-en", phoneSize, i18n.English, lightTheme, func(d *SecretaryPanel) { d.openForm("v1", election) }},
+		{"desk-form-200", tabletSize, i18n.Vietnamese, largeText, func(d *SecretaryPanel) { d.openForm("v1", election) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			d, canvas := showDesk(t, &fakeDeskActions{view: votesView(preparedRow(), announcedRow())}, o, size)
+			d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(preparedVoteRow(), announcedVoteRow())}, o, size)
 			if p.then != nil {
 				p.then(d)
 			}
@@ -176,15 +176,15 @@ func wantCalls(t *testing.T, got []string, want ...string) {
 
 func TestChairRunsAVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := &fakeDeskActions{view: votesView(preparedRow())}
-		c, canvas := showChair(t, o, lightTheme, tablet, nil)
-		c.openVotePage(preparedRow().VoteRef)
+		o := &fakeVotePanelActions{view: votesView(preparedVoteRow())}
+		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
+		c.openVotePage(preparedVoteRow().VoteRef)
 		step := func(key string, next votes.VoteRow) {
 			t.Helper()
-			time.Sleep(widget.PressGuardDelay)
+			time.Sleep(widget.DoubleTapGuardDelay)
 			tapButton(t, canvas, key)
 			if top := canvas.Overlays().Top(); top != nil {
-				time.Sleep(widget.PressGuardDelay)
+				time.Sleep(widget.DoubleTapGuardDelay)
 				tapButton(t, canvas, key)
 			}
 			o.view = votesView(next)
@@ -193,7 +193,7 @@ func TestChairRunsAVote(t *testing.T) {
 		}
 		step("vote.chair.pose", voteRow(func(r *votes.VoteRow) { r.State, r.CanOpen = meeting.Posed, true }))
 		findAll[*widget.Card](canvas)[2].OnTapped()
-		step("vote.chair.open", pollingRow())
+		step("vote.chair.open", openVoteRow())
 		if showsText(canvas, i18n.T("vote.option.approve")) {
 			t.Error("what was voted is told while it runs")
 		}
@@ -202,19 +202,19 @@ func TestChairRunsAVote(t *testing.T) {
 		}
 		tapButton(t, canvas, "vote.chair.remind")
 		tapButton(t, canvas, "vote.chair.extend")
-		step("vote.chair.close", talliedRow())
+		step("vote.chair.close", talliedVoteRow())
 		if !showsText(canvas, i18n.T("vote.chair.only_you")) {
 			t.Error("nothing says that only the chair sees the result")
 		}
-		step("vote.chair.announce", announcedRow())
+		step("vote.chair.announce", announcedVoteRow())
 		wantCalls(t, o.calls, "pose v1", "absent p2 true", "open v1", "remind v1", "extend v1 2m0s", "close v1", "announce v1")
 	})
 }
 
 func TestChairCancelsWithAReason(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(pollingRow())}
-	c, canvas := showChair(t, o, lightTheme, tablet, nil)
-	c.openVotePage(pollingRow().VoteRef)
+	o := &fakeVotePanelActions{view: votesView(openVoteRow())}
+	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
+	c.openVotePage(openVoteRow().VoteRef)
 	tapButton(t, canvas, "vote.chair.cancel")
 	tapButton(t, canvas, "vote.chair.cancel")
 	wantCalls(t, o.calls)
@@ -224,13 +224,13 @@ func TestChairCancelsWithAReason(t *testing.T) {
 }
 
 func TestChairDownloadsVoteRecord(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(announcedRow())}
+	o := &fakeVotePanelActions{view: votesView(announcedVoteRow())}
 	var saved []string
-	c, canvas := showChair(t, o, lightTheme, tablet, func(name string, data []byte, done func(error)) {
+	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, func(name string, data []byte, done func(error)) {
 		saved = append(saved, name+" "+string(data))
 		done(nil)
 	})
-	c.openVotePage(announcedRow().VoteRef)
+	c.openVotePage(announcedVoteRow().VoteRef)
 	tapButton(t, canvas, "vote.chair.paper")
 	tapButton(t, canvas, "vote.chair.word")
 	wantCalls(t, saved, "bieu-quyet-2.pdf data", "bieu-quyet-2.docx data")
@@ -242,9 +242,9 @@ func TestChairDownloadsVoteRecord(t *testing.T) {
 	wantCalls(t, saved, "bieu-quyet-2.pdf data", "bieu-quyet-2.docx data")
 }
 
-func TestDeskPreparesAVote(t *testing.T) {
-	o := &fakeDeskActions{view: votesView()}
-	_, canvas := showDesk(t, o, lightTheme, tablet)
+func TestSecretaryPreparesVote(t *testing.T) {
+	o := &fakeVotePanelActions{view: votesView()}
+	_, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 	tapButton(t, canvas, "vote.desk.add")
 	tapButton(t, canvas, "common.save")
 	wantCalls(t, o.calls) // nothing is sent without a question
@@ -266,13 +266,13 @@ func TestDeskPreparesAVote(t *testing.T) {
 
 func TestBallotIsConfirmedAndCounted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		d := &fakeBallotActions{views: []votes.BallotView{openBallot()}}
-		b, canvas := showBallot(t, d, lightTheme, tablet)
+		d := &fakeBallotActions{views: []votes.BallotView{newlyOpenedBallot()}}
+		b, canvas := showBallot(t, d, lightTheme, tabletSize)
 		tapButton(t, canvas, "vote.option.disapprove")
 		wantCalls(t, d.calls)
 		tapButton(t, canvas, "vote.send")
 		wantCalls(t, d.calls) // the guarded button ignores early presses
-		time.Sleep(widget.PressGuardDelay)
+		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.send")
 		wantCalls(t, d.calls, `cast v1 [1] ""`)
 		switchToView(votedBallot(votes.BallotSending, poll.NamedLive))(b)
@@ -305,10 +305,10 @@ func TestBallotIsConfirmedAndCounted(t *testing.T) {
 
 func TestOtherVotesDoNotRebuildBallot(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{electionBallot()}}
-	b, _ := showBallot(t, d, lightTheme, tablet)
-	b.toggle(1)
+	b, _ := showBallot(t, d, lightTheme, tabletSize)
+	b.toggleChoice(1)
 	shown := b.overlay.content
-	other := modifiedCopy(openBallot(), func(v *votes.BallotView) { v.Vote = "other" })
+	other := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote = "other" })
 	d.views = append(d.views, other)
 	d.views[0].Remaining -= time.Second
 	d.views[0].Turnout++
@@ -316,18 +316,18 @@ func TestOtherVotesDoNotRebuildBallot(t *testing.T) {
 	if b.overlay.content != shown || b.view.Vote != "v1" || !isSelected(b.selection, 1) {
 		t.Error("what was filled in is gone")
 	}
-	if b.toggle(0); len(b.selection) != 2 {
+	if b.toggleChoice(0); len(b.selection) != 2 {
 		t.Errorf("marks %v", b.selection)
 	}
-	b.toggle(2)
-	if b.toggle(3); len(b.selection) != 3 {
+	b.toggleChoice(2)
+	if b.toggleChoice(3); len(b.selection) != 3 {
 		t.Errorf("more than allowed: %v", b.selection)
 	}
 }
 
 func TestBallotMinimizesAndReturnsOnReminder(t *testing.T) {
-	d := &fakeBallotActions{views: []votes.BallotView{openBallot()}}
-	b, canvas := showBallot(t, d, lightTheme, tablet)
+	d := &fakeBallotActions{views: []votes.BallotView{newlyOpenedBallot()}}
+	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	seen := ""
 	b.OnViewDocument = func(v votes.BallotView) { seen = string(v.Subject.Place.Document) }
 	b.viewDocument()
@@ -351,11 +351,11 @@ func TestBallotMinimizesAndReturnsOnReminder(t *testing.T) {
 // The first press on the close button closes the vote, because the button is reused when the page is rebuilt.
 func TestCloseButtonWorksWhileBallotsArrive(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := &fakeDeskActions{view: votesView(pollingRow())}
-		c, canvas := showChair(t, o, lightTheme, tablet, nil)
-		c.openVotePage(pollingRow().VoteRef)
+		o := &fakeVotePanelActions{view: votesView(openVoteRow())}
+		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
+		c.openVotePage(openVoteRow().VoteRef)
 		for range 10 {
-			time.Sleep(widget.PressGuardDelay / 4)
+			time.Sleep(widget.DoubleTapGuardDelay / 4)
 			o.view = votesView(voteRow(func(r *votes.VoteRow) {
 				*r = o.view.Votes[0]
 				r.Remaining -= time.Second

@@ -18,8 +18,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// DeskActions is the part of the vote service that prepares votes.
-type DeskActions interface {
+// SecretaryActions is the part of the vote service that prepares votes.
+type SecretaryActions interface {
 	PrepareVote(meetingID string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error
 	VoteForm(vote agenda.VoteRef) (votes.VoteForm, bool)
 	RemoveVote(vote agenda.VoteRef) error
@@ -27,11 +27,12 @@ type DeskActions interface {
 	EligibleVoters(meetingID string, item meeting.ItemID) votes.EligibleVoters
 }
 
-// Desk is the panel with an item's votes on the secretary's desk. All methods must be called on the main goroutine.
-type Desk struct {
-	actions        DeskActions
+// SecretaryPanel is the panel in which the secretary prepares the votes of an agenda item. All methods must be called
+// on the main goroutine.
+type SecretaryPanel struct {
+	actions        SecretaryActions
 	committeeRules func() admin.RulesView
-	chair          *Chair // provides the vote pages
+	chairPanel     *ChairPanel // provides the vote pages
 	component      *pane.Component
 	stack          *pane.Stack
 	meetingID      string
@@ -40,44 +41,44 @@ type Desk struct {
 	lastErr        error
 }
 
-// NewDesk creates the panel. It takes ownership of chair and sets its meeting ID. rules returns the committee's voting
-// rules.
-func NewDesk(actions DeskActions, chair *Chair, rules func() admin.RulesView) *Desk {
-	return &Desk{actions: actions, chair: chair, committeeRules: rules, component: pane.NewComponent()}
+// NewSecretaryPanel creates the panel. It takes ownership of chair and sets its meeting ID. rules returns the
+// committee's voting rules.
+func NewSecretaryPanel(actions SecretaryActions, chair *ChairPanel, rules func() admin.RulesView) *SecretaryPanel {
+	return &SecretaryPanel{actions: actions, chairPanel: chair, committeeRules: rules, component: pane.NewComponent()}
 }
 
 // Attach sets the stack on which the panel opens its pages.
-func (d *Desk) Attach(stack *pane.Stack) {
+func (d *SecretaryPanel) Attach(stack *pane.Stack) {
 	d.stack = stack
-	d.chair.Attach(stack)
+	d.chairPanel.Attach(stack)
 }
 
 // Object returns the panel, for display below the item.
-func (d *Desk) Object() fyne.CanvasObject { return d.component.Object() }
+func (d *SecretaryPanel) Object() fyne.CanvasObject { return d.component.Object() }
 
 // Close releases the panel. Later responses are discarded.
-func (d *Desk) Close() { d.chair.Close() }
+func (d *SecretaryPanel) Close() { d.chairPanel.Close() }
 
 // Refresh shows the votes of an item and reports whether anything was rebuilt.
-func (d *Desk) Refresh(meetingID string, item agenda.ItemRow) bool {
+func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
 	d.meetingID, d.item = meetingID, item
-	d.chair.meetingID = meetingID
-	d.view = d.chair.actions.List(meetingID)
-	d.chair.view = d.view
+	d.chairPanel.meetingID = meetingID
+	d.view = d.chairPanel.actions.List(meetingID)
+	d.chairPanel.view = d.view
 	rows := slices.DeleteFunc(slices.Clone(d.view.Votes), func(r votes.VoteRow) bool { return r.Item != item.ID })
 	model := make([]any, 0, 5*len(rows)+5)
 	for _, r := range rows {
 		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove)
 	}
-	return d.component.Show(append(model, len(d.view.Votes), item.ID, item.Readable, d.view.CanPrepare, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
+	return d.component.RebuildIfChanged(append(model, len(d.view.Votes), item.ID, item.Readable, d.view.CanPrepare, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
 }
 
-func (d *Desk) showResult(err error) {
+func (d *SecretaryPanel) showCommandResult(err error) {
 	d.lastErr = err
 	d.Refresh(d.meetingID, d.item)
 }
 
-func (d *Desk) build(rows []votes.VoteRow) fyne.CanvasObject {
+func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	if d.item.ID == "" || !d.item.Readable || !d.view.CanPrepare && len(rows) == 0 {
 		return nil
 	}
@@ -86,11 +87,11 @@ func (d *Desk) build(rows []votes.VoteRow) fyne.CanvasObject {
 		objects = append(objects, widget.NewText(i18n.T("vote.desk.none"), widget.StyleSecondary))
 	}
 	for _, r := range rows {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: r.Question, Subtitle: voteSummary(r), Chips: rowChips(r), ShowChevron: true},
-			func() { d.open(r) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: r.Question, Subtitle: voteSummary(r), Chips: buildVoteStatusChips(r), ShowChevron: true},
+			func() { d.openVotePage(r) }))
 		var buttons []fyne.CanvasObject
 		if r.CanEdit {
-			buttons = append(buttons, widget.NewIconButton(icons.Pencil, i18n.T("common.edit"), func() { d.edit(r.VoteRef) }).WithLabelBeside())
+			buttons = append(buttons, widget.NewIconButton(icons.Pencil, i18n.T("common.edit"), func() { d.editVote(r.VoteRef) }).WithLabelBeside())
 		}
 		if r.CanRemove {
 			buttons = append(buttons, widget.NewIconButton(icons.Trash2, i18n.T("common.delete"), func() { d.confirmRemove(r) }).WithLabelBeside())
@@ -100,7 +101,7 @@ func (d *Desk) build(rows []votes.VoteRow) fyne.CanvasObject {
 		}
 	}
 	if len(rows) < len(d.view.Votes) {
-		objects = append(objects, d.chair.allVotesButton())
+		objects = append(objects, d.chairPanel.allVotesButton())
 	}
 	if d.view.CanPrepare {
 		objects = append(objects, widget.NewButton(i18n.T("vote.desk.add"), widget.Outlined, func() {
@@ -108,26 +109,26 @@ func (d *Desk) build(rows []votes.VoteRow) fyne.CanvasObject {
 		}).WithIcon(icons.Plus))
 	}
 	if d.lastErr != nil {
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(d.lastErr), i18n.T("common.close"), func() { d.showResult(nil) }))
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(d.lastErr), i18n.T("common.close"), func() { d.showCommandResult(nil) }))
 	}
 	return widget.Column(10, objects...)
 }
 
-func (d *Desk) open(vote votes.VoteRow) { d.chair.openVotePage(vote.VoteRef) }
+func (d *SecretaryPanel) openVotePage(vote votes.VoteRow) { d.chairPanel.openVotePage(vote.VoteRef) }
 
-func (d *Desk) confirmRemove(vote votes.VoteRow) {
-	d.chair.confirm(widget.Confirmation{Title: i18n.T("vote.desk.remove_ask"), HelpText: vote.Question, YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true},
-		func() { d.showResult(d.actions.RemoveVote(vote.VoteRef)) })
+func (d *SecretaryPanel) confirmRemove(vote votes.VoteRow) {
+	d.chairPanel.confirm(widget.Confirmation{Title: i18n.T("vote.desk.remove_ask"), HelpText: vote.Question, YesLabel: i18n.T("common.delete"), NoLabel: i18n.T("common.cancel"), Destructive: true},
+		func() { d.showCommandResult(d.actions.RemoveVote(vote.VoteRef)) })
 }
 
-func (d *Desk) edit(vote agenda.VoteRef) {
+func (d *SecretaryPanel) editVote(vote agenda.VoteRef) {
 	if f, ok := d.actions.VoteForm(vote); ok {
 		d.openForm(vote.Vote, f)
 	}
 }
 
 // defaultRule returns the rule for new votes: the committee's own if it has exactly one, and "" otherwise.
-func (d *Desk) defaultRule() roster.RuleID {
+func (d *SecretaryPanel) defaultRule() roster.RuleID {
 	if own := d.committeeRules().Custom; len(own) == 1 {
 		return own[0].Rule.ID
 	}

@@ -13,23 +13,23 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Saver saves a file where the user chooses. done receives the error, or nil on success. It may not be called if the
-// user cancels.
-type Saver func(name string, data []byte, done func(error))
+// FileSaver saves a file where the user chooses. done receives the error, or nil on success. It may not be called if
+// the user cancels.
+type FileSaver func(name string, data []byte, done func(error))
 
 // fetchFunc downloads a file from the server and calls done once, on any goroutine.
 type fetchFunc func(done func(data []byte, err error))
 
 // download fetches a file and lets the user save it.
-func (c *Chair) download(name string, fetch fetchFunc) {
+func (c *ChairPanel) download(name string, fetch fetchFunc) {
 	fetch(func(data []byte, err error) {
 		c.lifecycle.Post(func() {
 			if err != nil {
-				c.showResult(err)
+				c.showCommandResult(err)
 				return
 			}
-			c.save(name, data, c.lifecycle.Callback(func(err error) {
-				c.showResult(err)
+			c.saveFile(name, data, c.lifecycle.Callback(func(err error) {
+				c.showCommandResult(err)
 				if err == nil {
 					c.noticeKey = "vote.chair.saved"
 				}
@@ -40,8 +40,8 @@ func (c *Chair) download(name string, fetch fetchFunc) {
 }
 
 // addDownloadButtons adds the buttons that download the documents of a result.
-func (c *Chair) addDownloadButtons(vote votes.VoteRow, add func(enabled bool, key string, kind widget.ButtonKind, icon icons.Name, action func())) {
-	saves := vote.Result != nil && c.save != nil
+func (c *ChairPanel) addDownloadButtons(vote votes.VoteRow, add func(enabled bool, key string, kind widget.ButtonKind, icon icons.Name, action func())) {
+	saves := vote.Result != nil && c.saveFile != nil
 	get := func(name string, fetch fetchFunc) func() { return func() { c.download(name, fetch) } }
 	protocolOf := func(form string) fetchFunc {
 		return func(done func([]byte, error)) { c.actions.VoteReport(vote.VoteRef, form, done) }
@@ -69,9 +69,9 @@ func fileName(vote votes.VoteRow, format string) string {
 	return "bieu-quyet-" + sanitizeFileName(vote.ItemNumber) + "." + format
 }
 
-// namedBallots lists the ballots of an open vote by name. If downloadForm is not nil, a tap calls it to download that
-// person's opinion form.
-func namedBallots(list *nameList, result votes.VoteResult, downloadForm func(votes.Voter)) []fyne.CanvasObject {
+// buildBallotListByVoter lists the ballots of a non-secret vote by voter name. If downloadForm is not nil, a tap calls
+// it to download that person's opinion form.
+func buildBallotListByVoter(list *nameList, result votes.VoteResult, downloadForm func(votes.Voter)) []fyne.CanvasObject {
 	if len(result.NamedBallots) == 0 {
 		return nil
 	}
@@ -90,7 +90,7 @@ func namedBallots(list *nameList, result votes.VoteResult, downloadForm func(vot
 func voterLines(v votes.Voter, downloadForm func(votes.Voter)) []fyne.CanvasObject {
 	parts := make([]string, len(v.Choice))
 	for i, p := range v.Choice {
-		parts[i] = phraseText(p)
+		parts[i] = translatePhrase(p)
 	}
 	choice := strings.Join(parts, "; ")
 	if downloadForm != nil {
@@ -107,9 +107,10 @@ func voterLines(v votes.Voter, downloadForm func(votes.Voter)) []fyne.CanvasObje
 	return lines
 }
 
-// formDownloader returns a function that downloads one person's opinion form, or nil if this user may not do that.
-func (c *Chair) formDownloader(vote votes.VoteRow) func(votes.Voter) {
-	if !vote.IsWrittenOpinion || !vote.IsRunByUser || c.save == nil {
+// newOpinionFormDownloader returns a function that downloads one person's opinion form, or nil if this user may not do
+// that.
+func (c *ChairPanel) newOpinionFormDownloader(vote votes.VoteRow) func(votes.Voter) {
+	if !vote.IsWrittenOpinion || !vote.IsRunByUser || c.saveFile == nil {
 		return nil
 	}
 	return func(v votes.Voter) {
@@ -117,24 +118,24 @@ func (c *Chair) formDownloader(vote votes.VoteRow) func(votes.Voter) {
 	}
 }
 
-// ownFormButton returns the button that downloads the user's own submitted opinion form.
-func (b *Ballot) ownFormButton() []fyne.CanvasObject {
+// buildDownloadOwnOpinionButton returns the button that downloads the user's own submitted opinion form.
+func (b *Ballot) buildDownloadOwnOpinionButton() []fyne.CanvasObject {
 	v := b.view
-	if !v.IsWrittenOpinion || b.Save == nil || v.Ballot != votes.BallotCounted || v.State == meeting.Cancelled {
+	if !v.IsWrittenOpinion || b.SaveFile == nil || v.Ballot != votes.BallotCounted || v.State == meeting.Cancelled {
 		return nil
 	}
-	out := []fyne.CanvasObject{widget.NewButton(i18n.T("vote.ahead.form"), widget.Outlined, b.fetchForm).WithIcon(icons.Download)}
-	if b.formSaved {
+	out := []fyne.CanvasObject{widget.NewButton(i18n.T("vote.ahead.form"), widget.Outlined, b.downloadOpinionForm).WithIcon(icons.Download)}
+	if b.opinionFormSaved {
 		out = append(out, widget.NewChip(i18n.T("vote.chair.saved"), widget.ChipLive).WithIcon(icons.Check))
 	}
 	return append(b.refusalBanner(), widget.MaxWidth(520, widget.Flow(10, out...)))
 }
 
-func (b *Ballot) fetchForm() {
+func (b *Ballot) downloadOpinionForm() {
 	at := b.view.VoteRef
 	onDone := b.lifecycle.Callback(func(err error) {
 		if b.view.VoteRef == at {
-			b.lastErr, b.formSaved = err, err == nil
+			b.lastErr, b.opinionFormSaved = err, err == nil
 			b.Refresh()
 		}
 	})
@@ -143,6 +144,6 @@ func (b *Ballot) fetchForm() {
 			onDone(err)
 			return
 		}
-		b.lifecycle.Post(func() { b.Save("phieu-lay-y-kien-"+sanitizeFileName(b.view.Item.Number)+".pdf", data, onDone) })
+		b.lifecycle.Post(func() { b.SaveFile("phieu-lay-y-kien-"+sanitizeFileName(b.view.Item.Number)+".pdf", data, onDone) })
 	})
 }

@@ -30,7 +30,7 @@ func talliedOpinionRow() votes.VoteRow {
 	for i, mark := range []int{0, 1, 2, 0, 0} {
 		all[poll.PersonID(fmt.Sprintf("p%02d", i))] = poll.Ballot{Marks: []int{mark}, Remark: []string{"", "Chưa rõ nguồn vốn.\nĐề nghị giải trình.", "Bổ sung quy định về họp trực tuyến"}[mark]}
 	}
-	r.Result = tallyResult(p, testRoll(19, 0), poll.Votes{Named: all})
+	r.Result = tallyResult(p, sampleVoterRoll(19, 0), poll.Votes{Named: all})
 	r.Result.IsWrittenOpinion = true
 	for i, name := range sampleNames {
 		b := all[poll.PersonID(fmt.Sprintf("p%02d", i))]
@@ -48,8 +48,8 @@ func (s *fakeSaver) save(name string, data []byte, done func(error)) {
 }
 
 func TestDownloadOpinionDocuments(t *testing.T) {
-	o, stored := &fakeDeskActions{view: votesView(talliedOpinionRow())}, &fakeSaver{}
-	c, canvas := showChair(t, o, lightTheme, tablet, stored.save)
+	o, stored := &fakeVotePanelActions{view: votesView(talliedOpinionRow())}, &fakeSaver{}
+	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, stored.save)
 	c.openVotePage(talliedOpinionRow().VoteRef)
 	tapButton(t, canvas, "vote.ahead.summary")
 	tapButton(t, canvas, "vote.ahead.forms")
@@ -76,7 +76,7 @@ func TestDownloadOpinionDocuments(t *testing.T) {
 func TestOnlyVoteOrganizerDownloadsOthersForms(t *testing.T) {
 	r := talliedOpinionRow()
 	r.IsRunByUser, r.ResultIsPublic, r.State = false, true, meeting.Announced
-	c, canvas := showChair(t, &fakeDeskActions{view: votesView(r)}, lightTheme, tablet, (&fakeSaver{}).save)
+	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, lightTheme, tabletSize, (&fakeSaver{}).save)
 	c.openVotePage(r.VoteRef)
 	if hasButton(canvas, "vote.ahead.forms") || showsText(canvas, i18n.T("vote.ahead.tap_form")) {
 		t.Error("forms of others are offered")
@@ -86,21 +86,21 @@ func TestOnlyVoteOrganizerDownloadsOthersForms(t *testing.T) {
 // answeredOpinion returns a written opinion that was submitted.
 func answeredOpinion() votes.BallotView {
 	return modifiedCopy(opinionBallot(), func(v *votes.BallotView) {
-		v.Ballot, v.MayVote, v.MayChange, v.OwnBallot, v.CountedAt = votes.BallotCounted, false, true, &poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ"}, countedAt
+		v.Ballot, v.MayVote, v.MayChange, v.OwnBallot, v.CountedAt = votes.BallotCounted, false, true, &poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ"}, ballotCountedAt
 		v.Item.Number = "3"
 	})
 }
 
 func TestDownloadOwnOpinionForm(t *testing.T) {
 	d, stored := &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, &fakeSaver{}
-	b, canvas := showBallot(t, d, lightTheme, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(answeredOpinion().VoteRef)
 	if hasButton(canvas, "vote.ahead.form") {
 		t.Error("it is offered where nothing can be saved")
 	}
-	b.Save = stored.save
+	b.SaveFile = stored.save
 	b.Open(answeredOpinion().VoteRef)
-	b.shownModel = nil
+	b.lastDrawnModel = nil
 	b.Refresh()
 	tapButton(t, canvas, "vote.ahead.form")
 	wantCalls(t, d.calls, `form o1 ""`)
@@ -116,7 +116,7 @@ func TestDownloadOwnOpinionForm(t *testing.T) {
 
 // largeResultRow returns the result of an open vote with n voters.
 func largeResultRow(n int) votes.VoteRow {
-	r := pollingRow()
+	r := openVoteRow()
 	r.State, r.IsRunByUser, r.ResultIsPublic, r.Turnout, r.Voters, r.Question = meeting.Announced, true, true, n, n, "Thông qua chương trình phiên họp"
 	r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel = false, false, false, false
 	p, all := committeePoll(poll.NamedLive), map[poll.PersonID]poll.Ballot{}
@@ -136,7 +136,7 @@ func largeResultRow(n int) votes.VoteRow {
 }
 
 func TestLongNameListIsPaged(t *testing.T) {
-	c, canvas := showChair(t, &fakeDeskActions{view: votesView(largeResultRow(1000))}, lightTheme, tablet, nil)
+	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(largeResultRow(1000))}, lightTheme, tabletSize, nil)
 	c.openVotePage(largeResultRow(1).VoteRef)
 	shows := func(want, not string) {
 		t.Helper()
@@ -175,21 +175,21 @@ func TestDownloadScreenshots(t *testing.T) {
 		options  theme.Options
 		down     float32
 	}{
-		{"opinions-in", talliedOpinionRow(), portrait, i18n.Vietnamese, lightTheme, 420},
-		{"opinions-in-phone-en", talliedOpinionRow(), phone, i18n.English, darkTheme, 420},
-		{"names-thousand", largeResultRow(1000), tablet, i18n.Vietnamese, lightTheme, 480},
-		{"names-thousand-phone-200", largeResultRow(1000), phone, i18n.Vietnamese, largeText, 2350},
+		{"opinions-in", talliedOpinionRow(), portraitSize, i18n.Vietnamese, lightTheme, 420},
+		{"opinions-in-phone-en", talliedOpinionRow(), phoneSize, i18n.English, darkTheme, 420},
+		{"names-thousand", largeResultRow(1000), tabletSize, i18n.Vietnamese, lightTheme, 480},
+		{"names-thousand-phone-200", largeResultRow(1000), phoneSize, i18n.Vietnamese, largeText, 2350},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			c, canvas := showChair(t, &fakeDeskActions{view: votesView(p.row)}, o, size, (&fakeSaver{}).save)
+			c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(p.row)}, o, size, (&fakeSaver{}).save)
 			c.openVotePage(p.row.VoteRef)
 			scrollDown(canvas, p.down)
 			return canvas
 		})
 	}
 	t.Run("opinion-own-form", func(t *testing.T) {
-		b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, lightTheme, phone)
-		b.Save = (&fakeSaver{}).save
+		b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, lightTheme, phoneSize)
+		b.SaveFile = (&fakeSaver{}).save
 		b.Open(answeredOpinion().VoteRef)
 		uitest.AssertSnapshot(t, "opinion-own-form", canvas, nil)
 	})
@@ -209,9 +209,9 @@ func BenchmarkThousandNames(b *testing.B) {
 	uitest.App(lightTheme)
 	var show, turn []time.Duration
 	for b.Loop() {
-		fake := &fakeDeskActions{view: votesView(row)}
-		c := NewChair(fake, fake, "m", nil)
-		w := chairWindow(b, c, tablet)
+		fake := &fakeVotePanelActions{view: votesView(row)}
+		c := NewChairPanel(fake, fake, "m", nil)
+		w := chairWindow(b, c, tabletSize)
 		w.Canvas().Capture() // exclude the console's own first render
 		at := time.Now()
 		c.openVotePage(row.VoteRef)

@@ -19,8 +19,8 @@ type ballotDraft struct {
 // ballotDrafts holds the ballots that were put aside for another vote or for reading.
 type ballotDrafts map[agenda.VoteRef]ballotDraft
 
-// stashDraft keeps the input of the shown vote in memory until it is shown again.
-func (b *Ballot) stashDraft() {
+// keepDraftInMemory keeps the input of the shown vote in memory until it is shown again.
+func (b *Ballot) keepDraftInMemory() {
 	if b.step != stepSent && hasSelection(b.selection) {
 		b.drafts[b.view.VoteRef] = ballotDraft{b.step, b.selection, b.remarkField}
 	}
@@ -30,7 +30,7 @@ func (b *Ballot) stashDraft() {
 func (b *Ballot) resumeDraft(v votes.BallotView) {
 	d, here := b.drafts[v.VoteRef]
 	b.step, b.selection, b.remarkField, b.storedDraft = d.step, d.selection, d.remarkField, ""
-	if !here && isStorable(v) {
+	if !here && canStoreDraft(v) {
 		b.restoreDraft(v)
 	}
 }
@@ -42,7 +42,7 @@ type storedOpinion struct {
 	Remark string `json:"remark,omitempty"`
 }
 
-func isStorable(v votes.BallotView) bool { return v.IsWrittenOpinion && v.Mode != poll.Secret }
+func canStoreDraft(v votes.BallotView) bool { return v.IsWrittenOpinion && v.Mode != poll.Secret }
 
 // draftKey returns the key under which an opinion's draft is stored.
 func draftKey(vote agenda.VoteRef) string {
@@ -58,7 +58,7 @@ func (b *Ballot) createRemarkField(text string) {
 
 // storeDraft saves the input on the device. It deletes the draft once the ballot was sent or can no longer be sent.
 func (b *Ballot) storeDraft() {
-	if !b.isShown || !isStorable(b.view) {
+	if !b.isShown || !canStoreDraft(b.view) {
 		return
 	}
 	text := ""

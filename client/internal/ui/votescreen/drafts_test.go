@@ -19,7 +19,7 @@ import (
 
 // simulateMeetingEvents causes all kinds of meeting events while a ballot is being filled in.
 func simulateMeetingEvents(b *Ballot, actions *fakeBallotActions) {
-	other := modifiedCopy(openBallot(), func(v *votes.BallotView) { v.Vote, v.VoteRef.Item = "other", "i9" })
+	other := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote, v.VoteRef.Item = "other", "i9" })
 	change := func(f func(v *votes.BallotView)) {
 		f(&actions.views[0])
 		b.Refresh()
@@ -49,21 +49,21 @@ func TestBallotInputSurvivesEvents(t *testing.T) {
 		fill func(b *Ballot)
 		want string
 	}{
-		"some of several": {electionBallot(), func(b *Ballot) { b.toggle(0); b.toggle(2) }, `cast v1 [0 2] ""`},
+		"some of several": {electionBallot(), func(b *Ballot) { b.toggleChoice(0); b.toggleChoice(2) }, `cast v1 [0 2] ""`},
 		"grades": {confidenceBallot(), func(b *Ballot) {
 			for i := range 3 {
 				b.selection[i] = 2 - i
 			}
 		}, `cast v1 [2 1 0] ""`},
-		"an answer before it is confirmed": {openBallot(), func(b *Ballot) { b.choose([]int{1}) }, `cast v1 [1] ""`},
-		"words": {modifiedCopy(openBallot(), func(v *votes.BallotView) { v.AllowsRemarks = true }), func(b *Ballot) {
+		"an answer before it is confirmed": {newlyOpenedBallot(), func(b *Ballot) { b.choose([]int{1}) }, `cast v1 [1] ""`},
+		"words": {modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.AllowsRemarks = true }), func(b *Ballot) {
 			b.choose([]int{2})
 			b.remarkField.SetText("Đề nghị làm rõ\nnguồn vốn")
 		}, `cast v1 [2] "Đề nghị làm rõ\nnguồn vốn"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := &fakeBallotActions{views: []votes.BallotView{c.view}}
-			b, _ := showBallot(t, d, lightTheme, tablet)
+			b, _ := showBallot(t, d, lightTheme, tabletSize)
 			c.fill(b)
 			simulateMeetingEvents(b, d)
 			if b.view.Vote != "v1" || !b.IsModal() {
@@ -81,12 +81,12 @@ func TestBallotInputSurvivesEvents(t *testing.T) {
 
 func TestOpinionDraftSurvivesLiveVote(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-	b, canvas := showBallot(t, d, lightTheme, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(opinionBallot().VoteRef)
 	b.choose([]int{1})
 	b.remarkField.SetText("Chưa rõ nguồn vốn")
 	b.viewDocument()
-	d.views = append(d.views, openBallot())
+	d.views = append(d.views, newlyOpenedBallot())
 	b.Refresh()
 	if b.view.Vote != "v1" || !b.IsModal() || !b.HasUnsentInput() {
 		t.Fatal("the room's vote waits for an opinion")
@@ -115,7 +115,7 @@ func TestOpinionDraftSurvivesLiveVote(t *testing.T) {
 
 func TestRemarkIsSentOnlyIfChoiceAcceptsIt(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-	b, canvas := showBallot(t, d, lightTheme, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(opinionBallot().VoteRef)
 	b.choose([]int{1})
 	b.remarkField.SetText("Chưa rõ nguồn vốn")
@@ -139,7 +139,7 @@ func TestRemarkIsSentOnlyIfChoiceAcceptsIt(t *testing.T) {
 // Enter starts a new line and does not send the ballot.
 func TestRemarkIsMultiline(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-	b, canvas := showBallot(t, d, lightTheme, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(opinionBallot().VoteRef)
 	b.choose([]int{1})
 	canvas.Focus(b.remarkField.Focusable())
@@ -163,10 +163,10 @@ func TestRemarkIsMultiline(t *testing.T) {
 // Only the newest result is shown, once. Older results never reappear.
 func TestOlderResultsDoNotReappear(t *testing.T) {
 	vote := func(id meeting.VoteID) votes.BallotView {
-		return modifiedCopy(openBallot(), func(v *votes.BallotView) { v.Vote = id })
+		return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote = id })
 	}
 	d := &fakeBallotActions{}
-	b, _ := showBallot(t, d, lightTheme, tablet)
+	b, _ := showBallot(t, d, lightTheme, tabletSize)
 	announce := func(i int) {
 		d.views[i].State, d.views[i].MayVote, d.views[i].Result = meeting.Announced, false, approvalResult(12, 3, 2)
 		b.Refresh()

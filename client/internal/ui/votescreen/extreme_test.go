@@ -30,8 +30,8 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 	}
 	elect := modifiedCopy(electionBallot(), func(v *votes.BallotView) { v.Question, v.Choices = longWord, choicesOf(many()) })
 	grade := modifiedCopy(confidenceBallot(), func(v *votes.BallotView) { v.Question, v.Choices = longQuestion, choicesOf(many()) })
-	asked := modifiedCopy(openBallot(), func(v *votes.BallotView) { v.Question, v.Mode, v.AllowsRemarks = longQuestion, poll.Secret, true })
-	over := voteRow(func(r *votes.VoteRow) { *r = announcedRow(); r.Question = longWord })
+	asked := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Question, v.Mode, v.AllowsRemarks = longQuestion, poll.Secret, true })
+	over := voteRow(func(r *votes.VoteRow) { *r = announcedVoteRow(); r.Question = longWord })
 	for i := range over.Result.NamedBallots {
 		over.Result.NamedBallots[i].Name, over.Result.NamedBallots[i].Remark = longName, longWord
 	}
@@ -46,16 +46,16 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 		"asked":     ballot(asked, func(*Ballot) {}),
 		"confirmed": ballot(asked, func(b *Ballot) { b.choose([]int{1}) }),
 		"line":      ballot(asked, (*Ballot).minimize),
-		"election":  ballot(elect, func(b *Ballot) { b.toggle(1) }),
+		"election":  ballot(elect, func(b *Ballot) { b.toggleChoice(1) }),
 		"grades":    ballot(grade, func(*Ballot) {}),
-		"result":    ballot(openBallot(), switchToView(modifiedCopy(announcedBallot(approvalResult(12, 3, 2), votes.ListMissing), func(v *votes.BallotView) { v.Question = longWord }))),
+		"result":    ballot(newlyOpenedBallot(), switchToView(modifiedCopy(announcedBallot(approvalResult(12, 3, 2), votes.ListMissing), func(v *votes.BallotView) { v.Question = longWord }))),
 		"of the chair": func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			c, canvas := showChair(t, &fakeDeskActions{view: votesView(over)}, o, size, nil)
+			c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(over)}, o, size, nil)
 			c.openVotePage(over.VoteRef)
 			return canvas
 		},
 		"list of the chair": func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			_, canvas := showChair(t, &fakeDeskActions{view: votesView(over, talliedRow(), pollingRow())}, o, size, nil)
+			_, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(over, talliedVoteRow(), openVoteRow())}, o, size, nil)
 			return canvas
 		},
 	} {

@@ -46,11 +46,11 @@ func (a *fakeBallotActions) OpinionForm(vote agenda.VoteRef, person meeting.Pers
 	done([]byte("form"), a.err)
 }
 
-var countedAt = time.Date(2026, 11, 25, 9, 41, 0, 0, time.Local)
+var ballotCountedAt = time.Date(2026, 11, 25, 9, 41, 0, 0, time.Local)
 
 const sampleQuestion = "Thông qua nội dung trình Hội đồng nhân dân thành phố về dự toán ngân sách địa phương và phương án phân bổ ngân sách cấp thành phố năm 2027"
 
-func statutoryChoices() []votes.Choice {
+func sampleStandardChoices() []votes.Choice {
 	var out []votes.Choice
 	for _, o := range poll.Answers(poll.AnswersLaw, false) {
 		out = append(out, votes.Choice{Label: o.Phrase(), Side: o.Side})
@@ -58,8 +58,8 @@ func statutoryChoices() []votes.Choice {
 	return out
 }
 
-// testRoll returns a roll with members p00, p01 and so on, of whom the last ones are absent.
-func testRoll(members, absent int) poll.Roll {
+// sampleVoterRoll returns a roll with members p00, p01 and so on, of whom the last ones are absent.
+func sampleVoterRoll(members, absent int) poll.Roll {
 	r := poll.Roll{}
 	for i := range members {
 		id := poll.PersonID(fmt.Sprintf("p%02d", i))
@@ -76,11 +76,11 @@ func committeePoll(mode poll.Mode) poll.Poll {
 	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
 }
 
-// openBallot returns a vote that has just been opened.
-func openBallot() votes.BallotView {
+// newlyOpenedBallot returns a vote that has just been opened.
+func newlyOpenedBallot() votes.BallotView {
 	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{ConnState: session.Live}, Question: sampleQuestion,
-		Subject: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(),
-		Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)), State: meeting.Polling, HasDeadline: true, Remaining: 85 * time.Second, Turnout: 3, Voters: 19, MayVote: true, AllowsChanges: true}
+		Subject: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: sampleStandardChoices(),
+		Threshold: committeePoll(poll.NamedLive).Requirement(sampleVoterRoll(19, 2)), State: meeting.Polling, HasDeadline: true, Remaining: 85 * time.Second, Turnout: 3, Voters: 19, MayVote: true, AllowsChanges: true}
 }
 
 func modifiedCopy(v votes.BallotView, change func(*votes.BallotView)) votes.BallotView {
@@ -89,12 +89,12 @@ func modifiedCopy(v votes.BallotView, change func(*votes.BallotView)) votes.Ball
 }
 
 func votedBallot(state votes.BallotState, mode poll.Mode) votes.BallotView {
-	return modifiedCopy(openBallot(), func(v *votes.BallotView) {
+	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
 		v.Mode, v.Ballot, v.MayVote, v.Turnout = mode, state, false, 14
 		v.MayChange = mode != poll.Secret
 		v.OwnBallot = &poll.Ballot{Marks: []int{0}}
 		if state == votes.BallotCounted {
-			v.CountedAt = countedAt
+			v.CountedAt = ballotCountedAt
 		}
 	})
 }
@@ -126,7 +126,7 @@ func secretBallots(counts ...int) (out []poll.Ballot) {
 
 func approvalResult(yes, no, abstain int) *votes.VoteResult {
 	all := secretBallots(yes, no, abstain)
-	r := tallyResult(committeePoll(poll.Secret), testRoll(19, 2), poll.Votes{Secret: all, BallotsIssued: len(all)})
+	r := tallyResult(committeePoll(poll.Secret), sampleVoterRoll(19, 2), poll.Votes{Secret: all, BallotsIssued: len(all)})
 	r.BallotListDigest = strings.Repeat("7f3a90c2", 8)
 	return r
 }
@@ -148,7 +148,7 @@ func choicesOf(options []poll.Option) (out []votes.Choice) {
 }
 
 func electionBallot() votes.BallotView {
-	return modifiedCopy(openBallot(), func(v *votes.BallotView) {
+	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
 		v.Method, v.Mode, v.MaxMarks, v.Choices = poll.ChooseMany, poll.Secret, 3, choicesOf(candidateOptions())
 		v.Question = "Bầu 3 đại biểu dự Hội nghị toàn quốc"
 		v.Threshold = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true}}.Requirement(poll.Roll{})
@@ -156,7 +156,7 @@ func electionBallot() votes.BallotView {
 }
 
 func confidenceBallot() votes.BallotView {
-	return modifiedCopy(openBallot(), func(v *votes.BallotView) {
+	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
 		v.Method, v.Mode, v.Choices = poll.Grade, poll.Secret, choicesOf(candidateOptions())[:3]
 		v.Grades = nil
 		for _, g := range poll.ConfidenceGrades() {
@@ -174,7 +174,7 @@ func gradedResult() *votes.VoteResult {
 	for i := range 17 {
 		all = append(all, poll.Ballot{Marks: []int{i % 3 / 2, 1 + i%2, min(2, i/3)}})
 	}
-	return tallyResult(p, testRoll(19, 2), poll.Votes{Secret: all, BallotsIssued: len(all)})
+	return tallyResult(p, sampleVoterRoll(19, 2), poll.Votes{Secret: all, BallotsIssued: len(all)})
 }
 
 func electionResult() *votes.VoteResult {
@@ -188,5 +188,5 @@ func electionResult() *votes.VoteResult {
 		}
 		all = append(all, poll.Ballot{Marks: marks})
 	}
-	return tallyResult(p, testRoll(19, 2), poll.Votes{Secret: all, BallotsIssued: len(all)})
+	return tallyResult(p, sampleVoterRoll(19, 2), poll.Votes{Secret: all, BallotsIssued: len(all)})
 }

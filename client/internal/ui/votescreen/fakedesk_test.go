@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// fakeDeskActions is a fake controller for Chair and Desk.
-type fakeDeskActions struct {
+// fakeVotePanelActions is a fake controller for ChairPanel and SecretaryPanel.
+type fakeVotePanelActions struct {
 	uitest.FakeDraftStore
 	view  votes.ListView
 	form  votes.VoteForm
@@ -28,73 +28,77 @@ type fakeDeskActions struct {
 }
 
 var (
-	_ DeskActions   = (*fakeDeskActions)(nil)
-	_ DeskActions   = (*votes.Service)(nil)
-	_ BallotActions = (*votes.Service)(nil)
+	_ SecretaryActions = (*fakeVotePanelActions)(nil)
+	_ SecretaryActions = (*votes.Service)(nil)
+	_ BallotActions    = (*votes.Service)(nil)
 )
 
-func (a *fakeDeskActions) record(format string, args ...any) error {
+func (a *fakeVotePanelActions) record(format string, args ...any) error {
 	a.calls = append(a.calls, fmt.Sprintf(format, args...))
 	return a.err
 }
 
-func (a *fakeDeskActions) List(string) votes.ListView       { return a.view }
-func (a *fakeDeskActions) RefreshVoteStatus(agenda.VoteRef) {}
-func (a *fakeDeskActions) MarkAbsent(_ agenda.VoteRef, person meeting.PersonID, absent bool) {
+func (a *fakeVotePanelActions) List(string) votes.ListView       { return a.view }
+func (a *fakeVotePanelActions) RefreshVoteStatus(agenda.VoteRef) {}
+func (a *fakeVotePanelActions) MarkAbsent(_ agenda.VoteRef, person meeting.PersonID, absent bool) {
 	a.record("absent %s %t", person, absent)
 }
-func (a *fakeDeskActions) PoseVote(vote agenda.VoteRef) error { return a.record("pose %s", vote.Vote) }
-func (a *fakeDeskActions) OpenVote(vote agenda.VoteRef) error { return a.record("open %s", vote.Vote) }
-func (a *fakeDeskActions) RemindVoters(vote agenda.VoteRef) error {
+func (a *fakeVotePanelActions) PoseVote(vote agenda.VoteRef) error {
+	return a.record("pose %s", vote.Vote)
+}
+func (a *fakeVotePanelActions) OpenVote(vote agenda.VoteRef) error {
+	return a.record("open %s", vote.Vote)
+}
+func (a *fakeVotePanelActions) RemindVoters(vote agenda.VoteRef) error {
 	return a.record("remind %s", vote.Vote)
 }
-func (a *fakeDeskActions) ExtendVote(vote agenda.VoteRef, extra time.Duration) error {
+func (a *fakeVotePanelActions) ExtendVote(vote agenda.VoteRef, extra time.Duration) error {
 	return a.record("extend %s %s", vote.Vote, extra)
 }
-func (a *fakeDeskActions) CloseVote(vote agenda.VoteRef) error {
+func (a *fakeVotePanelActions) CloseVote(vote agenda.VoteRef) error {
 	return a.record("close %s", vote.Vote)
 }
-func (a *fakeDeskActions) CancelVote(vote agenda.VoteRef, reason string) error {
+func (a *fakeVotePanelActions) CancelVote(vote agenda.VoteRef, reason string) error {
 	return a.record("cancel %s: %s", vote.Vote, reason)
 }
-func (a *fakeDeskActions) RepeatVote(vote agenda.VoteRef, asOpenVote bool) (agenda.VoteRef, error) {
+func (a *fakeVotePanelActions) RepeatVote(vote agenda.VoteRef, asOpenVote bool) (agenda.VoteRef, error) {
 	err := a.record("repeat %s %t", vote.Vote, asOpenVote)
-	again := preparedRow()
+	again := preparedVoteRow()
 	again.Vote, again.Repeated = "v2", true
 	if err == nil {
 		a.view.Votes = append(a.view.Votes, again)
 	}
 	return again.VoteRef, err
 }
-func (a *fakeDeskActions) AnnounceVote(vote agenda.VoteRef) error {
+func (a *fakeVotePanelActions) AnnounceVote(vote agenda.VoteRef) error {
 	return a.record("announce %s", vote.Vote)
 }
-func (a *fakeDeskActions) VoteReport(_ agenda.VoteRef, format string, done func([]byte, error)) {
+func (a *fakeVotePanelActions) VoteReport(_ agenda.VoteRef, format string, done func([]byte, error)) {
 	a.record("paper %s", format)
 	done([]byte("data"), a.err)
 }
-func (a *fakeDeskActions) OpinionSummary(_ agenda.VoteRef, done func([]byte, error)) {
+func (a *fakeVotePanelActions) OpinionSummary(_ agenda.VoteRef, done func([]byte, error)) {
 	a.record("summary")
 	done([]byte("data"), a.err)
 }
-func (a *fakeDeskActions) OpinionForms(_ agenda.VoteRef, done func([]byte, error)) {
+func (a *fakeVotePanelActions) OpinionForms(_ agenda.VoteRef, done func([]byte, error)) {
 	a.record("forms")
 	done([]byte("data"), a.err)
 }
-func (a *fakeDeskActions) OpinionForm(_ agenda.VoteRef, person meeting.PersonID, done func([]byte, error)) {
+func (a *fakeVotePanelActions) OpinionForm(_ agenda.VoteRef, person meeting.PersonID, done func([]byte, error)) {
 	a.record("form %s", person)
 	done([]byte("data"), a.err)
 }
-func (a *fakeDeskActions) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error {
+func (a *fakeVotePanelActions) PrepareVote(_ string, item meeting.ItemID, vote meeting.VoteID, f votes.VoteForm) error {
 	a.savedDeadline, a.savedForms = f.Deadline, append(a.savedForms, f)
 	return a.record("prepare %s %s %s %s %q %v %d %d", item, vote, f.Template, f.Mode, f.Question, f.Options, f.Seats, f.TimeLimitSeconds)
 }
-func (a *fakeDeskActions) Rules() admin.RulesView                         { return a.rules }
-func (a *fakeDeskActions) VoteForm(agenda.VoteRef) (votes.VoteForm, bool) { return a.form, true }
-func (a *fakeDeskActions) EligibleVoters(string, meeting.ItemID) votes.EligibleVoters {
+func (a *fakeVotePanelActions) Rules() admin.RulesView                         { return a.rules }
+func (a *fakeVotePanelActions) VoteForm(agenda.VoteRef) (votes.VoteForm, bool) { return a.form, true }
+func (a *fakeVotePanelActions) EligibleVoters(string, meeting.ItemID) votes.EligibleVoters {
 	return testEligibleVoters()
 }
-func (a *fakeDeskActions) RemoveVote(vote agenda.VoteRef) error {
+func (a *fakeVotePanelActions) RemoveVote(vote agenda.VoteRef) error {
 	return a.record("remove %s", vote.Vote)
 }
 
@@ -105,19 +109,19 @@ func testVoters(votedCount, offlineCount int) (out []votes.VoterRow) {
 	return out
 }
 
-func preparedRow() votes.VoteRow {
+func preparedVoteRow() votes.VoteRow {
 	return votes.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Prepared,
-		Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)), Electors: testVoters(0, 2), Voters: 8, CanPose: true, CanEdit: true, CanRemove: true, CanCancel: true}
+		Threshold: committeePoll(poll.NamedLive).Requirement(sampleVoterRoll(19, 2)), Electors: testVoters(0, 2), Voters: 8, CanPose: true, CanEdit: true, CanRemove: true, CanCancel: true}
 }
 
 func voteRow(modify func(*votes.VoteRow)) votes.VoteRow {
-	r := preparedRow()
+	r := preparedVoteRow()
 	r.CanPose, r.CanEdit, r.CanRemove = false, false, false
 	modify(&r)
 	return r
 }
 
-func pollingRow() votes.VoteRow {
+func openVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
 		r.State, r.HasDeadline, r.Remaining, r.Turnout = meeting.Polling, true, 85*time.Second, 5
 		r.NotYetVoted = testVoters(0, 1)[:3]
@@ -125,25 +129,25 @@ func pollingRow() votes.VoteRow {
 	})
 }
 
-// countingRow returns a secret vote that was closed with two ballots still in transit.
-func countingRow() votes.VoteRow {
+// closingSecretVoteRow returns a secret vote that was closed with two ballots still in transit.
+func closingSecretVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
 		r.State, r.Mode, r.Turnout, r.BallotsReceived = meeting.PollClosed, poll.Secret, 8, 6
 	})
 }
 
-func talliedRow() votes.VoteRow {
+func talliedVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
 		r.State, r.Mode, r.Result = meeting.Tallied, poll.Secret, approvalResult(8, 8, 1)
 		r.CanAnnounce, r.CanRepeat = true, true
 	})
 }
 
-func announcedRow() votes.VoteRow {
+func announcedVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
 		r.State, r.Result, r.ResultIsPublic, r.CanRepeat, r.CanCancel = meeting.Announced, approvalResult(12, 3, 2), true, true, false
 		for i, n := range sampleNames {
-			r.Result.NamedBallots = append(r.Result.NamedBallots, votes.Voter{Name: n, Choice: []poll.Phrase{statutoryChoices()[i%3].Label}})
+			r.Result.NamedBallots = append(r.Result.NamedBallots, votes.Voter{Name: n, Choice: []poll.Phrase{sampleStandardChoices()[i%3].Label}})
 		}
 		r.Result.NamedBallots[1].Remark = "Đề nghị làm rõ nguồn vốn bố trí cho công trình chuyển tiếp."
 	})

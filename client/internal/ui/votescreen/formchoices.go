@@ -19,7 +19,7 @@ import (
 
 // document returns the document that the vote is about. ok is false if there is none or it was removed.
 func (v *voteForm) document() (d agenda.DocumentRow, ok bool) {
-	all := v.desk.item.Documents
+	all := v.secretaryPanel.item.Documents
 	i := slices.IndexFunc(all, func(d agenda.DocumentRow) bool { return d.ID == v.form.Document })
 	if i < 0 {
 		return d, false
@@ -30,7 +30,7 @@ func (v *voteForm) document() (d agenda.DocumentRow, ok bool) {
 // documentSection shows the selected document and opens the document picker. It returns nil if the item has no
 // documents.
 func (v *voteForm) documentSection() []fyne.CanvasObject {
-	if len(v.desk.item.Documents) == 0 {
+	if len(v.secretaryPanel.item.Documents) == 0 {
 		return nil
 	}
 	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("vote.desk.no_document"), ShowChevron: true}
@@ -47,7 +47,7 @@ func (v *voteForm) documentSection() []fyne.CanvasObject {
 }
 
 func (v *voteForm) pickDocument() {
-	stack := v.desk.stack
+	stack := v.secretaryPanel.stack
 	leave := func() { stack.Back() }
 	take := func(id meeting.DocumentID) func() {
 		return func() {
@@ -60,7 +60,7 @@ func (v *voteForm) pickDocument() {
 		}
 	}
 	cards := []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.X, Done: v.form.Document == ""}, Title: i18n.T("vote.desk.no_document")}, take(""))}
-	for _, d := range v.desk.item.Documents {
+	for _, d := range v.secretaryPanel.item.Documents {
 		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: d.ID == v.form.Document}, Title: d.Title,
 			Subtitle: i18n.N("agenda.pages", d.Pages)}, take(d.ID)))
 	}
@@ -78,14 +78,14 @@ func (v *voteForm) advancedSection() []fyne.CanvasObject {
 		out = append(out, v.answerSetChoice())
 	}
 	out = append(out, v.voterSection()...)
-	return append(out, v.switches())
+	return append(out, v.buildOnOffSettings())
 }
 
 // summary describes the voters and the enabled settings in one line.
 func (v *voteForm) summary() string {
 	c := v.form.Settings
 	parts := []string{i18n.T("vote.electors."+string(c.Electors)) + " (" + strconv.Itoa(v.eligibleVoters().Count(*c)) + ")"}
-	for _, s := range v.allSwitches() {
+	for _, s := range v.allOnOffSettings() {
 		if *s.value && s.isSupported {
 			parts = append(parts, i18n.T(s.labelKey))
 		}
@@ -94,7 +94,7 @@ func (v *voteForm) summary() string {
 }
 
 func (v *voteForm) eligibleVoters() votes.EligibleVoters {
-	return v.desk.actions.EligibleVoters(v.desk.meetingID, v.desk.item.ID)
+	return v.secretaryPanel.actions.EligibleVoters(v.secretaryPanel.meetingID, v.secretaryPanel.item.ID)
 }
 
 // answerSetChoice offers the standard answer sets, labelled with their answers.
@@ -104,7 +104,7 @@ func (v *voteForm) answerSetChoice() fyne.CanvasObject {
 	for i, set := range sets {
 		var parts []string
 		for _, o := range poll.Answers(set, false) {
-			parts = append(parts, phraseText(o.Phrase()))
+			parts = append(parts, translatePhrase(o.Phrase()))
 		}
 		labels[i] = strings.Join(parts, " / ")
 	}
@@ -162,16 +162,16 @@ func standInsText(standIns []votes.StandIn) fyne.CanvasObject {
 	return widget.NewText(i18n.T("vote.stand_ins", strings.Join(names, "; ")), widget.StyleSecondary)
 }
 
-// formSwitch is an on/off setting. isSupported is set if this kind of vote supports it.
-type formSwitch struct {
+// onOffSetting is an on/off setting. isSupported is set if this kind of vote supports it.
+type onOffSetting struct {
 	labelKey    string
 	value       *bool
 	isSupported bool
 }
 
-func (v *voteForm) allSwitches() []formSwitch {
+func (v *voteForm) allOnOffSettings() []onOffSetting {
 	c, open := v.form.Settings, v.form.Mode != poll.Secret
-	return []formSwitch{
+	return []onOffSetting{
 		{"vote.desk.changes", &c.AllowChanges, open},
 		{"vote.desk.remarks", &c.AllowRemarks, open},
 		{"vote.desk.late", &c.AllowLateVoters, true},
@@ -180,9 +180,9 @@ func (v *voteForm) allSwitches() []formSwitch {
 	}
 }
 
-func (v *voteForm) switches() fyne.CanvasObject {
+func (v *voteForm) buildOnOffSettings() fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
-	for _, s := range v.allSwitches() {
+	for _, s := range v.allOnOffSettings() {
 		if !s.isSupported {
 			continue
 		}
@@ -198,9 +198,9 @@ func (v *voteForm) switches() fyne.CanvasObject {
 	return widget.Column(4, widget.NewText(i18n.T("vote.desk.switches"), widget.StyleStrong), widget.Flow(8, buttons...))
 }
 
-// readAdvanced validates the page number and the voters and copies the page into f. On error it shows a message and
-// returns false.
-func (v *voteForm) readAdvanced(f *votes.VoteForm) bool {
+// readAdvancedSettings validates the page number and the voters and copies the page into f. On error it shows a
+// message and returns false.
+func (v *voteForm) readAdvancedSettings(f *votes.VoteForm) bool {
 	d, ok := v.document()
 	if !ok {
 		f.Document, f.Page = "", 0
@@ -232,6 +232,6 @@ func parsePageNumber(text string, pages int) (page int, ok bool) {
 
 // showError shows an error above the buttons.
 func (v *voteForm) showError(text string) {
-	v.errorBanner.Show(text, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, text, "", nil) })
+	v.errorBanner.RebuildIfChanged(text, func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, text, "", nil) })
 	v.page.Refresh()
 }

@@ -25,34 +25,34 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Column(4, widget.NewText(i18n.T("vote.desk.rule"), widget.StyleStrong), widget.NewCard(card, v.pickRule))}
 }
 
-// ruleCard describes a rule: one of the committee's own with its source or, for "", the default of the vote's
-// template.
+// ruleCard describes the committee's voting rule with the given ID, including its legal source. For the ID "", it
+// describes the default rule of the vote's template.
 func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: id == v.form.Rule}}
 	if id == "" {
-		card.Title, card.Subtitle = i18n.T("vote.desk.rule_of_kind"), i18n.Join("\n", phraseText(v.form.Template.Threshold()), phraseText(v.form.Template.RuleCitation()))
+		card.Title, card.Subtitle = i18n.T("vote.desk.rule_of_kind"), i18n.Join("\n", translatePhrase(v.form.Template.Threshold()), translatePhrase(v.form.Template.RuleCitation()))
 		return card
 	}
-	own := v.desk.committeeRules().Custom
+	own := v.secretaryPanel.committeeRules().Custom
 	if i := slices.IndexFunc(own, func(r admin.RuleRow) bool { return r.Rule.ID == id }); i >= 0 {
 		r := own[i]
 		parts := make([]string, len(r.Examples))
 		for i, e := range r.Examples {
-			parts[i] = phraseText(e)
+			parts[i] = translatePhrase(e)
 		}
-		card.Title, card.Subtitle = r.Rule.Name, i18n.Join("\n", phraseText(r.Source), upperFirst(phraseText(r.Threshold)), upperFirst(strings.Join(parts, "; ")))
+		card.Title, card.Subtitle = r.Rule.Name, i18n.Join("\n", translatePhrase(r.Source), upperFirst(translatePhrase(r.Threshold)), upperFirst(strings.Join(parts, "; ")))
 		return card
 	}
 	// The rule was removed from the room, but the vote has its own copy.
 	f := v.form.SavedRule
-	card.Title, card.Subtitle = f.Source, i18n.Join("\n", upperFirst(phraseText(f.Need.Phrase(f.Base))), i18n.T("vote.desk.rule_gone"))
+	card.Title, card.Subtitle = f.Source, i18n.Join("\n", upperFirst(translatePhrase(f.Need.Phrase(f.Base))), i18n.T("vote.desk.rule_gone"))
 	return card
 }
 
 // standInsNote explains whether stand-ins vote, which depends on the rule.
 func (v *voteForm) standInsNote(standIns []votes.StandIn) fyne.CanvasObject {
 	voteData := v.form.SavedRule.StandIns && v.form.Rule == roster.RuleID(v.form.SavedRule.Set)
-	for _, r := range v.desk.committeeRules().Custom {
+	for _, r := range v.secretaryPanel.committeeRules().Custom {
 		if r.Rule.ID == v.form.Rule {
 			voteData = r.Rule.StandIns
 		}
@@ -64,10 +64,10 @@ func (v *voteForm) standInsNote(standIns []votes.StandIn) fyne.CanvasObject {
 }
 
 func (v *voteForm) pickRule() {
-	stack := v.desk.stack
+	stack := v.secretaryPanel.stack
 	leave := func() { stack.Back() }
 	ids := []roster.RuleID{""}
-	for _, r := range v.desk.committeeRules().Custom {
+	for _, r := range v.secretaryPanel.committeeRules().Custom {
 		ids = append(ids, r.Rule.ID)
 	}
 	if !slices.Contains(ids, v.form.Rule) {

@@ -19,8 +19,8 @@ func committeeRules() admin.RulesView {
 }
 
 func TestSelectVoteRule(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(), rules: committeeRules()}
-	d, canvas := showDesk(t, o, lightTheme, tablet)
+	o := &fakeVotePanelActions{view: votesView(), rules: committeeRules()}
+	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 	d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	findAll[*input.TextField](canvas)[0].SetText("Thông qua?")
 	tapCard(t, canvas, i18n.T("vote.desk.rule_of_kind"))
@@ -32,7 +32,7 @@ func TestSelectVoteRule(t *testing.T) {
 }
 
 func TestNonDecidingVoteNeedsNoRule(t *testing.T) {
-	d, canvas := showDesk(t, &fakeDeskActions{view: votesView(), rules: committeeRules()}, lightTheme, tablet)
+	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, lightTheme, tabletSize)
 	d.openForm("", votes.VoteForm{Template: meeting.TemplateStraw, Mode: poll.NamedAfterResult})
 	if showsText(canvas, i18n.T("vote.desk.rule")) {
 		t.Error("it asks")
@@ -41,12 +41,12 @@ func TestNonDecidingVoteNeedsNoRule(t *testing.T) {
 
 func TestVoteKeepsRemovedRule(t *testing.T) {
 	frozen := poll.RuleFromRoster(committeeRules().Custom[0].Rule)
-	d, canvas := showDesk(t, &fakeDeskActions{view: votesView()}, lightTheme, tablet)
+	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView()}, lightTheme, tabletSize)
 	d.openForm("v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1", SavedRule: frozen})
 	tapCard(t, canvas, frozen.Source)
 	tapCard(t, canvas, frozen.Source)
 	tapButton(t, canvas, "common.save")
-	if o := d.actions.(*fakeDeskActions); len(o.savedForms) != 1 || o.savedForms[0].Rule != "r-1" {
+	if o := d.actions.(*fakeVotePanelActions); len(o.savedForms) != 1 || o.savedForms[0].Rule != "r-1" {
 		t.Errorf("saved %+v", o.savedForms)
 	}
 }
@@ -55,7 +55,7 @@ func TestVoteRuleScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	form := votes.VoteForm{Question: sampleQuestion, Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1"}
 	t.Run("form-rule", func(t *testing.T) {
-		d, canvas := showDesk(t, &fakeDeskActions{view: votesView(), rules: committeeRules()}, lightTheme, portrait)
+		d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, lightTheme, portraitSize)
 		d.openForm("", form)
 		canvas.Unfocus()
 		uitest.AssertSnapshot(t, "form-rule", canvas, nil)
@@ -63,7 +63,7 @@ func TestVoteRuleScreenshots(t *testing.T) {
 	t.Run("form-rules-phone-en", func(t *testing.T) {
 		i18n.SetLanguage(i18n.English)
 		defer i18n.SetLanguage(i18n.Vietnamese)
-		d, canvas := showDesk(t, &fakeDeskActions{view: votesView(), rules: committeeRules()}, darkTheme, phone)
+		d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, darkTheme, phoneSize)
 		d.openForm("", form)
 		tapCard(t, canvas, committeeRules().Custom[0].Rule.Name)
 		uitest.AssertSnapshot(t, "form-rules-phone-en", canvas, nil)

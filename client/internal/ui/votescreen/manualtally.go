@@ -18,34 +18,34 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// tallyForm is the form for a manual count of hands or paper ballots. It checks the counts against the attendance
-// before sending them.
-type tallyForm struct {
-	chair             *Chair
-	view              votes.ManualTallyView
-	countFields       []*input.TextField
-	grades            []gradeRow       // replaces counts for the method Grade
-	ballotsCastField  *input.TextField // nil if every hand counts for one of the options
-	reasonField       *input.TextField // nil unless this is a correction
-	sumText           *widget.Text
-	tieBreak          *pane.Component
-	errorBanner       *pane.Component
-	chairmanOption    int // option that the Chairman voted for, or -1 if not given
-	needsChairmanVote bool
-	page              fyne.CanvasObject
-	draft             *pane.Draft
+// manualTallyForm is the form for a manual count of hands or paper ballots. It checks the counts against the
+// attendance before sending them.
+type manualTallyForm struct {
+	chairPanel         *ChairPanel
+	view               votes.ManualTallyView
+	countFields        []*input.TextField
+	grades             []gradeRow       // replaces counts for the method Grade
+	ballotsCastField   *input.TextField // nil if every hand counts for one of the options
+	reasonField        *input.TextField // nil unless this is a correction
+	sumText            *widget.Text
+	tieBreak           *pane.Component
+	errorBanner        *pane.Component
+	chairmanVoteOption int // option that the Chairman voted for, or -1 if not given
+	needsChairmanVote  bool
+	page               fyne.CanvasObject
+	draft              *pane.Draft
 }
 
 // openTallyForm opens the manual tally form of a vote.
-func (c *Chair) openTallyForm(vote agenda.VoteRef) {
+func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 	view, ok := c.actions.ManualTally(vote)
 	if !ok {
-		c.showResult(device.NewError("bad_state"))
+		c.showCommandResult(device.NewError("bad_state"))
 		return
 	}
-	f := &tallyForm{chair: c, view: view, tieBreak: pane.NewComponent(), errorBanner: pane.NewComponent(), chairmanOption: -1, sumText: widget.NewText("", widget.StyleStrong)}
+	f := &manualTallyForm{chairPanel: c, view: view, tieBreak: pane.NewComponent(), errorBanner: pane.NewComponent(), chairmanVoteOption: -1, sumText: widget.NewText("", widget.StyleStrong)}
 	if view.Current != nil {
-		f.chairmanOption = view.Current.Chairman
+		f.chairmanVoteOption = view.Current.Chairman
 	}
 	f.createFields()
 	title, yes := "vote.figures.enter", "common.save"
@@ -60,7 +60,7 @@ func (c *Chair) openTallyForm(vote agenda.VoteRef) {
 		for i, field := range f.countFields {
 			counts[i] = field
 		}
-		objects = append(objects, widget.EqualOrStacked(theme.Gap, 180, counts...))
+		objects = append(objects, widget.EqualColumnsOrStack(theme.Gap, 180, counts...))
 		if f.ballotsCastField != nil {
 			objects = append(objects, f.ballotsCastField)
 		} else {
@@ -71,18 +71,18 @@ func (c *Chair) openTallyForm(vote agenda.VoteRef) {
 	if f.reasonField != nil {
 		objects = append(objects, f.reasonField)
 	}
-	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { f.draft.Discard(); f.leave() }), widget.NewButton(i18n.T(yes), widget.Filled, f.save))
-	f.page = pane.FormLayout(i18n.T(title), f.leave, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
+	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { f.draft.Discard(); f.closeForm() }), widget.NewButton(i18n.T(yes), widget.Filled, f.save))
+	f.page = pane.FormLayout(i18n.T(title), f.closeForm, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
 	f.draft = pane.NewDraft(c.draftStore, "figures/"+draftKey(vote), f.allFields()...)
 	f.onChanged()
-	page := pane.Page{Object: f.page, OnBack: f.leave}
+	page := pane.Page{Object: f.page, OnBack: f.closeForm}
 	if !fyne.CurrentDevice().IsMobile() {
-		page.Focus = f.firstField().Focusable()
+		page.InitialFocus = f.firstField().Focusable()
 	}
 	c.stack.Push(page)
 }
 
-func (f *tallyForm) allFields() (out []*input.TextField) {
+func (f *manualTallyForm) allFields() (out []*input.TextField) {
 	out = append(out, f.countFields...)
 	for _, row := range f.grades {
 		out = append(out, row.fields...)
@@ -96,7 +96,7 @@ func (f *tallyForm) allFields() (out []*input.TextField) {
 }
 
 // firstField returns the field that gets the initial focus.
-func (f *tallyForm) firstField() *input.TextField {
+func (f *manualTallyForm) firstField() *input.TextField {
 	if f.view.Method == poll.Grade {
 		return f.ballotsCastField
 	}
@@ -104,20 +104,20 @@ func (f *tallyForm) firstField() *input.TextField {
 }
 
 // newCountField creates a count field, prefilled if there is an earlier tally.
-func (f *tallyForm) newCountField(label string, number int) *input.TextField {
+func (f *manualTallyForm) newCountField(label string, number int) *input.TextField {
 	field := input.NewTextField(label, "0")
 	if f.view.Current != nil {
 		field.SetText(strconv.Itoa(number))
 	}
 	field.OnChanged = func(string) { f.onChanged() }
 	field.OnSubmitted = func(string) { f.save() }
-	field.OnCancelled = f.leave
+	field.OnCancelled = f.closeForm
 	return field
 }
 
-// createFields creates the fields with the current counts. Every raised hand counts for an answer, but paper ballots
-// may be blank or spoilt, so their total is also requested.
-func (f *tallyForm) createFields() {
+// createFields creates the fields with the current counts. For paper ballots it adds a field for the total, because
+// some ballots may be blank or invalid.
+func (f *manualTallyForm) createFields() {
 	before := poll.ManualTally{Counts: make([]int, len(f.view.Choices))}
 	if b := f.view.Current; b != nil && (f.view.Method == poll.Grade || len(b.Counts) == len(f.view.Choices)) {
 		before = *b
@@ -126,7 +126,7 @@ func (f *tallyForm) createFields() {
 		f.createGradeFields(before)
 	} else {
 		for i, choice := range f.view.Choices {
-			f.countFields = append(f.countFields, f.newCountField(phraseText(choice.Label), before.Counts[i]))
+			f.countFields = append(f.countFields, f.newCountField(translatePhrase(choice.Label), before.Counts[i]))
 		}
 	}
 	if f.view.Method != poll.Approve || f.view.Mode == poll.Secret {
@@ -136,11 +136,11 @@ func (f *tallyForm) createFields() {
 	if f.view.IsCorrection {
 		f.reasonField = input.NewTextArea(i18n.T("vote.figures.reason"), i18n.T("vote.figures.reason_hint"), 2)
 		f.reasonField.OnSubmitted = func(string) { f.save() }
-		f.reasonField.OnCancelled = f.leave
+		f.reasonField.OnCancelled = f.closeForm
 	}
 }
 
-func (f *tallyForm) leave() { f.chair.stack.Back() }
+func (f *manualTallyForm) closeForm() { f.chairPanel.stack.Back() }
 
 // parseCount returns the number in a field. ok is false unless it is a non-negative integer.
 func parseCount(field *input.TextField) (n int, ok bool) {
@@ -150,7 +150,7 @@ func parseCount(field *input.TextField) (n int, ok bool) {
 }
 
 // onChanged updates the sum, and asks for the Chairman's vote if it breaks a tie.
-func (f *tallyForm) onChanged() {
+func (f *manualTallyForm) onChanged() {
 	if f.ballotsCastField != nil {
 		f.updateGradeSums()
 	}
@@ -164,42 +164,42 @@ func (f *tallyForm) onChanged() {
 	f.sumText.SetText(i18n.T("vote.figures.sum", sum, f.view.PresentCount))
 	asks := f.view.NeedsChairmanVote && sides[poll.For] == sides[poll.Against] && sides[poll.For] > 0
 	f.needsChairmanVote = asks
-	f.tieBreak.Show([]any{asks, f.chairmanOption}, func() fyne.CanvasObject {
+	f.tieBreak.RebuildIfChanged([]any{asks, f.chairmanVoteOption}, func() fyne.CanvasObject {
 		if !asks {
 			return nil
 		}
-		return f.chairmanChoice()
+		return f.buildChairmanVoteChoice()
 	})
 	if f.page != nil {
 		f.page.Refresh()
 	}
 }
 
-// chairmanChoice builds the radio group for entering how the Chairman voted.
-func (f *tallyForm) chairmanChoice() fyne.CanvasObject {
+// buildChairmanVoteChoice builds the radio group for entering how the Chairman voted.
+func (f *manualTallyForm) buildChairmanVoteChoice() fyne.CanvasObject {
 	labels := make([]string, 0, len(f.view.Choices)+1)
 	for _, choice := range f.view.Choices {
-		labels = append(labels, phraseText(choice.Label))
+		labels = append(labels, translatePhrase(choice.Label))
 	}
 	labels = append(labels, i18n.T("vote.figures.chairman_unknown"))
-	chosen := f.chairmanOption
+	chosen := f.chairmanVoteOption
 	if chosen < 0 {
 		chosen = len(labels) - 1
 	}
 	return radioGroup(i18n.T("vote.figures.chairman"), labels, chosen, func(i int) {
-		f.chairmanOption = i
+		f.chairmanVoteOption = i
 		if i == len(f.view.Choices) {
-			f.chairmanOption = -1
+			f.chairmanVoteOption = -1
 		}
 		f.onChanged()
 	})
 }
 
-// read returns the counts, or the first invalid field with its error message set.
-func (f *tallyForm) read() (out poll.ManualTally, invalidField *input.TextField) {
+// readTally returns the counts, or the first invalid field with its error message set.
+func (f *manualTallyForm) readTally() (out poll.ManualTally, invalidField *input.TextField) {
 	out = poll.ManualTally{Counts: []int{}, Chairman: -1}
 	if f.needsChairmanVote { // the choice is remembered, but sent only if it breaks a tie
-		out.Chairman = f.chairmanOption
+		out.Chairman = f.chairmanVoteOption
 	}
 	refuse := func(field *input.TextField, key string, values ...any) (poll.ManualTally, *input.TextField) {
 		field.SetError(i18n.T(key, values...))
@@ -244,8 +244,8 @@ func (f *tallyForm) read() (out poll.ManualTally, invalidField *input.TextField)
 }
 
 // save validates and sends the counts.
-func (f *tallyForm) save() {
-	figures, wrong := f.read()
+func (f *manualTallyForm) save() {
+	figures, wrong := f.readTally()
 	reason := ""
 	if wrong == nil && f.reasonField != nil {
 		if reason = strings.TrimSpace(f.reasonField.Text()); reason == "" {
@@ -260,16 +260,16 @@ func (f *tallyForm) save() {
 	}
 	var err error
 	if f.view.IsCorrection {
-		err = f.chair.actions.CorrectManualTally(f.view.VoteRef, figures, reason)
+		err = f.chairPanel.actions.CorrectManualTally(f.view.VoteRef, figures, reason)
 	} else {
-		err = f.chair.actions.EnterManualTally(f.view.VoteRef, figures)
+		err = f.chairPanel.actions.EnterManualTally(f.view.VoteRef, figures)
 	}
 	if err != nil {
-		f.errorBanner.Show(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
+		f.errorBanner.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
 		f.page.Refresh()
 		return
 	}
 	f.draft.Discard()
-	f.leave()
-	f.chair.showResult(nil)
+	f.closeForm()
+	f.chairPanel.showCommandResult(nil)
 }

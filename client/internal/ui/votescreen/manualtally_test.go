@@ -17,19 +17,19 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-func (a *fakeDeskActions) ManualTally(agenda.VoteRef) (votes.ManualTallyView, bool) {
+func (a *fakeVotePanelActions) ManualTally(agenda.VoteRef) (votes.ManualTallyView, bool) {
 	return a.manualTally, a.manualTally.PresentCount > 0
 }
 
-func (a *fakeDeskActions) EnterManualTally(vote agenda.VoteRef, tally poll.ManualTally) error {
+func (a *fakeVotePanelActions) EnterManualTally(vote agenda.VoteRef, tally poll.ManualTally) error {
 	return a.record("figures %s %v of %d, chairman %d", vote.Vote, countsOrGrades(tally), tally.Cast, tally.Chairman)
 }
 
-func (a *fakeDeskActions) CorrectManualTally(vote agenda.VoteRef, tally poll.ManualTally, reason string) error {
+func (a *fakeVotePanelActions) CorrectManualTally(vote agenda.VoteRef, tally poll.ManualTally, reason string) error {
 	return a.record("correct %s %v of %d: %s", vote.Vote, countsOrGrades(tally), tally.Cast, reason)
 }
 
-func (a *fakeDeskActions) CastBallotFor(vote agenda.VoteRef, person meeting.PersonID, b poll.Ballot) error {
+func (a *fakeVotePanelActions) CastBallotFor(vote agenda.VoteRef, person meeting.PersonID, b poll.Ballot) error {
 	return a.record("for %s on %s %v %q", person, vote.Vote, b.Marks, b.Remark)
 }
 
@@ -42,7 +42,7 @@ func countsOrGrades(tally poll.ManualTally) any {
 
 // showOfHandsTally returns the form for a show of hands by 17 people.
 func showOfHandsTally() votes.ManualTallyView {
-	return votes.ManualTallyView{VoteRef: preparedRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamedLive, Choices: statutoryChoices(), PresentCount: 17, MaxMarks: 1, NeedsChairmanVote: true}
+	return votes.ManualTallyView{VoteRef: preparedVoteRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamedLive, Choices: sampleStandardChoices(), PresentCount: 17, MaxMarks: 1, NeedsChairmanVote: true}
 }
 
 // paperElectionTally returns the form for an election with paper ballots.
@@ -67,13 +67,13 @@ func paperSecretTally() votes.ManualTallyView {
 }
 
 func manualTallyRow() votes.VoteRow {
-	r := preparedRow()
+	r := preparedVoteRow()
 	r.CanEnterTally = true
 	return r
 }
 
 func correctedTallyRow() votes.VoteRow {
-	r := announcedRow()
+	r := announcedVoteRow()
 	r.Cause, r.CanCorrectTally, r.CorrectionCount = meeting.ClosedByManualTally, true, 1
 	return r
 }
@@ -112,8 +112,8 @@ func TestManualTallyValidation(t *testing.T) {
 		{"more ballots than people", paperElectionTally(), []string{"1", "1", "1", "1", "0", "18"}, i18n.T("vote.figures.range", 17)},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			o := &fakeDeskActions{view: votesView(manualTallyRow()), manualTally: c.view}
-			chair, canvas := showChair(t, o, lightTheme, tablet, nil)
+			o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: c.view}
+			chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 			chair.openVotePage(manualTallyRow().VoteRef)
 			tapButton(t, canvas, "vote.figures.enter")
 			fillFields(canvas, c.texts...)
@@ -129,8 +129,8 @@ func TestManualTallyValidation(t *testing.T) {
 }
 
 func TestManualTallyAsksForChairmanOnTie(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally()}
-	chair, canvas := showChair(t, o, lightTheme, tablet, nil)
+	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally()}
+	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	chair.openVotePage(manualTallyRow().VoteRef)
 	tapButton(t, canvas, "vote.figures.enter")
 	fillFields(canvas, "9", "8", "0")
@@ -144,8 +144,8 @@ func TestManualTallyAsksForChairmanOnTie(t *testing.T) {
 }
 
 func TestManualTallyOmitsChairmanWithoutTie(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally()}
-	chair, canvas := showChair(t, o, lightTheme, tablet, nil)
+	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally()}
+	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	chair.openTallyForm(manualTallyRow().VoteRef)
 	fillFields(canvas, "8", "8", "1")
 	tapButton(t, canvas, "vote.option.approve")
@@ -157,8 +157,8 @@ func TestManualTallyOmitsChairmanWithoutTie(t *testing.T) {
 func TestManualTallyRemembersChairmanVote(t *testing.T) {
 	view := showOfHandsTally()
 	view.Current = &poll.ManualTally{Counts: []int{8, 8, 1}, Cast: 17, Chairman: 1}
-	o := &fakeDeskActions{view: votesView(manualTallyRow()), manualTally: view}
-	chair, canvas := showChair(t, o, lightTheme, tablet, nil)
+	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: view}
+	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	chair.openTallyForm(manualTallyRow().VoteRef)
 	fillFields(canvas, "9", "7", "1")
 	fillFields(canvas, "7", "7", "3")
@@ -169,8 +169,8 @@ func TestManualTallyRemembersChairmanVote(t *testing.T) {
 func TestCorrectionNeedsAReason(t *testing.T) {
 	view := showOfHandsTally()
 	view.IsCorrection, view.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
-	o := &fakeDeskActions{view: votesView(correctedTallyRow()), manualTally: view}
-	chair, canvas := showChair(t, o, lightTheme, tablet, nil)
+	o := &fakeVotePanelActions{view: votesView(correctedTallyRow()), manualTally: view}
+	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	chair.openVotePage(correctedTallyRow().VoteRef)
 	if chips := findAll[*widget.Chip](canvas); len(chips) != 3 {
 		t.Errorf("%d chips: nothing says that it was corrected", len(chips))
@@ -185,8 +185,8 @@ func TestCorrectionNeedsAReason(t *testing.T) {
 }
 
 func TestRefusedTallyKeepsInput(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally(), err: device.NewError("in_use")}
-	chair, canvas := showChair(t, o, lightTheme, tablet, nil)
+	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: showOfHandsTally(), err: device.NewError("in_use")}
+	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	chair.openTallyForm(manualTallyRow().VoteRef)
 	fillFields(canvas, "12", "3", "2")
 	tapButton(t, canvas, "common.save")
@@ -213,19 +213,19 @@ func TestManualTallyScreenshots(t *testing.T) {
 		texts    []string
 		then     string
 	}{
-		{"figures", showOfHandsTally(), tablet, i18n.Vietnamese, lightTheme, []string{"12", "3", "2"}, ""},
-		{"figures-wrong", showOfHandsTally(), tablet, i18n.Vietnamese, lightTheme, []string{"12", "3", "5"}, "common.save"},
-		{"figures-equal-upright", showOfHandsTally(), portrait, i18n.Vietnamese, lightTheme, []string{"8", "8", "1"}, ""},
-		{"figures-paper-en-dark", paperElectionTally(), tablet, i18n.English, darkTheme, []string{"15", "10", "9", "4", "0", "16"}, ""},
-		{"figures-confidence", paperConfidenceTally(), tablet, i18n.Vietnamese, lightTheme, []string{"16", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, ""},
+		{"figures", showOfHandsTally(), tabletSize, i18n.Vietnamese, lightTheme, []string{"12", "3", "2"}, ""},
+		{"figures-wrong", showOfHandsTally(), tabletSize, i18n.Vietnamese, lightTheme, []string{"12", "3", "5"}, "common.save"},
+		{"figures-equal-upright", showOfHandsTally(), portraitSize, i18n.Vietnamese, lightTheme, []string{"8", "8", "1"}, ""},
+		{"figures-paper-en-dark", paperElectionTally(), tabletSize, i18n.English, darkTheme, []string{"15", "10", "9", "4", "0", "16"}, ""},
+		{"figures-confidence", paperConfidenceTally(), tabletSize, i18n.Vietnamese, lightTheme, []string{"16", "10", "5", "1", "0", "0", "16", "9", "4", "2"}, ""},
 		{"figures-confidence-wrong-phone", paperConfidenceTally(), fyne.NewSize(360, 1500), i18n.Vietnamese, lightTheme, []string{"16", "10", "5", "2", "0", "0", "16", "9", "4", "2"}, "common.save"},
-		{"figures-confidence-200-en-dark", paperConfidenceTally(), tablet, i18n.English, theme.Options{Mode: theme.Dark, Scale: 2}, nil, ""},
-		{"figures-correct", again, tablet, i18n.Vietnamese, lightTheme, nil, "vote.figures.correct"},
-		{"figures-phone", showOfHandsTally(), phone, i18n.Vietnamese, lightTheme, []string{"12", "3", "2"}, ""},
-		{"figures-phone-200-en", showOfHandsTally(), phone, i18n.English, largeText, nil, ""},
+		{"figures-confidence-200-en-dark", paperConfidenceTally(), tabletSize, i18n.English, theme.Options{Mode: theme.Dark, Scale: 2}, nil, ""},
+		{"figures-correct", again, tabletSize, i18n.Vietnamese, lightTheme, nil, "vote.figures.correct"},
+		{"figures-phone", showOfHandsTally(), phoneSize, i18n.Vietnamese, lightTheme, []string{"12", "3", "2"}, ""},
+		{"figures-phone-200-en", showOfHandsTally(), phoneSize, i18n.English, largeText, nil, ""},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			chair, canvas := showChair(t, &fakeDeskActions{view: votesView(manualTallyRow()), manualTally: p.view}, o, size, nil)
+			chair, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: p.view}, o, size, nil)
 			chair.openTallyForm(manualTallyRow().VoteRef)
 			fillFields(canvas, p.texts...)
 			if p.then != "" {

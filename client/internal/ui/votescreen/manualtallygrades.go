@@ -17,7 +17,7 @@ type gradeRow struct {
 }
 
 // createGradeFields creates the fields of a graded vote.
-func (f *tallyForm) createGradeFields(previous poll.ManualTally) {
+func (f *manualTallyForm) createGradeFields(previous poll.ManualTally) {
 	for i := range f.view.Choices {
 		row := gradeRow{sumText: widget.NewText("", widget.StyleSecondary)}
 		for g, grade := range f.view.Grades {
@@ -25,16 +25,16 @@ func (f *tallyForm) createGradeFields(previous poll.ManualTally) {
 			if i < len(previous.Grades) && g < len(previous.Grades[i]) {
 				n = previous.Grades[i][g]
 			}
-			row.fields = append(row.fields, f.newCountField(phraseText(grade.Label), n))
+			row.fields = append(row.fields, f.newCountField(translatePhrase(grade.Label), n))
 		}
 		f.grades = append(f.grades, row)
 	}
 }
 
 // gradeObjects lays out each person's fields under their name.
-func (f *tallyForm) gradeObjects() (out []fyne.CanvasObject) {
+func (f *manualTallyForm) gradeObjects() (out []fyne.CanvasObject) {
 	for i, choice := range f.view.Choices {
-		head := []fyne.CanvasObject{widget.NewText(phraseText(choice.Label), widget.StyleLead)}
+		head := []fyne.CanvasObject{widget.NewText(translatePhrase(choice.Label), widget.StyleLead)}
 		if choice.Position != "" {
 			head = append(head, widget.NewText(choice.Position, widget.StyleSecondary))
 		}
@@ -42,13 +42,13 @@ func (f *tallyForm) gradeObjects() (out []fyne.CanvasObject) {
 		for g, field := range f.grades[i].fields {
 			fields[g] = field
 		}
-		out = append(out, widget.Divider(), widget.Column(8, widget.Column(0, head...), widget.EqualOrStacked(theme.Gap, 150, fields...), f.grades[i].sumText))
+		out = append(out, widget.Divider(), widget.Column(8, widget.Column(0, head...), widget.EqualColumnsOrStack(theme.Gap, 150, fields...), f.grades[i].sumText))
 	}
 	return out
 }
 
 // updateGradeSums updates the sum of each person's grades.
-func (f *tallyForm) updateGradeSums() {
+func (f *manualTallyForm) updateGradeSums() {
 	cast, ok := parseCount(f.ballotsCastField)
 	if !ok || cast > poll.MaxMembers {
 		cast = 0
@@ -65,7 +65,7 @@ func (f *tallyForm) updateGradeSums() {
 }
 
 // readGrades reads the grade counts. A person's total must not exceed the number of ballots.
-func (f *tallyForm) readGrades(out poll.ManualTally) (poll.ManualTally, *input.TextField) {
+func (f *manualTallyForm) readGrades(out poll.ManualTally) (poll.ManualTally, *input.TextField) {
 	for _, row := range f.grades {
 		counts, sum := make([]int, len(row.fields)), 0
 		for g, field := range row.fields {

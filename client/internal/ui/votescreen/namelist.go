@@ -57,26 +57,26 @@ func rowObjects(rows []nameRow) (out []fyne.CanvasObject) {
 	return out
 }
 
-// matches returns the rows that match the query.
-func (l *nameList) matches() []nameRow {
+// matchingRows returns the rows that match the query.
+func (l *nameList) matchingRows() []nameRow {
 	return text.FilterByName(l.rows, l.searchField.Text(), func(r nameRow) string { return r.name })
 }
 
 // show builds the current page.
 func (l *nameList) show() {
-	found := l.matches()
+	found := l.matchingRows()
 	if l.offset >= len(found) {
 		l.offset = 0
 	}
 	l.buildSeq++
-	l.component.Show(l.buildSeq, func() fyne.CanvasObject {
+	l.component.RebuildIfChanged(l.buildSeq, func() fyne.CanvasObject {
 		if len(found) == 0 {
 			return widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary)
 		}
 		to := min(l.offset+namesPerPage, len(found))
 		objects := []fyne.CanvasObject{widget.Column(l.gap, rowObjects(found[l.offset:to])...)}
 		if len(found) > namesPerPage {
-			objects = append([]fyne.CanvasObject{l.pager(to, len(found))}, append(objects, l.pager(to, len(found)))...)
+			objects = append([]fyne.CanvasObject{l.buildPaginationButtons(to, len(found))}, append(objects, l.buildPaginationButtons(to, len(found)))...)
 		}
 		return widget.Column(theme.Gap, objects...)
 	})
@@ -85,12 +85,12 @@ func (l *nameList) show() {
 	}
 }
 
-// pager returns the page indicator and the previous and next buttons.
-func (l *nameList) pager(endIndex, total int) fyne.CanvasObject {
+// buildPaginationButtons returns the page indicator and the previous and next buttons.
+func (l *nameList) buildPaginationButtons(endIndex, total int) fyne.CanvasObject {
 	turn := func(from int) func() { return func() { l.offset = from; l.show() } }
 	before := widget.NewButton(i18n.T("list.before"), widget.Outlined, turn(max(0, l.offset-namesPerPage))).WithIcon(icons.ChevronLeft)
 	before.SetEnabled(l.offset > 0)
 	next := widget.NewButton(i18n.T("list.next"), widget.Outlined, turn(endIndex)).WithIcon(icons.ChevronRight)
 	next.SetEnabled(endIndex < total)
-	return widget.Flow(8, widget.NewText(i18n.T("list.part", i18n.Number(l.offset+1), i18n.Number(endIndex), i18n.Number(total)), widget.StyleStrong), before, next)
+	return widget.Flow(8, widget.NewText(i18n.T("list.part", i18n.FormatNumber(l.offset+1), i18n.FormatNumber(endIndex), i18n.FormatNumber(total)), widget.StyleStrong), before, next)
 }

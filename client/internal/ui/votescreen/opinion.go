@@ -17,22 +17,22 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// deadlineDays lists the deadlines offered for a written opinion, in working days from now. Each ends with that
-// working day.
-var deadlineDays = []int{1, 2, 3, 5, 7, 10}
+// deadlineChoicesInWorkingDays lists the deadlines offered for a written opinion, in working days from now. Each
+// deadline is at the end of the working day.
+var deadlineChoicesInWorkingDays = []int{1, 2, 3, 5, 7, 10}
 
 // workdayEndHour is the hour at which a deadline expires.
 const workdayEndHour = 17
 
-// opinionExtension is the time that one tap adds to the deadline of a written opinion.
-const opinionExtension = 24 * time.Hour
+// opinionDeadlineExtension is the time that one tap adds to the deadline of a written opinion.
+const opinionDeadlineExtension = 24 * time.Hour
 
 // deadlineOptions returns the deadlines to offer, including the one already set.
 func deadlineOptions(calendar workday.Calendar, now, current time.Time) []time.Time {
 	now = now.In(workday.Zone)
 	end := time.Date(now.Year(), now.Month(), now.Day(), workdayEndHour, 0, 0, 0, workday.Zone)
 	var out []time.Time
-	for _, n := range deadlineDays {
+	for _, n := range deadlineChoicesInWorkingDays {
 		out = append(out, calendar.Add(end, n))
 	}
 	if !current.IsZero() && !slices.ContainsFunc(out, current.Equal) {
@@ -44,13 +44,13 @@ func deadlineOptions(calendar workday.Calendar, now, current time.Time) []time.T
 // formatDeadline formats a deadline in Vietnam's time zone, in which it was computed.
 func formatDeadline(t time.Time) string {
 	t = t.In(workday.Zone)
-	return i18n.Clock(t) + ", " + i18n.Date(t)
+	return i18n.FormatTimeOfDay(t) + ", " + i18n.FormatDate(t)
 }
 
 // deadlineSection lets the secretary choose when the opinions are due.
 func (v *voteForm) deadlineSection() fyne.CanvasObject {
-	off := v.desk.view.DaysOff
-	all := deadlineOptions(off, v.desk.view.Now, v.form.Deadline)
+	off := v.secretaryPanel.view.DaysOff
+	all := deadlineOptions(off, v.secretaryPanel.view.Now, v.form.Deadline)
 	if v.form.Deadline.IsZero() {
 		v.form.Deadline = all[2]
 	}
@@ -95,11 +95,11 @@ func (b *Ballot) Open(vote agenda.VoteRef) {
 		return // do not replace a ballot that is being filled in
 	}
 	if b.isShown {
-		b.stashDraft()
+		b.keepDraftInMemory()
 	}
 	b.isShown, b.minimized, b.lastErr = true, false, nil
 	b.resumeDraft(v)
-	b.formSaved, b.voterList = false, newNameList(8)
+	b.opinionFormSaved, b.voterList = false, newNameList(8)
 	if !v.MayVote {
 		b.step = stepSent
 	}
@@ -111,14 +111,14 @@ func (b *Ballot) Open(vote agenda.VoteRef) {
 // isSnoozed reports whether the user postponed a written opinion after its last reminder. It is then reachable only
 // from the agenda.
 func (b *Ballot) isSnoozed(v votes.BallotView) bool {
-	seen, ok := b.snoozedOpinions[v.VoteRef]
+	seen, ok := b.reminderCountsOfSnoozedOpinions[v.VoteRef]
 	return v.IsWrittenOpinion && ok && v.ReminderCount <= seen
 }
 
 // snooze postpones a written opinion until the next reminder.
 func (b *Ballot) snooze() {
-	b.snoozedOpinions[b.view.VoteRef] = b.view.ReminderCount
-	b.stashDraft()
+	b.reminderCountsOfSnoozedOpinions[b.view.VoteRef] = b.view.ReminderCount
+	b.keepDraftInMemory()
 	stored, ok := b.drafts[b.view.VoteRef]
 	b.dismiss()
 	if ok {
@@ -126,9 +126,9 @@ func (b *Ballot) snooze() {
 	}
 }
 
-// lacksReason reports whether a required remark is missing: the reason for disagreeing, or the text of another
-// opinion.
-func (b *Ballot) lacksReason() bool {
+// isRequiredRemarkMissing reports whether a required remark is missing: the reason for disagreeing, or the text of
+// another opinion.
+func (b *Ballot) isRequiredRemarkMissing() bool {
 	v := b.view
 	if !v.IsWrittenOpinion || b.remarkField == nil || len(b.selection) != 1 || b.selection[0] >= len(v.Choices) || !v.Choices[b.selection[0]].Remark {
 		return false
@@ -162,11 +162,11 @@ func (b *Ballot) ballotsByPriority() []votes.BallotView {
 	return all
 }
 
-// shouldYield reports whether a result or a minimised written opinion should give way to a live vote or a newer
-// result.
-func (b *Ballot) shouldYield() bool {
+// shouldShowOtherVote reports whether a live vote or a newer result should replace the result or minimised opinion
+// request that is shown.
+func (b *Ballot) shouldShowOtherVote() bool {
 	over := b.view.State == meeting.Announced || b.view.State == meeting.Cancelled
-	if over && b.minimized && b.updates.hasPending() && b.updates.pendingVote != b.view.VoteRef {
+	if over && b.minimized && b.updates.hasUnseenUpdate() && b.updates.voteWithUnseenUpdate != b.view.VoteRef {
 		return true // there is a newer result
 	}
 	if !over && !(b.view.IsWrittenOpinion && b.minimized) {

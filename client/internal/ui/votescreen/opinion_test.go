@@ -24,7 +24,7 @@ var opinionDeadline = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.Zone)
 
 // opinionBallot returns a request for a written opinion.
 func opinionBallot() votes.BallotView {
-	return modifiedCopy(openBallot(), func(v *votes.BallotView) {
+	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
 		v.Vote, v.IsWrittenOpinion, v.Deadline, v.HasDeadline, v.Remaining, v.Mode = "o1", true, opinionDeadline, true, 72*time.Hour, poll.NamedAfterResult
 		v.Question, v.Choices = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc", nil
 		for _, o := range poll.Answers(poll.AnswersOpinion, true) {
@@ -34,14 +34,14 @@ func opinionBallot() votes.BallotView {
 }
 
 func sentOpinionRow() votes.VoteRow {
-	r := pollingRow()
+	r := openVoteRow()
 	r.IsWrittenOpinion, r.Deadline, r.Mode, r.CanCancel = true, opinionDeadline, poll.NamedAfterResult, true
 	return r
 }
 
 func TestOpinionStartsMinimized(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-	b, canvas := showBallot(t, d, lightTheme, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	if b.IsModal() || !showsText(canvas, i18n.T("vote.ahead.asked")) {
 		t.Error("it is in the way, or not told at all")
 	}
@@ -55,7 +55,7 @@ func TestOpinionStartsMinimized(t *testing.T) {
 	if !b.isShown || b.IsModal() {
 		t.Error("the reminder is not told in a line")
 	}
-	d.views = append(d.views, openBallot())
+	d.views = append(d.views, newlyOpenedBallot())
 	b.Refresh()
 	if !b.IsModal() || b.view.Vote != "v1" {
 		t.Error("it hides the vote that the room waits for")
@@ -66,34 +66,34 @@ func TestOpinionStartsMinimized(t *testing.T) {
 func TestOpinionDraftSurvivesRestart(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-		_, canvas := showBallot(t, d, lightTheme, tablet)
+		_, canvas := showBallot(t, d, lightTheme, tabletSize)
 		tapButton(t, canvas, "vote.ahead.answer")
 		tapButton(t, canvas, "vote.option.disagree")
-		time.Sleep(widget.PressGuardDelay)
-		b, canvas := showBallot(t, d, lightTheme, tablet) // before any remark was typed
+		time.Sleep(widget.DoubleTapGuardDelay)
+		b, canvas := showBallot(t, d, lightTheme, tabletSize) // before any remark was typed
 		tapButton(t, canvas, "vote.ahead.answer")
 		tapButton(t, canvas, "vote.option.disagree")
-		time.Sleep(widget.PressGuardDelay)
+		time.Sleep(widget.DoubleTapGuardDelay)
 		b.remarkField.SetText("Chưa rõ nguồn vốn, đề ng")
-		b, canvas = showBallot(t, d, lightTheme, tablet)
+		b, canvas = showBallot(t, d, lightTheme, tabletSize)
 		tapButton(t, canvas, "vote.ahead.answer")
 		if b.remarkField == nil || b.remarkField.Text() != "Chưa rõ nguồn vốn, đề ng" {
 			t.Fatal("what was written is gone")
 		}
 		tapButton(t, canvas, "vote.option.disagree")
-		time.Sleep(widget.PressGuardDelay)
+		time.Sleep(widget.DoubleTapGuardDelay)
 		b.remarkField.SetText("Chưa rõ nguồn vốn, đề nghị bổ sung")
 		tapButton(t, canvas, "vote.send")
 		wantCalls(t, d.calls, `cast o1 [1] "Chưa rõ nguồn vốn, đề nghị bổ sung"`)
-		if len(d.Texts) != 0 {
-			t.Errorf("it was sent, and the device keeps %v", d.Texts)
+		if len(d.TextsByName) != 0 {
+			t.Errorf("it was sent, and the device keeps %v", d.TextsByName)
 		}
 		secret := modifiedCopy(opinionBallot(), func(v *votes.BallotView) { v.Mode, v.Vote = poll.Secret, "o2" })
 		d.views = []votes.BallotView{secret}
-		b, _ = showBallot(t, d, lightTheme, tablet)
+		b, _ = showBallot(t, d, lightTheme, tabletSize)
 		b.choose([]int{1})
-		if len(d.Texts) != 0 {
-			t.Errorf("a secret choice is on the device: %v", d.Texts)
+		if len(d.TextsByName) != 0 {
+			t.Errorf("a secret choice is on the device: %v", d.TextsByName)
 		}
 	})
 }
@@ -101,10 +101,10 @@ func TestOpinionDraftSurvivesRestart(t *testing.T) {
 func TestDisagreeingRequiresReason(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-		b, canvas := showBallot(t, d, lightTheme, tablet)
+		b, canvas := showBallot(t, d, lightTheme, tabletSize)
 		tapButton(t, canvas, "vote.ahead.answer")
 		tapButton(t, canvas, "vote.option.disagree")
-		time.Sleep(widget.PressGuardDelay)
+		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.send")
 		wantCalls(t, d.calls)
 		if !showsText(canvas, i18n.T("vote.ahead.words_needed")) {
@@ -118,7 +118,7 @@ func TestDisagreeingRequiresReason(t *testing.T) {
 
 func TestAgreeingNeedsNoRemark(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}
-	b, _ := showBallot(t, d, lightTheme, tablet)
+	b, _ := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(opinionBallot().VoteRef)
 	b.choose([]int{0})
 	b.castBallot()
@@ -127,9 +127,9 @@ func TestAgreeingNeedsNoRemark(t *testing.T) {
 
 func TestLiveVoteReplacesOpenResult(t *testing.T) {
 	past := announcedBallot(approvalResult(12, 3, 2), votes.ListUnchecked)
-	past.Vote, past.Result.NamedBallots = "past", []votes.Voter{{Name: sampleNames[0], Choice: []poll.Phrase{statutoryChoices()[0].Label}}}
+	past.Vote, past.Result.NamedBallots = "past", []votes.Voter{{Name: sampleNames[0], Choice: []poll.Phrase{sampleStandardChoices()[0].Label}}}
 	d := &fakeBallotActions{views: []votes.BallotView{past}}
-	b, canvas := showBallot(t, d, lightTheme, tablet)
+	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	b.Open(agenda.VoteRef{Vote: "none"})
 	if b.isShown {
 		t.Error("a vote that is not there was opened")
@@ -138,7 +138,7 @@ func TestLiveVoteReplacesOpenResult(t *testing.T) {
 	if !b.IsModal() || !showsText(canvas, sampleNames[0]) {
 		t.Error("the figures are not shown")
 	}
-	d.views = append(d.views, openBallot())
+	d.views = append(d.views, newlyOpenedBallot())
 	b.Refresh()
 	if b.view.Vote != "v1" || !b.IsModal() {
 		t.Error("the result hides a vote that was opened")
@@ -152,20 +152,20 @@ func TestLiveVoteReplacesOpenResult(t *testing.T) {
 func TestSendOpinionRequestAndExtendByADay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		before := voteRow(func(r *votes.VoteRow) { r.IsWrittenOpinion, r.Deadline, r.CanOpen = true, opinionDeadline, true })
-		o := &fakeDeskActions{view: votesView(before)}
-		c, canvas := showChair(t, o, lightTheme, tablet, nil)
+		o := &fakeVotePanelActions{view: votesView(before)}
+		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.openVotePage(before.VoteRef)
 		if showsText(canvas, i18n.T("vote.chair.tap_absent")) {
 			t.Error("it asks who is there")
 		}
-		time.Sleep(widget.PressGuardDelay)
+		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.ahead.send")
 		o.view = votesView(sentOpinionRow())
 		c.Refresh()
 		c.stack.Refresh()
 		tapButton(t, canvas, "vote.ahead.extend")
 		tapButton(t, canvas, "vote.ahead.close")
-		time.Sleep(widget.PressGuardDelay)
+		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.ahead.close")
 		wantCalls(t, o.calls, "open v1", "extend v1 24h0m0s", "close v1")
 	})
@@ -174,7 +174,7 @@ func TestSendOpinionRequestAndExtendByADay(t *testing.T) {
 func TestDeadlinesAreEndsOfWorkingDays(t *testing.T) {
 	now := time.Date(2026, 12, 30, 22, 15, 0, 0, workday.Zone)
 	all := deadlineOptions(nil, now, time.Time{})
-	if want := time.Date(2026, 12, 31, 17, 0, 0, 0, workday.Zone); len(all) != len(deadlineDays) || !all[0].Equal(want) {
+	if want := time.Date(2026, 12, 31, 17, 0, 0, 0, workday.Zone); len(all) != len(deadlineChoicesInWorkingDays) || !all[0].Equal(want) {
 		t.Errorf("offered %v", all)
 	}
 	if want := time.Date(2027, 1, 4, 17, 0, 0, 0, workday.Zone); !all[1].Equal(want) {
@@ -188,10 +188,10 @@ func TestDeadlinesAreEndsOfWorkingDays(t *testing.T) {
 	}
 }
 
-func TestDeskPreparesOpinionRequest(t *testing.T) {
-	o := &fakeDeskActions{view: votesView()}
+func TestSecretaryPreparesOpinionRequest(t *testing.T) {
+	o := &fakeVotePanelActions{view: votesView()}
 	o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.Zone)
-	_, canvas := showDesk(t, o, lightTheme, tablet)
+	_, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 	tapButton(t, canvas, "vote.desk.add")
 	findAll[*input.TextField](canvas)[0].SetText("Cho ý kiến")
 	pickFromList(t, canvas, "vote.template.resolution", "vote.template.opinion")
@@ -214,10 +214,10 @@ func TestOpinionScreenshots(t *testing.T) {
 		options  theme.Options
 		then     func(*Ballot)
 	}{
-		{"opinion-line", tablet, i18n.Vietnamese, lightTheme, nil},
-		{"opinion-phone", phone, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef) }},
-		{"opinion-reason", tablet, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{1}) }},
-		{"opinion-other-en-dark", tablet, i18n.English, darkTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{2}) }},
+		{"opinion-line", tabletSize, i18n.Vietnamese, lightTheme, nil},
+		{"opinion-phone", phoneSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef) }},
+		{"opinion-reason", tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{1}) }},
+		{"opinion-other-en-dark", tabletSize, i18n.English, darkTheme, func(b *Ballot) { b.Open(opinionBallot().VoteRef); b.choose([]int{2}) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}, o, size)
@@ -228,14 +228,14 @@ func TestOpinionScreenshots(t *testing.T) {
 		})
 	}
 	t.Run("opinion-sent-out", func(t *testing.T) {
-		c, canvas := showChair(t, &fakeDeskActions{view: votesView(sentOpinionRow())}, lightTheme, tablet, nil)
+		c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(sentOpinionRow())}, lightTheme, tabletSize, nil)
 		c.openVotePage(sentOpinionRow().VoteRef)
 		uitest.AssertSnapshot(t, "opinion-sent-out", canvas, nil)
 	})
 	t.Run("opinion-form", func(t *testing.T) {
-		o := &fakeDeskActions{view: votesView()}
+		o := &fakeVotePanelActions{view: votesView()}
 		o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.Zone)
-		d, canvas := showDesk(t, o, lightTheme, tablet)
+		d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 		d.openForm("", votes.VoteForm{Question: opinionBallot().Question, Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult})
 		canvas.Unfocus()
 		uitest.AssertSnapshot(t, "opinion-form", canvas, nil)

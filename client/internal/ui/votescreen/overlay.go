@@ -15,14 +15,14 @@ import (
 
 func currentScale() float32 { return theme.Scale() }
 
-func timeLeftText(d time.Duration) string { return i18n.T("vote.left", i18n.Duration(d)) }
+func timeLeftText(d time.Duration) string { return i18n.T("vote.left", i18n.FormatDuration(d)) }
 
-// overlay covers a window with a scrim and a centred panel, or shows only a banner at the bottom. When idle it is
-// empty but never hidden: Fyne forgets a hidden object's canvas within a minute, and an idle window would then not
+// overlay covers a window with a dark backdrop and a centred panel, or shows only a banner at the bottom. When idle it
+// is empty but never hidden. Fyne forgets a hidden object's canvas within a minute, and the window would then not
 // repaint when a vote starts.
 type overlay struct {
 	fynewidget.BaseWidget
-	scrim        *scrim
+	backdrop     *inputBlockingBackdrop
 	background   *canvas.Rectangle
 	scroll       *widget.Scroll
 	content      fyne.CanvasObject
@@ -33,7 +33,7 @@ type overlay struct {
 }
 
 func newOverlay() *overlay {
-	l := &overlay{scrim: newScrim(), background: canvas.NewRectangle(nil), scroll: widget.NewScroll(widget.Column(0)), footer: widget.Column(0)}
+	l := &overlay{backdrop: newInputBlockingBackdrop(), background: canvas.NewRectangle(nil), scroll: widget.NewScroll(widget.Column(0)), footer: widget.Column(0)}
 	l.ExtendBaseWidget(l)
 	return l
 }
@@ -56,7 +56,7 @@ func (l *overlay) show(p *overlayPage, minimized bool) {
 			return // avoid a needless repaint
 		}
 		l.content, l.bannerHeight = nil, 0
-		l.scroll.SetColumn(widget.Column(0))
+		l.scroll.SetContentAndScrollToTop(widget.Column(0))
 		l.Refresh()
 		return
 	}
@@ -65,7 +65,7 @@ func (l *overlay) show(p *overlayPage, minimized bool) {
 		l.footer.Objects = []fyne.CanvasObject{p.footer}
 	}
 	l.content, l.width, l.minimized = widget.Inset(focusRingMargin, focusRingMargin, p.content), p.width, minimized
-	l.scroll.SetColumn(l.content)
+	l.scroll.SetContentAndScrollToTop(l.content)
 	l.Refresh()
 }
 
@@ -83,7 +83,7 @@ func (r *overlayRenderer) Objects() []fyne.CanvasObject {
 	if r.minimized {
 		return []fyne.CanvasObject{r.background, r.scroll, r.footer}
 	}
-	return []fyne.CanvasObject{r.scrim, r.background, r.scroll, r.footer}
+	return []fyne.CanvasObject{r.backdrop, r.background, r.scroll, r.footer}
 }
 
 func (r *overlayRenderer) Layout(size fyne.Size) {
@@ -115,11 +115,11 @@ func (r *overlayRenderer) Layout(size fyne.Size) {
 		h = min(h, size.Height/2)
 		y, r.bannerHeight = size.Height-h, h
 	}
-	r.scrim.Resize(size)
+	r.backdrop.Resize(size)
 	r.background.FillColor, r.background.StrokeColor, r.background.StrokeWidth = theme.Color(theme.Background), theme.Color(theme.Separator), 1
 	r.background.CornerRadius = theme.Scaled(theme.Radius)
 	if r.minimized {
-		r.background.FillColor, r.background.CornerRadius = theme.Color(theme.AccentSoft), 0
+		r.background.FillColor, r.background.CornerRadius = theme.Color(theme.AccentBackground), 0
 	}
 	setBounds(r.background, x, y, w, h)
 	setBounds(r.scroll, x+pad, y+pad, w-2*pad, h-2*pad-footer)
@@ -139,37 +139,37 @@ func setBounds(o fyne.CanvasObject, x, y, w, h float32) {
 	o.Resize(fyne.NewSize(w, h))
 }
 
-// scrim absorbs all pointer input, so that nothing below can be pressed by accident.
-type scrim struct {
+// inputBlockingBackdrop absorbs all pointer input, so that nothing below can be pressed by accident.
+type inputBlockingBackdrop struct {
 	fynewidget.BaseWidget
 	background *canvas.Rectangle
 }
 
-func newScrim() *scrim {
-	v := &scrim{background: canvas.NewRectangle(theme.Color(theme.Scrim))}
+func newInputBlockingBackdrop() *inputBlockingBackdrop {
+	v := &inputBlockingBackdrop{background: canvas.NewRectangle(theme.Color(theme.DialogBackdrop))}
 	v.ExtendBaseWidget(v)
 	return v
 }
 
 // Tapped implements fyne.Tappable. A tap outside the panel does nothing.
-func (*scrim) Tapped(*fyne.PointEvent) {}
+func (*inputBlockingBackdrop) Tapped(*fyne.PointEvent) {}
 
-func (*scrim) Scrolled(*fyne.ScrollEvent) {}
+func (*inputBlockingBackdrop) Scrolled(*fyne.ScrollEvent) {}
 
-func (*scrim) Dragged(*fyne.DragEvent) {}
+func (*inputBlockingBackdrop) Dragged(*fyne.DragEvent) {}
 
-func (*scrim) DragEnd() {}
+func (*inputBlockingBackdrop) DragEnd() {}
 
-func (v *scrim) CreateRenderer() fyne.WidgetRenderer {
-	return &scrimRenderer{v.background, fynewidget.NewSimpleRenderer(v.background)}
+func (v *inputBlockingBackdrop) CreateRenderer() fyne.WidgetRenderer {
+	return &backdropRenderer{v.background, fynewidget.NewSimpleRenderer(v.background)}
 }
 
-type scrimRenderer struct {
+type backdropRenderer struct {
 	background *canvas.Rectangle
 	fyne.WidgetRenderer
 }
 
-func (r *scrimRenderer) Refresh() {
-	r.background.FillColor = theme.Color(theme.Scrim)
+func (r *backdropRenderer) Refresh() {
+	r.background.FillColor = theme.Color(theme.DialogBackdrop)
 	r.WidgetRenderer.Refresh()
 }

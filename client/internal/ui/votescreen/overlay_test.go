@@ -24,7 +24,7 @@ func TestEmptyOverlayIsNotHidden(t *testing.T) {
 	}
 	test.NewTempApp(t)
 	empty("before the first vote")
-	d.views = []votes.BallotView{openBallot()}
+	d.views = []votes.BallotView{newlyOpenedBallot()}
 	b.Refresh()
 	if !b.IsModal() || len(test.WidgetRenderer(b.overlay).Objects()) == 0 {
 		t.Error("the vote does not show")

@@ -11,13 +11,13 @@ import (
 
 // Until the server responds, the button shows that it is waiting and is disabled.
 func TestPendingStepIgnoresSecondPress(t *testing.T) {
-	for name, r := range map[string]votes.VoteRow{"open": voteRow(func(r *votes.VoteRow) { r.CanOpen = true }), "close": pollingRow(), "announce": talliedRow()} {
+	for name, r := range map[string]votes.VoteRow{"open": voteRow(func(r *votes.VoteRow) { r.CanOpen = true }), "close": openVoteRow(), "announce": talliedVoteRow()} {
 		synctest.Test(t, func(t *testing.T) {
 			r.HasPendingCommand = true
-			o := &fakeDeskActions{view: votesView(r)}
-			c, canvas := showChair(t, o, lightTheme, tablet, nil)
+			o := &fakeVotePanelActions{view: votesView(r)}
+			c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 			c.openVotePage(r.VoteRef)
-			time.Sleep(widget.PressGuardDelay)
+			time.Sleep(widget.DoubleTapGuardDelay)
 			tapButton(t, canvas, "chair.under_way")
 			wantCalls(t, o.calls)
 			if canvas.Overlays().Top() != nil {

@@ -19,7 +19,7 @@ import (
 // ProjectorView shows a vote on the projector: first the question, then the time and turnout, and the result once it
 // is announced. The content is as large as fits; what still overflows is paged as slideIndex increases.
 func ProjectorView(v votes.ProjectedVote, slideIndex int) fyne.CanvasObject {
-	return FitToProjector(slideIndex, projectorSizeCount, func(size int) fyne.CanvasObject {
+	return FitToProjector(slideIndex, projectorTextSizeCount, func(size int) fyne.CanvasObject {
 		return widget.Inset(40, 12, widget.Column(20-4*float32(size), projectorContent(v, size, slideIndex)...))
 	})
 }
@@ -41,8 +41,8 @@ func PageIndicator(startIndex, shownCount, total int) []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.wall_part", startIndex+1, startIndex+shownCount, total), widget.StyleLead.Colored(theme.Accent))}
 }
 
-// projectorSizeCount is the number of content sizes; size 0 is the largest.
-const projectorSizeCount = 4
+// projectorTextSizeCount is the number of content sizes; size 0 is the largest.
+const projectorTextSizeCount = 4
 
 // questionStyle returns the text style of a question for a content size.
 func questionStyle(question string, sizeIndex int) widget.Style {
@@ -61,7 +61,7 @@ func projectorContent(v votes.ProjectedVote, sizeIndex, slideIndex int) []fyne.C
 	case v.State != meeting.Posed:
 		title = i18n.T("vote.title")
 	}
-	chips := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Colored(theme.Accent)), modeChip(v.Mode)}
+	chips := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Colored(theme.Accent)), buildVotingModeChip(v.Mode)}
 	objects := []fyne.CanvasObject{widget.Flow(14, chips...), widget.NewText(v.Question, questionStyle(v.Question, sizeIndex))}
 	switch {
 	case v.Result != nil:
@@ -81,7 +81,8 @@ func projectorContent(v votes.ProjectedVote, sizeIndex, slideIndex int) []fyne.C
 	return objects
 }
 
-// Options per projector page: in a result, in a graded result, and before the vote opens.
+// These constants limit the options per projector slide: for a result, for a graded result, and for a vote that is not
+// open yet.
 const (
 	maxProjectorOptions       = 8
 	maxProjectorGradedOptions = 4
@@ -110,13 +111,13 @@ func projectorResult(result votes.VoteResult, sizeIndex, slideIndex int) []fyne.
 
 // projectorChoices shows the choices and the required majority.
 func projectorChoices(v votes.ProjectedVote, slideIndex int) []fyne.CanvasObject {
-	out := []fyne.CanvasObject{widget.NewText(phraseText(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
+	out := []fyne.CanvasObject{widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
 	var lines []fyne.CanvasObject
 	part, from := Paginate(v.Choices, maxProjectorChoices, slideIndex)
 	for _, c := range part {
-		tone := toneOf(c.Side)
+		tone := appearanceOfSide(c.Side)
 		strong, _ := tone.Colors()
-		lines = append(lines, widget.Row(10, -1, widget.NewIcon(tone.Icon(), strong, 30), widget.NewText(phraseText(c.Label), widget.StyleHeading.Colored(strong))))
+		lines = append(lines, widget.Row(10, -1, widget.NewIcon(tone.Icon(), strong, 30), widget.NewText(translatePhrase(c.Label), widget.StyleHeading.Colored(strong))))
 	}
 	out = append(out, PageIndicator(from, len(part), len(v.Choices))...)
 	return append(out, widget.Flow(28, lines...))
@@ -127,11 +128,11 @@ func projectorTurnout(v votes.ProjectedVote) []fyne.CanvasObject {
 	var figures []fyne.CanvasObject
 	if v.HasDeadline {
 		color := theme.Foreground
-		figures = append(figures, statPanel(i18n.Duration(v.Remaining), i18n.T("vote.time_left"), color, icons.Clock))
+		figures = append(figures, statPanel(i18n.FormatDuration(v.Remaining), i18n.T("vote.time_left"), color, icons.Clock))
 	}
 	figures = append(figures, statPanel(strconv.Itoa(v.Turnout)+" / "+strconv.Itoa(v.Voters), i18n.T("vote.have_voted"), theme.Accent, icons.Vote))
-	bar := chart.NewResultBar(40, chart.Segment{Count: v.Turnout, Tone: widget.TonePlain}, chart.Segment{Count: max(v.Voters-v.Turnout, 0), IsNonVoters: true})
-	return []fyne.CanvasObject{widget.EqualOrStacked(24, 300, figures...), bar, widget.NewText(phraseText(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
+	bar := chart.NewResultBar(40, chart.Segment{Count: v.Turnout, Appearance: widget.VoteAppearancePlain}, chart.Segment{Count: max(v.Voters-v.Turnout, 0), IsNonVoters: true})
+	return []fyne.CanvasObject{widget.EqualColumnsOrStack(24, 300, figures...), bar, widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
 }
 
 func statPanel(number, label string, color fyne.ThemeColorName, icon icons.Name) fyne.CanvasObject {

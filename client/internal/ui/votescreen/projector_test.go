@@ -34,7 +34,7 @@ func wordsOnProjector(t *testing.T, v votes.ProjectedVote, slideCount int) map[s
 	return seen
 }
 
-// Nobody can scroll a projector, so every winner and every word of the question must appear by itself.
+// Nobody can scroll a projector, so every winner and every word of the question must appear without user action.
 func TestProjectorShowsAllContent(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	var elected, many []votes.Outcome
@@ -66,7 +66,7 @@ func TestProjectorShowsAllContent(t *testing.T) {
 		"15 elected":         {votes.ProjectedVote{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(elected)}, 2, "Người%02d", 15},
 		"40 options":         {votes.ProjectedVote{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(many)}, 5, "Dòng%02d", 40},
 		"30 choices":         {votes.ProjectedVote{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Posed, Choices: choices}, 3, "Chọn%02d", 30},
-		"a very long motion": {votes.ProjectedVote{Question: strings.Join(long, " "), Mode: poll.NamedLive, State: meeting.Posed, Choices: statutoryChoices()}, 6, "chữ%03d", 300},
+		"a very long motion": {votes.ProjectedVote{Question: strings.Join(long, " "), Mode: poll.NamedLive, State: meeting.Posed, Choices: sampleStandardChoices()}, 6, "chữ%03d", 300},
 	} {
 		t.Run(name, func(t *testing.T) {
 			seen := wordsOnProjector(t, c.view, c.turns)

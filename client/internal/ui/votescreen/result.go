@@ -33,17 +33,17 @@ func resultObjects(result votes.VoteResult, largeText, onProjector bool) []fyne.
 	var out []fyne.CanvasObject
 	switch {
 	case hasForAndAgainst(result):
-		out = append(out, approvalBar(result, largeText)...)
+		out = append(out, buildApprovalResultBar(result, largeText)...)
 	case len(result.Grades) > 0:
-		out = append(out, gradeLines(result, onProjector)...)
+		out = append(out, buildGradeResultLines(result, onProjector)...)
 	default:
-		out = append(out, countLines(result, largeText)...)
+		out = append(out, buildOptionCountLines(result, largeText)...)
 	}
 	return append(out, verdictPanel(result, largeText))
 }
 
-// approvalBar shows for, against and neutral votes as shares of all eligible voters, with a legend.
-func approvalBar(result votes.VoteResult, largeText bool) []fyne.CanvasObject {
+// buildApprovalResultBar shows for, against and neutral votes as shares of all eligible voters, with a legend.
+func buildApprovalResultBar(result votes.VoteResult, largeText bool) []fyne.CanvasObject {
 	var segments []chart.Segment
 	var legend []fyne.CanvasObject
 	style := widget.StyleStrong
@@ -54,14 +54,14 @@ func approvalBar(result votes.VoteResult, largeText bool) []fyne.CanvasObject {
 		segments = append(segments, s)
 		entry := []fyne.CanvasObject{widget.NewText(word+" "+strconv.Itoa(s.Count), style.Colored(color))}
 		if !s.IsNonVoters {
-			entry = append([]fyne.CanvasObject{widget.NewIcon(s.Tone.Icon(), color, 24)}, entry...)
+			entry = append([]fyne.CanvasObject{widget.NewIcon(s.Appearance.Icon(), color, 24)}, entry...)
 		}
 		legend = append(legend, widget.Row(6, -1, entry...))
 	}
 	for _, o := range result.Outcomes {
-		tone := toneOf(o.Side)
+		tone := appearanceOfSide(o.Side)
 		strong, _ := tone.Colors()
-		add(chart.Segment{Count: o.Count, Tone: tone}, phraseText(o.Label), strong)
+		add(chart.Segment{Count: o.Count, Appearance: tone}, translatePhrase(o.Label), strong)
 	}
 	if result.NotVoted > 0 {
 		silent := i18n.T("vote.silent")
@@ -80,8 +80,8 @@ func approvalBar(result votes.VoteResult, largeText bool) []fyne.CanvasObject {
 	return []fyne.CanvasObject{chart.NewResultBar(height, segments...), widget.Flow(24, legend...)}
 }
 
-// countLines shows each option's count as a share of the ballots cast.
-func countLines(result votes.VoteResult, largeText bool) []fyne.CanvasObject {
+// buildOptionCountLines shows each option's count as a share of the ballots cast.
+func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.CanvasObject {
 	name, figure := widget.StyleStrong, widget.StyleLead
 	if largeText {
 		name, figure = widget.StyleHeading, widget.StyleHeading
@@ -89,8 +89,8 @@ func countLines(result votes.VoteResult, largeText bool) []fyne.CanvasObject {
 	var lines []fyne.CanvasObject
 	for _, o := range result.Outcomes {
 		bar := widget.NewProgressBar()
-		bar.Set(float32(o.Count)/float32(max(result.Cast, 1)), map[bool]fyne.ThemeColorName{true: theme.Positive, false: theme.Abstain}[o.Won])
-		head := []fyne.CanvasObject{widget.NewText(phraseText(o.Label), name)}
+		bar.Set(float32(o.Count)/float32(max(result.Cast, 1)), map[bool]fyne.ThemeColorName{true: theme.Positive, false: theme.AbstainColor}[o.Won])
+		head := []fyne.CanvasObject{widget.NewText(translatePhrase(o.Label), name)}
 		stretch := 0
 		if o.Won {
 			head, stretch = append([]fyne.CanvasObject{widget.NewIcon(icons.CircleCheck, theme.Positive, 26)}, head...), 1
@@ -101,20 +101,20 @@ func countLines(result votes.VoteResult, largeText bool) []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Column(12, lines...)}
 }
 
-// gradeLines shows each person's grades as a bar, with their consequence. On the projector, one legend at the top
-// replaces the per-person labels.
-func gradeLines(result votes.VoteResult, onProjector bool) []fyne.CanvasObject {
-	tones := []widget.Tone{widget.ToneFor, widget.ToneNeutral, widget.ToneAgainst}
-	toneAt := func(g int) widget.Tone {
+// buildGradeResultLines shows each person's grades as a bar, with their consequence. On the projector, one legend at
+// the top replaces the per-person labels.
+func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.CanvasObject {
+	tones := []widget.VoteAppearance{widget.VoteAppearanceFor, widget.VoteAppearanceNeutral, widget.VoteAppearanceAgainst}
+	toneAt := func(g int) widget.VoteAppearance {
 		if len(result.Grades) == len(tones) {
 			return tones[g]
 		}
-		return widget.TonePlain
+		return widget.VoteAppearancePlain
 	}
 	var lines, legend []fyne.CanvasObject
 	for g, grade := range result.Grades {
 		strong, _ := toneAt(g).Colors()
-		legend = append(legend, widget.Row(6, -1, widget.NewIcon(toneAt(g).Icon(), strong, 24), widget.NewText(phraseText(grade.Label), widget.StyleStrong.Colored(strong))))
+		legend = append(legend, widget.Row(6, -1, widget.NewIcon(toneAt(g).Icon(), strong, 24), widget.NewText(translatePhrase(grade.Label), widget.StyleStrong.Colored(strong))))
 	}
 	if onProjector {
 		lines = append(lines, widget.Flow(24, legend...))
@@ -123,12 +123,12 @@ func gradeLines(result votes.VoteResult, onProjector bool) []fyne.CanvasObject {
 		var parts []string
 		segments := make([]chart.Segment, 0, len(o.Grades))
 		for g, n := range o.Grades {
-			segments = append(segments, chart.Segment{Count: n, Tone: toneAt(g)})
+			segments = append(segments, chart.Segment{Count: n, Appearance: toneAt(g)})
 			if g < len(result.Grades) {
-				parts = append(parts, phraseText(result.Grades[g].Label)+" "+strconv.Itoa(n))
+				parts = append(parts, translatePhrase(result.Grades[g].Label)+" "+strconv.Itoa(n))
 			}
 		}
-		head := []fyne.CanvasObject{widget.NewText(phraseText(o.Label), widget.StyleStrong)}
+		head := []fyne.CanvasObject{widget.NewText(translatePhrase(o.Label), widget.StyleStrong)}
 		if o.ConsequenceKey != "" {
 			head = append(head, widget.NewChip(i18n.T("vote.mark."+o.ConsequenceKey), widget.ChipNotice))
 		}
@@ -143,14 +143,14 @@ func gradeLines(result votes.VoteResult, onProjector bool) []fyne.CanvasObject {
 
 // verdictPanel states the outcome in one sentence, with the rule that applied.
 func verdictPanel(result votes.VoteResult, largeText bool) fyne.CanvasObject {
-	color, fill, icon := theme.Secondary, theme.GreySoft, icons.Info
+	color, fill, icon := theme.Secondary, theme.GreyBackground, icons.Info
 	switch result.Verdict {
 	case poll.Passed:
-		color, fill, icon = theme.Positive, theme.PositiveSoft, icons.CircleCheck
+		color, fill, icon = theme.Positive, theme.PositiveBackground, icons.CircleCheck
 	case poll.Failed:
-		color, fill, icon = theme.Negative, theme.NegativeSoft, icons.X
+		color, fill, icon = theme.Negative, theme.NegativeBackground, icons.X
 	case poll.Undecided:
-		color, fill, icon = theme.Notice, theme.NoticeSoft, icons.TriangleAlert
+		color, fill, icon = theme.NoticeColor, theme.NoticeBackground, icons.TriangleAlert
 	case poll.NonBinding:
 	}
 	head, sentence, side := widget.StyleHeading, widget.StyleBody, float32(32)
@@ -158,11 +158,11 @@ func verdictPanel(result votes.VoteResult, largeText bool) fyne.CanvasObject {
 		head, sentence, side = widget.StyleLargeNumber, widget.StyleHeading, 48
 	}
 	objects := []fyne.CanvasObject{
-		widget.Row(12, 1, widget.NewIcon(icon, color, side), widget.NewText(strings.ToUpper(phraseText(result.Headline)), head.Colored(color))),
-		widget.NewText(phraseText(result.Sentence), sentence),
-		widget.NewText(upperFirst(phraseText(result.RuleCitation)), widget.StyleSecondary),
+		widget.Row(12, 1, widget.NewIcon(icon, color, side), widget.NewText(strings.ToUpper(translatePhrase(result.Headline)), head.Colored(color))),
+		widget.NewText(translatePhrase(result.Sentence), sentence),
+		widget.NewText(upperFirst(translatePhrase(result.RuleCitation)), widget.StyleSecondary),
 	}
-	return widget.NewPanel(widget.Column(6, objects...)).Colored(fill, color)
+	return widget.NewPanel(widget.Column(6, objects...)).WithColors(fill, color)
 }
 
 func upperFirst(s string) string {

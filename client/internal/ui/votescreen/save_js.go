@@ -6,8 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 )
 
-// NewSaver returns a Saver that makes the browser download the file.
-func NewSaver(fyne.Window) Saver {
+// NewSaver returns a FileSaver that makes the browser download the file.
+func NewSaver(fyne.Window) FileSaver {
 	return func(name string, data []byte, done func(error)) {
 		array := js.Global().Get("Uint8Array").New(len(data))
 		js.CopyBytesToJS(array, data)
@@ -23,4 +23,4 @@ func NewSaver(fyne.Window) Saver {
 }
 
 // NewPrintSaver is the same as NewSaver, because the browser offers to open a download itself.
-func NewPrintSaver(window fyne.Window) Saver { return NewSaver(window) }
+func NewPrintSaver(window fyne.Window) FileSaver { return NewSaver(window) }

@@ -10,14 +10,14 @@ import (
 	"fyne.io/fyne/v2/dialog"
 )
 
-// NewSaver returns a Saver that asks for the location in Fyne's file dialog.
-func NewSaver(window fyne.Window) Saver { return newDialogSaver(window, func(fyne.URI) {}) }
+// NewSaver returns a FileSaver that asks for the location in Fyne's file dialog.
+func NewSaver(window fyne.Window) FileSaver { return newDialogSaver(window, func(fyne.URI) {}) }
 
 // NewPrintSaver is like NewSaver, for documents to be printed: on a desktop it also opens the saved file in the system
 // viewer.
-func NewPrintSaver(window fyne.Window) Saver { return newDialogSaver(window, openInViewer) }
+func NewPrintSaver(window fyne.Window) FileSaver { return newDialogSaver(window, openInViewer) }
 
-func newDialogSaver(window fyne.Window, onSaved func(fyne.URI)) Saver {
+func newDialogSaver(window fyne.Window, onSaved func(fyne.URI)) FileSaver {
 	return func(name string, data []byte, done func(error)) {
 		save := dialog.NewFileSave(func(w fyne.URIWriteCloser, err error) {
 			if err != nil {

@@ -20,12 +20,12 @@ import (
 )
 
 var (
-	tablet     = fyne.NewSize(1280, 800)
-	portrait   = fyne.NewSize(800, 1280)
-	phone      = fyne.NewSize(360, 780)
-	lightTheme = theme.Options{Mode: theme.Light}
-	darkTheme  = theme.Options{Mode: theme.Dark}
-	largeText  = theme.Options{Mode: theme.Light, Scale: 2}
+	tabletSize   = fyne.NewSize(1280, 800)
+	portraitSize = fyne.NewSize(800, 1280)
+	phoneSize    = fyne.NewSize(360, 780)
+	lightTheme   = theme.Options{Mode: theme.Light}
+	darkTheme    = theme.Options{Mode: theme.Dark}
+	largeText    = theme.Options{Mode: theme.Light, Scale: 2}
 )
 
 // showBallot shows a ballot over a page of text.
@@ -45,7 +45,7 @@ func showBallot(t *testing.T, actions *fakeBallotActions, o theme.Options, size 
 func TestBallotScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	one := func(v votes.BallotView) *fakeBallotActions { return &fakeBallotActions{views: []votes.BallotView{v}} }
-	change := func(f func(*votes.BallotView)) *fakeBallotActions { return one(modifiedCopy(openBallot(), f)) }
+	change := func(f func(*votes.BallotView)) *fakeBallotActions { return one(modifiedCopy(newlyOpenedBallot(), f)) }
 	for _, p := range []struct {
 		name     string
 		device   *fakeBallotActions
@@ -54,32 +54,32 @@ func TestBallotScreenshots(t *testing.T) {
 		options  theme.Options
 		then     func(*Ballot)
 	}{
-		{"open", one(openBallot()), tablet, i18n.Vietnamese, lightTheme, nil},
-		{"open-en-dark", one(openBallot()), tablet, i18n.English, darkTheme, nil},
-		{"open-upright", one(openBallot()), portrait, i18n.Vietnamese, lightTheme, nil},
-		{"open-phone", one(openBallot()), phone, i18n.Vietnamese, lightTheme, nil},
-		{"open-200", one(openBallot()), tablet, i18n.Vietnamese, largeText, nil},
-		{"open-phone-200-en", one(openBallot()), phone, i18n.English, largeText, nil},
-		{"secret-reminded", change(func(v *votes.BallotView) { v.Mode, v.ReminderCount = poll.Secret, 1 }), tablet, i18n.Vietnamese, lightTheme, nil},
-		{"confirm", one(openBallot()), tablet, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.choose([]int{0}) }},
-		{"confirm-secret-phone", change(func(v *votes.BallotView) { v.Mode = poll.Secret }), phone, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.choose([]int{1}) }},
-		{"confirm-remark-en", change(func(v *votes.BallotView) { v.AllowsRemarks = true }), tablet, i18n.English, lightTheme, func(b *Ballot) { b.choose([]int{2}) }},
-		{"counted", one(votedBallot(votes.BallotSending, poll.NamedLive)), tablet, i18n.Vietnamese, lightTheme, switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))},
-		{"counted-secret-phone-en", one(votedBallot(votes.BallotSending, poll.Secret)), phone, i18n.English, lightTheme, switchToView(votedBallot(votes.BallotCounted, poll.Secret))},
-		{"counted-200", one(votedBallot(votes.BallotSending, poll.NamedLive)), tablet, i18n.Vietnamese, largeText, switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))},
-		{"waiting", one(modifiedCopy(votedBallot(votes.BallotWaiting, poll.NamedLive), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), tablet, i18n.Vietnamese, lightTheme, nil},
-		{"waiting-phone-200", one(modifiedCopy(votedBallot(votes.BallotWaiting, poll.Secret), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), phone, i18n.Vietnamese, largeText, nil},
-		{"late", one(votedBallot(votes.BallotSending, poll.NamedLive)), tablet, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotLate, poll.NamedLive), func(v *votes.BallotView) { v.State, v.MayChange = meeting.PollClosed, false }))},
-		{"away-en", one(openBallot()), tablet, i18n.English, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotOnOtherDevice, poll.Secret), func(v *votes.BallotView) { v.OwnBallot = nil }))},
-		{"ended", one(openBallot()), tablet, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(openBallot(), func(v *votes.BallotView) { v.State, v.MayVote = meeting.PollClosed, false }))},
-		{"election", one(electionBallot()), tablet, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.toggle(0); b.toggle(2) }},
-		{"election-phone-200", one(electionBallot()), phone, i18n.Vietnamese, largeText, nil},
-		{"confidence", one(confidenceBallot()), portrait, i18n.Vietnamese, lightTheme, nil},
-		{"confidence-phone-en", one(confidenceBallot()), phone, i18n.English, lightTheme, nil},
-		{"line", one(openBallot()), tablet, i18n.Vietnamese, lightTheme, (*Ballot).minimize},
-		{"line-phone-200", one(openBallot()), phone, i18n.Vietnamese, largeText, (*Ballot).minimize},
-		{"result-secret", one(openBallot()), tablet, i18n.Vietnamese, lightTheme, switchToView(announcedBallot(approvalResult(12, 3, 2), votes.ListFound))},
-		{"result-phone-en", one(openBallot()), phone, i18n.English, lightTheme, switchToView(announcedBallot(approvalResult(9, 6, 2), votes.ListMissing))},
+		{"open", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, nil},
+		{"open-en-dark", one(newlyOpenedBallot()), tabletSize, i18n.English, darkTheme, nil},
+		{"open-upright", one(newlyOpenedBallot()), portraitSize, i18n.Vietnamese, lightTheme, nil},
+		{"open-phone", one(newlyOpenedBallot()), phoneSize, i18n.Vietnamese, lightTheme, nil},
+		{"open-200", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, largeText, nil},
+		{"open-phone-200-en", one(newlyOpenedBallot()), phoneSize, i18n.English, largeText, nil},
+		{"secret-reminded", change(func(v *votes.BallotView) { v.Mode, v.ReminderCount = poll.Secret, 1 }), tabletSize, i18n.Vietnamese, lightTheme, nil},
+		{"confirm", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.choose([]int{0}) }},
+		{"confirm-secret-phone", change(func(v *votes.BallotView) { v.Mode = poll.Secret }), phoneSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.choose([]int{1}) }},
+		{"confirm-remark-en", change(func(v *votes.BallotView) { v.AllowsRemarks = true }), tabletSize, i18n.English, lightTheme, func(b *Ballot) { b.choose([]int{2}) }},
+		{"counted", one(votedBallot(votes.BallotSending, poll.NamedLive)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))},
+		{"counted-secret-phone-en", one(votedBallot(votes.BallotSending, poll.Secret)), phoneSize, i18n.English, lightTheme, switchToView(votedBallot(votes.BallotCounted, poll.Secret))},
+		{"counted-200", one(votedBallot(votes.BallotSending, poll.NamedLive)), tabletSize, i18n.Vietnamese, largeText, switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))},
+		{"waiting", one(modifiedCopy(votedBallot(votes.BallotWaiting, poll.NamedLive), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), tabletSize, i18n.Vietnamese, lightTheme, nil},
+		{"waiting-phone-200", one(modifiedCopy(votedBallot(votes.BallotWaiting, poll.Secret), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), phoneSize, i18n.Vietnamese, largeText, nil},
+		{"late", one(votedBallot(votes.BallotSending, poll.NamedLive)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotLate, poll.NamedLive), func(v *votes.BallotView) { v.State, v.MayChange = meeting.PollClosed, false }))},
+		{"away-en", one(newlyOpenedBallot()), tabletSize, i18n.English, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotOnOtherDevice, poll.Secret), func(v *votes.BallotView) { v.OwnBallot = nil }))},
+		{"ended", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.State, v.MayVote = meeting.PollClosed, false }))},
+		{"election", one(electionBallot()), tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.toggleChoice(0); b.toggleChoice(2) }},
+		{"election-phone-200", one(electionBallot()), phoneSize, i18n.Vietnamese, largeText, nil},
+		{"confidence", one(confidenceBallot()), portraitSize, i18n.Vietnamese, lightTheme, nil},
+		{"confidence-phone-en", one(confidenceBallot()), phoneSize, i18n.English, lightTheme, nil},
+		{"line", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, (*Ballot).minimize},
+		{"line-phone-200", one(newlyOpenedBallot()), phoneSize, i18n.Vietnamese, largeText, (*Ballot).minimize},
+		{"result-secret", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, switchToView(announcedBallot(approvalResult(12, 3, 2), votes.ListFound))},
+		{"result-phone-en", one(newlyOpenedBallot()), phoneSize, i18n.English, lightTheme, switchToView(announcedBallot(approvalResult(9, 6, 2), votes.ListMissing))},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			d := *p.device
@@ -108,7 +108,7 @@ func TestProjectorScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	hall := fyne.NewSize(1920, 1080)
 	shown := func(f func(*votes.ProjectedVote)) votes.ProjectedVote {
-		v := votes.ProjectedVote{Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Polling, Choices: statutoryChoices(), Threshold: committeePoll(poll.NamedLive).Requirement(testRoll(19, 2)),
+		v := votes.ProjectedVote{Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Polling, Choices: sampleStandardChoices(), Threshold: committeePoll(poll.NamedLive).Requirement(sampleVoterRoll(19, 2)),
 			HasDeadline: true, Remaining: 85 * time.Second, Turnout: 14, Voters: 19}
 		f(&v)
 		return v

@@ -6,29 +6,29 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// voteUpdates tracks the latest outcome of the votes shown to the user. Only one is pending at a time: older results
-// are on the agenda and never reappear by themselves.
+// voteUpdates tracks the outcomes of the votes that the user has seen. It keeps only the newest unseen outcome. Older
+// results are available from the agenda.
 type voteUpdates struct {
-	pendingVote agenda.VoteRef
-	tracked     map[agenda.VoteRef]trackedVote
+	voteWithUnseenUpdate agenda.VoteRef
+	trackedVotes         map[agenda.VoteRef]trackedVote
 }
 
 // trackedVote holds the order in which a vote was first shown, and its last known state.
 type trackedVote struct {
-	order int
-	state meeting.VoteState
-	check votes.ListCheck
+	firstShownOrder int
+	state           meeting.VoteState
+	ballotListCheck votes.ListCheck
 }
 
-func (u *voteUpdates) hasPending() bool { return u.pendingVote != agenda.VoteRef{} }
+func (u *voteUpdates) hasUnseenUpdate() bool { return u.voteWithUnseenUpdate != agenda.VoteRef{} }
 
 // track starts tracking a vote when it is first shown.
 func (u *voteUpdates) track(v votes.BallotView) {
-	if u.tracked == nil {
-		u.tracked = map[agenda.VoteRef]trackedVote{}
+	if u.trackedVotes == nil {
+		u.trackedVotes = map[agenda.VoteRef]trackedVote{}
 	}
-	if _, ok := u.tracked[v.VoteRef]; !ok {
-		u.tracked[v.VoteRef] = trackedVote{len(u.tracked), v.State, v.Check}
+	if _, ok := u.trackedVotes[v.VoteRef]; !ok {
+		u.trackedVotes[v.VoteRef] = trackedVote{len(u.trackedVotes), v.State, v.Check}
 	}
 }
 
@@ -36,23 +36,23 @@ func (u *voteUpdates) track(v votes.BallotView) {
 // becomes pending.
 func (u *voteUpdates) update(actions BallotActions) {
 	newest := -1
-	for at, p := range u.tracked {
+	for at, p := range u.trackedVotes {
 		v, ok := actions.Ballot(at)
-		if !ok || v.State == p.state && v.Check == p.check {
+		if !ok || v.State == p.state && v.Check == p.ballotListCheck {
 			continue
 		}
 		ended := v.State != p.state && (v.State == meeting.Announced || v.State == meeting.Cancelled)
-		wrong := v.Check != p.check && (v.Check == votes.ListMissing || v.Check == votes.ListInvalid)
-		u.tracked[at] = trackedVote{p.order, v.State, v.Check}
-		if (ended || wrong) && p.order > newest {
-			newest, u.pendingVote = p.order, at
+		wrong := v.Check != p.ballotListCheck && (v.Check == votes.ListMissing || v.Check == votes.ListInvalid)
+		u.trackedVotes[at] = trackedVote{p.firstShownOrder, v.State, v.Check}
+		if (ended || wrong) && p.firstShownOrder > newest {
+			newest, u.voteWithUnseenUpdate = p.firstShownOrder, at
 		}
 	}
 }
 
 // markSeen clears the pending update of a vote.
 func (u *voteUpdates) markSeen(vote agenda.VoteRef) {
-	if u.pendingVote == vote {
-		u.pendingVote = agenda.VoteRef{}
+	if u.voteWithUnseenUpdate == vote {
+		u.voteWithUnseenUpdate = agenda.VoteRef{}
 	}
 }

@@ -17,15 +17,15 @@ type voteDraft struct {
 	Seats, Page string
 }
 
-func (d *Desk) draftKey(vote meeting.VoteID) string {
+func (d *SecretaryPanel) draftKey(vote meeting.VoteID) string {
 	return "vote/" + d.meetingID + "/" + string(d.item.ID) + "/" + string(vote)
 }
 
 // loadDraft returns the stored draft of a vote, or a new draft from f if there is none or it is stale.
-func (d *Desk) loadDraft(vote meeting.VoteID, f votes.VoteForm) (out voteDraft) {
+func (d *SecretaryPanel) loadDraft(vote meeting.VoteID, f votes.VoteForm) (out voteDraft) {
 	before, _ := json.Marshal(f)
 	var stored voteDraft
-	if json.Unmarshal([]byte(d.chair.draftStore.LoadDraft(d.draftKey(vote))), &stored) == nil && (vote == "" || string(stored.Before) == string(before)) {
+	if json.Unmarshal([]byte(d.chairPanel.draftStore.LoadDraft(d.draftKey(vote))), &stored) == nil && (vote == "" || string(stored.Before) == string(before)) {
 		if stored.Form.Settings != nil {
 			stored.Before = before
 			return stored
@@ -52,9 +52,11 @@ func (v *voteForm) storeDraft() {
 		now.Form.Options = append(now.Form.Options, o.Text())
 	}
 	if data, err := json.Marshal(now); err == nil {
-		v.desk.chair.draftStore.SaveDraft(v.desk.draftKey(v.vote), string(data))
+		v.secretaryPanel.chairPanel.draftStore.SaveDraft(v.secretaryPanel.draftKey(v.vote), string(data))
 	}
 }
 
 // deleteDraft removes the draft after the form is saved or cancelled.
-func (v *voteForm) deleteDraft() { v.desk.chair.draftStore.SaveDraft(v.desk.draftKey(v.vote), "") }
+func (v *voteForm) deleteDraft() {
+	v.secretaryPanel.chairPanel.draftStore.SaveDraft(v.secretaryPanel.draftKey(v.vote), "")
+}

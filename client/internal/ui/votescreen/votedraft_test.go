@@ -12,15 +12,15 @@ import (
 )
 
 func TestVoteFormDraftSurvivesRestart(t *testing.T) {
-	o := &fakeDeskActions{view: votesView()}
+	o := &fakeVotePanelActions{view: votesView()}
 	open := func(vote meeting.VoteID, f votes.VoteForm) fyne.Canvas {
-		d, canvas := showDesk(t, o, lightTheme, tablet)
+		d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 		d.openForm(vote, f)
 		return canvas
 	}
 	c := open("", resolutionForm())
-	if len(o.Texts) != 0 {
-		t.Errorf("nothing is written, and the device keeps %v", o.Texts)
+	if len(o.TextsByName) != 0 {
+		t.Errorf("nothing is written, and the device keeps %v", o.TextsByName)
 	}
 	fieldOf(t, c, "vote.desk.question").SetText("Thông qua phương án s")
 	tapLabel(t, c, i18n.T("vote.mode."+string(poll.Secret)))
@@ -32,8 +32,8 @@ func TestVoteFormDraftSurvivesRestart(t *testing.T) {
 	if n := len(o.savedForms); n != 1 || o.savedForms[0].Mode != poll.Secret {
 		t.Errorf("sent %+v", o.savedForms)
 	}
-	if len(o.Texts) != 0 {
-		t.Errorf("it is prepared, and the device keeps %v", o.Texts)
+	if len(o.TextsByName) != 0 {
+		t.Errorf("it is prepared, and the device keeps %v", o.TextsByName)
 	}
 	c = open("v1", resolutionForm())
 	fieldOf(t, c, "vote.desk.question").SetText("Câu hỏi cũ")
@@ -45,9 +45,9 @@ func TestVoteFormDraftSurvivesRestart(t *testing.T) {
 }
 
 func TestReasonAndTallyDraftsSurviveRestart(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(correctedTallyRow()), manualTally: showOfHandsTally()}
+	o := &fakeVotePanelActions{view: votesView(correctedTallyRow()), manualTally: showOfHandsTally()}
 	ask := func() fyne.Canvas {
-		ch, c := showChair(t, o, lightTheme, tablet, nil)
+		ch, c := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		ch.openCancelForm(o.view.Votes[0])
 		return c
 	}
@@ -56,14 +56,14 @@ func TestReasonAndTallyDraftsSurviveRestart(t *testing.T) {
 		t.Errorf("%q is left of the reason", got)
 	}
 	count := func() fyne.Canvas {
-		ch, c := showChair(t, o, lightTheme, tablet, nil)
+		ch, c := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		ch.openTallyForm(o.view.Votes[0].VoteRef)
 		return c
 	}
 	fillFields(count(), "11", "4", "2")
 	c := count()
 	tapButton(t, c, "common.save")
-	if n := len(o.calls); n == 0 || len(o.Texts) != 1 {
-		t.Errorf("did %q, the device keeps %v", o.calls, o.Texts)
+	if n := len(o.calls); n == 0 || len(o.TextsByName) != 1 {
+		t.Errorf("did %q, the device keeps %v", o.calls, o.TextsByName)
 	}
 }

@@ -17,24 +17,24 @@ import (
 
 // oralVoteRow returns a vote in which the secretary may enter oral votes.
 func oralVoteRow() votes.VoteRow {
-	r := pollingRow()
-	r.CanVoteOnBehalf, r.Choices = true, statutoryChoices()
+	r := openVoteRow()
+	r.CanVoteOnBehalf, r.Choices = true, sampleStandardChoices()
 	return r
 }
 
 // A member without a working tablet votes orally. The secretary enters the vote after a confirmation.
 func TestSecretaryEntersOralVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := &fakeDeskActions{view: votesView(oralVoteRow())}
-		c, canvas := showChair(t, o, lightTheme, tablet, nil)
+		o := &fakeVotePanelActions{view: votesView(oralVoteRow())}
+		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.openVotePage(o.view.Votes[0].VoteRef)
 		who := o.view.Votes[0].NotYetVoted[0]
 		tapCard(t, canvas, who.Name)
-		tapLabel(t, canvas, phraseText(statutoryChoices()[1].Label))
-		if len(o.calls) != 0 || !showsText(canvas, i18n.T("vote.for.ask", who.Name, phraseText(statutoryChoices()[1].Label))) {
+		tapLabel(t, canvas, translatePhrase(sampleStandardChoices()[1].Label))
+		if len(o.calls) != 0 || !showsText(canvas, i18n.T("vote.for.ask", who.Name, translatePhrase(sampleStandardChoices()[1].Label))) {
 			t.Fatalf("did %q without a question", o.calls)
 		}
-		time.Sleep(widget.PressGuardDelay)
+		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.for.yes")
 		wantCalls(t, o.calls, "for "+string(who.ID)+" on v1 [1] \"\"")
 		if showsText(canvas, i18n.T("vote.for.title")) {
@@ -52,12 +52,12 @@ func TestSecretaryEntersOralVote(t *testing.T) {
 // The member may vote on their own device while the secretary is entering the vote.
 func TestRefusedOralVoteShowsTheReason(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := &fakeDeskActions{view: votesView(oralVoteRow()), err: device.NewError("already_voted")}
-		c, canvas := showChair(t, o, lightTheme, tablet, nil)
+		o := &fakeVotePanelActions{view: votesView(oralVoteRow()), err: device.NewError("already_voted")}
+		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.openVotePage(o.view.Votes[0].VoteRef)
 		tapCard(t, canvas, o.view.Votes[0].NotYetVoted[0].Name)
-		tapLabel(t, canvas, phraseText(statutoryChoices()[1].Label))
-		time.Sleep(widget.PressGuardDelay)
+		tapLabel(t, canvas, translatePhrase(sampleStandardChoices()[1].Label))
+		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.for.yes")
 		if !showsText(canvas, i18n.T("refusal.already_voted")) {
 			t.Error("the refusal is not shown")
@@ -67,10 +67,10 @@ func TestRefusedOralVoteShowsTheReason(t *testing.T) {
 
 func TestOralVoteScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	uitest.AssertScreenshot(t, "vote-for-phone", i18n.Vietnamese, lightTheme, phone, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
+	uitest.AssertScreenshot(t, "vote-for-phone", i18n.Vietnamese, lightTheme, phoneSize, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 		r := oralVoteRow()
 		r.Choices = opinionBallot().Choices
-		c, canvas := showChair(t, &fakeDeskActions{view: votesView(r)}, o, size, nil)
+		c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, o, size, nil)
 		c.openVoteOnBehalf(r, r.NotYetVoted[0])
 		return canvas
 	})

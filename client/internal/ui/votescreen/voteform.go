@@ -25,7 +25,7 @@ var timeLimitSeconds = []int{0, 60, 180, 300, 600}
 
 // voteForm is the form that creates or edits a vote.
 type voteForm struct {
-	desk            *Desk
+	secretaryPanel  *SecretaryPanel
 	vote            meeting.VoteID
 	form            votes.VoteForm
 	questionField   *input.TextField
@@ -40,17 +40,17 @@ type voteForm struct {
 	originalJSON    json.RawMessage // the vote before editing
 }
 
-func (d *Desk) openForm(vote meeting.VoteID, f votes.VoteForm) {
+func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	if f.Settings == nil {
 		choices := f.Template.DefaultSettings(f.Mode)
 		f.Settings = &choices
 	}
 	stored := d.loadDraft(vote, f)
 	f = stored.Form
-	v := &voteForm{desk: d, vote: vote, form: f, originalJSON: stored.Before, body: pane.NewComponent(), errorBanner: pane.NewComponent()}
+	v := &voteForm{secretaryPanel: d, vote: vote, form: f, originalJSON: stored.Before, body: pane.NewComponent(), errorBanner: pane.NewComponent()}
 	v.questionField = input.NewTextArea(i18n.T("vote.desk.question"), i18n.T("vote.desk.question_hint"), 3)
 	v.questionField.SetText(f.Question)
-	v.questionField.OnCancelled = v.leave
+	v.questionField.OnCancelled = v.closeForm
 	v.seatCountField = input.NewTextField(i18n.T("vote.desk.seats"), "")
 	v.seatCountField.SetText(strconv.Itoa(max(1, f.Seats)))
 	v.pageNumberField = input.NewTextField(i18n.T("vote.desk.page"), "")
@@ -66,20 +66,20 @@ func (d *Desk) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	}
 	v.trackFields(v.questionField, v.seatCountField, v.pageNumberField)
 	v.rebuild()
-	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { v.deleteDraft(); v.leave() }), widget.NewButton(i18n.T("common.save"), widget.Filled, v.save))
+	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, func() { v.deleteDraft(); v.closeForm() }), widget.NewButton(i18n.T("common.save"), widget.Filled, v.save))
 	title := i18n.T("vote.desk.add")
 	if vote != "" {
 		title = i18n.T("vote.desk.edit")
 	}
-	v.page = pane.FormLayout(title, v.leave, widget.Column(theme.Gap, v.errorBanner.Object(), buttons), v.questionField, v.body.Object())
-	page := pane.Page{Object: v.page, OnBack: v.leave}
+	v.page = pane.FormLayout(title, v.closeForm, widget.Column(theme.Gap, v.errorBanner.Object(), buttons), v.questionField, v.body.Object())
+	page := pane.Page{Object: v.page, OnBack: v.closeForm}
 	if !fyne.CurrentDevice().IsMobile() {
-		page.Focus = v.questionField.Focusable()
+		page.InitialFocus = v.questionField.Focusable()
 	}
 	d.stack.Push(page)
 }
 
-func (v *voteForm) leave() { v.desk.stack.Back() }
+func (v *voteForm) closeForm() { v.secretaryPanel.stack.Back() }
 
 func (v *voteForm) addOption(text string) {
 	f := input.NewTextField(v.optionLabel(len(v.optionFields)), "")
@@ -101,7 +101,7 @@ func (v *voteForm) rebuild() {
 	for v.form.Template.NeedsOptions() && len(v.optionFields) < 2 {
 		v.addOption("")
 	}
-	v.body.Show(v.buildSeq, func() fyne.CanvasObject {
+	v.body.RebuildIfChanged(v.buildSeq, func() fyne.CanvasObject {
 		objects := append([]fyne.CanvasObject{v.templateSection()}, v.ruleSection()...)
 		if v.form.Template.NeedsOptions() {
 			objects = append(objects, widget.NewText(i18n.T("vote.desk.options"), widget.StyleStrong))
@@ -146,15 +146,15 @@ func radioGroup(label string, labels []string, chosen int, pick func(i int)) fyn
 func (v *voteForm) templateSection() fyne.CanvasObject {
 	t := v.form.Template
 	return widget.Column(4, widget.NewText(i18n.T("vote.desk.template"), widget.StyleStrong),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: i18n.T("vote.template." + string(t)), Subtitle: phraseText(t.Threshold()), ShowChevron: true}, v.pickTemplate))
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote}, Title: i18n.T("vote.template." + string(t)), Subtitle: translatePhrase(t.Threshold()), ShowChevron: true}, v.pickTemplate))
 }
 
 func (v *voteForm) pickTemplate() {
-	stack := v.desk.stack
+	stack := v.secretaryPanel.stack
 	leave := func() { stack.Back() }
 	var cards []fyne.CanvasObject
 	for _, t := range votes.Templates() {
-		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: t == v.form.Template}, Title: i18n.T("vote.template." + string(t)), Subtitle: phraseText(t.Threshold())},
+		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: t == v.form.Template}, Title: i18n.T("vote.template." + string(t)), Subtitle: translatePhrase(t.Threshold())},
 			func() {
 				leave()
 				v.setTemplate(t)
@@ -204,7 +204,7 @@ func (v *voteForm) timeLimitSection() fyne.CanvasObject {
 		if s%60 == 0 {
 			labels = append(labels, i18n.T("vote.desk.minutes", s/60))
 		} else {
-			labels = append(labels, i18n.Duration(time.Duration(s)*time.Second))
+			labels = append(labels, i18n.FormatDuration(time.Duration(s)*time.Second))
 		}
 	}
 	return radioGroup(i18n.T("vote.desk.limit"), labels, slices.Index(all, v.form.TimeLimitSeconds), func(i int) {
@@ -245,17 +245,17 @@ func (v *voteForm) save() {
 		}
 		f.Seats = n
 	}
-	if !v.readAdvanced(&f) {
+	if !v.readAdvancedSettings(&f) {
 		return
 	}
-	err := v.desk.actions.PrepareVote(v.desk.meetingID, v.desk.item.ID, v.vote, f)
+	err := v.secretaryPanel.actions.PrepareVote(v.secretaryPanel.meetingID, v.secretaryPanel.item.ID, v.vote, f)
 	if err != nil {
 		v.showError(i18n.ErrorMessage(err))
 		return
 	}
 	v.deleteDraft()
-	v.leave()
-	v.desk.showResult(nil)
+	v.closeForm()
+	v.secretaryPanel.showCommandResult(nil)
 }
 
 // missingOptionsText returns an error message if the vote has too few options, and "" otherwise.

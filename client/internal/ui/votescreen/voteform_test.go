@@ -53,10 +53,10 @@ func tapCard(t *testing.T, c fyne.Canvas, title string) {
 }
 
 // submitForm fills in the form with fill, saves it and returns what was sent.
-func submitForm(t *testing.T, f votes.VoteForm, fill func(c fyne.Canvas)) (sent []votes.VoteForm, actions *fakeDeskActions, c fyne.Canvas) {
+func submitForm(t *testing.T, f votes.VoteForm, fill func(c fyne.Canvas)) (sent []votes.VoteForm, actions *fakeVotePanelActions, c fyne.Canvas) {
 	t.Helper()
-	actions = &fakeDeskActions{view: votesView()}
-	d, canvas := showDesk(t, actions, lightTheme, tablet)
+	actions = &fakeVotePanelActions{view: votesView()}
+	d, canvas := showSecretaryPanel(t, actions, lightTheme, tabletSize)
 	d.openForm("v1", f)
 	fill(canvas)
 	tapButton(t, canvas, "common.save")
@@ -164,7 +164,7 @@ func TestVoteFormValidation(t *testing.T) {
 }
 
 // A secret vote offers no setting that could reveal who voted how.
-func TestSecretVoteFormHidesRevealingSettings(t *testing.T) {
+func TestSecretVoteFormHidesSettingsThatRevealVoters(t *testing.T) {
 	_, _, canvas := submitForm(t, resolutionForm(), func(c fyne.Canvas) {
 		tapButton(t, c, "vote.mode.secret")
 		tapButton(t, c, "vote.desk.more")
@@ -229,16 +229,16 @@ func TestVoteFormScreenshots(t *testing.T) {
 		options  theme.Options
 		then     func(c fyne.Canvas)
 	}{
-		{"form-about", about, tablet, i18n.Vietnamese, lightTheme, nil},
-		{"form-about-phone-en", about, phone, i18n.English, darkTheme, nil},
-		{"form-more", chosen, portrait, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
+		{"form-about", about, tabletSize, i18n.Vietnamese, lightTheme, nil},
+		{"form-about-phone-en", about, phoneSize, i18n.English, darkTheme, nil},
+		{"form-more", chosen, portraitSize, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
 		{"form-more-phone", chosen, fyne.NewSize(360, 2400), i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
 		{"form-more-200-dark", chosen, fyne.NewSize(1280, 2600), i18n.Vietnamese, theme.Options{Mode: theme.Dark, Scale: 2}, func(c fyne.Canvas) { tapButton(t, c, "vote.desk.more") }},
-		{"form-kinds", about, portrait, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapCard(t, c, i18n.T("vote.template.resolution")) }},
-		{"form-documents-phone", about, phone, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapCard(t, c, testItem().Documents[0].Title) }},
+		{"form-kinds", about, portraitSize, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapCard(t, c, i18n.T("vote.template.resolution")) }},
+		{"form-documents-phone", about, phoneSize, i18n.Vietnamese, lightTheme, func(c fyne.Canvas) { tapCard(t, c, testItem().Documents[0].Title) }},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			d, canvas := showDesk(t, &fakeDeskActions{view: votesView()}, o, size)
+			d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView()}, o, size)
 			d.openForm("v1", p.form)
 			if p.then != nil {
 				p.then(canvas)

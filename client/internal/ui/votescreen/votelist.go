@@ -16,11 +16,12 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// maxListedNames limits how many voters without a device are named in the list. The vote's own page shows all.
-const maxListedNames = 6
+// maxListedDisconnectedVoters limits how many voters without a device are named in the list. The vote's own page shows
+// all.
+const maxListedDisconnectedVoters = 6
 
 // allVotesButton returns the button that opens all votes of the meeting, or nil if there are none.
-func (c *Chair) allVotesButton() fyne.CanvasObject {
+func (c *ChairPanel) allVotesButton() fyne.CanvasObject {
 	if len(c.view.Votes) == 0 {
 		return nil
 	}
@@ -28,17 +29,17 @@ func (c *Chair) allVotesButton() fyne.CanvasObject {
 }
 
 // openAllVotes opens the list of all votes of the meeting on top of the console.
-func (c *Chair) openAllVotes() {
+func (c *ChairPanel) openAllVotes() {
 	part := pane.NewFillComponent()
 	refresh := func() bool {
 		rows := make([]votes.VoteRow, len(c.view.Votes))
 		for i, r := range c.view.Votes {
-			if canStart(r) || r.State == meeting.Polling {
+			if canStartVote(r) || r.State == meeting.Polling {
 				c.actions.RefreshVoteStatus(r.VoteRef)
 			}
 			rows[i] = truncateTimeLeft(r)
 		}
-		part.Show([]any{rows, device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.buildVoteList(rows) })
+		part.RebuildIfChanged([]any{rows, device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.buildVoteList(rows) })
 		return true
 	}
 	c.lastErr, c.noticeKey = nil, ""
@@ -47,13 +48,13 @@ func (c *Chair) openAllVotes() {
 	c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 }
 
-// canStart reports whether this user can pose or open a live vote now.
-func canStart(vote votes.VoteRow) bool {
+// canStartVote reports whether this user can now show the question of a live vote or open the vote.
+func canStartVote(vote votes.VoteRow) bool {
 	return (vote.CanPose || vote.CanOpen) && !vote.IsWrittenOpinion
 }
 
 // buildVoteList shows the votes in agenda order, grouped by item.
-func (c *Chair) buildVoteList(rows []votes.VoteRow) fyne.CanvasObject {
+func (c *ChairPanel) buildVoteList(rows []votes.VoteRow) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	item := meeting.ItemID("")
 	for _, r := range rows {
@@ -80,14 +81,14 @@ func itemHeader(vote votes.VoteRow, isCurrent bool) fyne.CanvasObject {
 
 // voteListEntry builds one entry of the list. A vote that can be started also names the voters without a device and
 // has buttons to start it.
-func (c *Chair) voteListEntry(vote votes.VoteRow) fyne.CanvasObject {
+func (c *ChairPanel) voteListEntry(vote votes.VoteRow) fyne.CanvasObject {
 	card := voteCard(vote, func() { c.openVotePage(vote.VoteRef) })
-	if !canStart(vote) {
+	if !canStartVote(vote) {
 		return card
 	}
 	objects := []fyne.CanvasObject{card}
 	if away := disconnectedVotersText(vote); away != "" {
-		objects = append(objects, widget.NewText(away, widget.StyleSecondary.Colored(theme.Notice)))
+		objects = append(objects, widget.NewText(away, widget.StyleSecondary.Colored(theme.NoticeColor)))
 	}
 	var buttons []fyne.CanvasObject
 	add := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) {
@@ -96,14 +97,14 @@ func (c *Chair) voteListEntry(vote votes.VoteRow) fyne.CanvasObject {
 		buttons = append(buttons, b)
 	}
 	if vote.CanPose {
-		add("vote.chair.pose", widget.Outlined, icons.Presentation, func() { c.showResult(c.actions.PoseVote(vote.VoteRef)) })
+		add("vote.chair.pose", widget.Outlined, icons.Presentation, func() { c.showCommandResult(c.actions.PoseVote(vote.VoteRef)) })
 	}
 	if vote.CanOpen {
 		kind := widget.Outlined
 		if vote.State == meeting.Posed {
 			kind = widget.Filled // the question is already posed, so this is the next step
 		}
-		add("vote.chair.open", kind, icons.Play, func() { c.confirmOpen(vote) })
+		add("vote.chair.open", kind, icons.Play, func() { c.confirmOpenVote(vote) })
 	}
 	return widget.Column(8, append(objects, widget.Flow(8, buttons...))...)
 }
@@ -115,11 +116,11 @@ type listButtonKey struct {
 	kind     widget.ButtonKind
 }
 
-// listButton returns a guarded button that is reused whenever the list is rebuilt.
-func (c *Chair) listButton(key listButtonKey, icon icons.Name, action func()) *widget.Button {
+// listButton returns a button with double-tap protection. The button is reused whenever the list is rebuilt.
+func (c *ChairPanel) listButton(key listButtonKey, icon icons.Name, action func()) *widget.Button {
 	b, ok := c.listButtons[key]
 	if !ok {
-		b = widget.NewButton("", key.kind, nil).WithIcon(icon).WithPressGuard()
+		b = widget.NewButton("", key.kind, nil).WithIcon(icon).WithDoubleTapGuard()
 		c.listButtons[key] = b
 	}
 	b.OnTapped = action
@@ -139,8 +140,8 @@ func disconnectedVotersText(vote votes.VoteRow) string {
 	switch n := len(names); {
 	case n == 0:
 		return ""
-	case n > maxListedNames:
-		return i18n.T("vote.chair.away_more", strings.Join(names[:maxListedNames], ", "), n-maxListedNames)
+	case n > maxListedDisconnectedVoters:
+		return i18n.T("vote.chair.away_more", strings.Join(names[:maxListedDisconnectedVoters], ", "), n-maxListedDisconnectedVoters)
 	}
 	return i18n.T("vote.chair.away", strings.Join(names, ", "))
 }
@@ -153,5 +154,5 @@ func didNotPass(vote votes.VoteRow) bool {
 // voteCard returns the list card of a vote with its status.
 func voteCard(vote votes.VoteRow, open func()) *widget.Card {
 	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: vote.State == meeting.Announced && !didNotPass(vote)}, Title: vote.Question,
-		Subtitle: voteSummary(vote), Chips: rowChips(vote), Selected: vote.State == meeting.Polling || vote.State == meeting.Tallied, ShowChevron: true}, open)
+		Subtitle: voteSummary(vote), Chips: buildVoteStatusChips(vote), Selected: vote.State == meeting.Polling || vote.State == meeting.Tallied, ShowChevron: true}, open)
 }

@@ -30,17 +30,17 @@ func meetingVotes() []votes.VoteRow {
 	posed := voteRow(func(r *votes.VoteRow) {
 		r.State, r.CanOpen, r.Question = meeting.Posed, true, "Thông qua Quy chế làm việc của Ủy ban nhân dân"
 	})
-	other := preparedRow()
+	other := preparedVoteRow()
 	other.CanOpen, other.Question = true, "Thông qua kế hoạch năm 2027"
 	later := voteRow(func(r *votes.VoteRow) { r.Question, r.CanEdit = "Giới thiệu nhân sự bổ nhiệm", true })
-	return []votes.VoteRow{movedToItem(announcedRow(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"), movedToItem(posed, "i2", "2", budget, "v1"), movedToItem(other, "i2", "2", budget, "v2"),
+	return []votes.VoteRow{movedToItem(announcedVoteRow(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"), movedToItem(posed, "i2", "2", budget, "v1"), movedToItem(other, "i2", "2", budget, "v2"),
 		movedToItem(later, "i7", "7a", people, "v3")}
 }
 
 func TestVoteListOpensWithOneTap(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := &fakeDeskActions{view: votesView(meetingVotes()...)}
-		c, canvas := showChair(t, o, lightTheme, tablet, nil)
+		o := &fakeVotePanelActions{view: votesView(meetingVotes()...)}
+		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		if showsText(canvas, "Giới thiệu nhân sự bổ nhiệm") {
 			t.Error("another item's vote stands among those of the running one")
 		}
@@ -55,12 +55,12 @@ func TestVoteListOpensWithOneTap(t *testing.T) {
 		}
 		tapButton(t, canvas, "vote.chair.open")
 		wantCalls(t, o.calls) // a press meant for the previous page is ignored
-		time.Sleep(widget.PressGuardDelay)
+		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.chair.open")
 		tapButton(t, canvas, "vote.chair.pose")
 		wantCalls(t, o.calls, "open v1", "pose v2")
 		o.err = device.NewError("in_use")
-		time.Sleep(widget.PressGuardDelay)
+		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.chair.open")
 		if !showsText(canvas, i18n.Refusal("in_use")) && c.lastErr == nil {
 			t.Error("nothing says why it was not opened")
@@ -75,17 +75,17 @@ func TestVoteListOpensWithOneTap(t *testing.T) {
 
 func TestVoteListConfirmsOpeningUndecidableVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		o := &fakeDeskActions{view: votesView(voteRow(func(r *votes.VoteRow) {
+		o := &fakeVotePanelActions{view: votesView(voteRow(func(r *votes.VoteRow) {
 			r.State, r.CanOpen, r.Shortfall = meeting.Posed, true, poll.Literal("too few")
 		}))}
-		c, canvas := showChair(t, o, lightTheme, tablet, nil)
+		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.openAllVotes()
-		time.Sleep(widget.PressGuardDelay)
+		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.chair.open")
 		if len(o.calls) > 0 || !showsText(canvas, i18n.T("vote.chair.open_anyway")) {
 			t.Fatalf("no confirmation was shown; calls: %q", o.calls)
 		}
-		time.Sleep(widget.PressGuardDelay)
+		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.chair.open")
 		wantCalls(t, o.calls, "open v1")
 	})
@@ -93,20 +93,20 @@ func TestVoteListConfirmsOpeningUndecidableVote(t *testing.T) {
 
 // The list is also available between items and on the secretary's desk.
 func TestVoteListOpensBetweenItemsAndFromDesk(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(meetingVotes()...)}
+	o := &fakeVotePanelActions{view: votesView(meetingVotes()...)}
 	o.view.CurrentItem = ""
-	c, canvas := showChair(t, o, lightTheme, tablet, nil)
+	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	tapLabel(t, canvas, i18n.T("vote.chair.all", 4))
 	if c.stack.Depth() != 1 {
 		t.Error("the chair does not reach it")
 	}
-	d, canvas := showDesk(t, o, lightTheme, tablet)
+	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 	tapLabel(t, canvas, i18n.T("vote.chair.all", 4))
 	if d.stack.Depth() != 1 {
 		t.Error("the secretary does not reach it")
 	}
 	o.view = votesView()
-	_, canvas = showChair(t, o, lightTheme, tablet, nil)
+	_, canvas = showChairPanel(t, o, lightTheme, tabletSize, nil)
 	if len(findAll[*widget.Button](canvas)) != 0 {
 		t.Error("a list of nothing is offered")
 	}
@@ -120,31 +120,31 @@ func TestVoteListScreenshots(t *testing.T) {
 		language i18n.Language
 		options  theme.Options
 	}{
-		{"list-all", tablet, i18n.Vietnamese, lightTheme},
-		{"list-all-upright-en-dark", portrait, i18n.English, darkTheme},
+		{"list-all", tabletSize, i18n.Vietnamese, lightTheme},
+		{"list-all-upright-en-dark", portraitSize, i18n.English, darkTheme},
 		{"list-all-phone", fyne.NewSize(360, 1400), i18n.Vietnamese, lightTheme},
-		{"list-all-phone-200", phone, i18n.Vietnamese, largeText},
+		{"list-all-phone-200", phoneSize, i18n.Vietnamese, largeText},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
-			c, canvas := showChair(t, &fakeDeskActions{view: votesView(meetingVotes()...)}, o, size, nil)
+			c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(meetingVotes()...)}, o, size, nil)
 			c.openAllVotes()
 			return canvas
 		})
 	}
 }
 
-// The list's buttons are reused, because new guarded ones would ignore presses.
+// The list reuses its buttons, because a newly created button would ignore presses for a moment.
 func TestListButtonsWorkWhileBallotsArrive(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		running := pollingRow()
+		running := openVoteRow()
 		running.Vote = "v0"
-		o := &fakeDeskActions{view: votesView(running, preparedRow())}
-		c, canvas := showChair(t, o, lightTheme, tablet, nil)
+		o := &fakeVotePanelActions{view: votesView(running, preparedVoteRow())}
+		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.openAllVotes()
 		for range 10 {
-			time.Sleep(widget.PressGuardDelay / 4)
+			time.Sleep(widget.DoubleTapGuardDelay / 4)
 			running.Turnout++
-			o.view = votesView(running, preparedRow())
+			o.view = votesView(running, preparedVoteRow())
 			c.Refresh()
 			c.stack.Refresh()
 		}
@@ -155,17 +155,17 @@ func TestListButtonsWorkWhileBallotsArrive(t *testing.T) {
 
 // After repeating a vote, the new vote is shown, so that the chair does not tap again.
 func TestRepeatVoteShowsNewVote(t *testing.T) {
-	o := &fakeDeskActions{view: votesView(announcedRow())}
-	c, canvas := showChair(t, o, lightTheme, tablet, nil)
-	c.openVotePage(announcedRow().VoteRef)
+	o := &fakeVotePanelActions{view: votesView(announcedVoteRow())}
+	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
+	c.openVotePage(announcedVoteRow().VoteRef)
 	tapButton(t, canvas, "vote.chair.repeat")
 	wantCalls(t, o.calls, "repeat v1 false")
 	if c.stack.Depth() != 1 || !showsText(canvas, i18n.T("vote.chair.pose")) || showsText(canvas, i18n.T("vote.chair.repeat")) {
 		t.Error("the new vote is not before the chair")
 	}
 	o.err = device.NewError("bad_state")
-	o.view = votesView(announcedRow())
-	c.openVotePage(announcedRow().VoteRef)
+	o.view = votesView(announcedVoteRow())
+	c.openVotePage(announcedVoteRow().VoteRef)
 	tapButton(t, canvas, "vote.chair.repeat")
 	if !showsText(canvas, i18n.Refusal("bad_state")) {
 		t.Error("a refusal is not told")

@@ -14,14 +14,14 @@ import (
 
 // openVoteOnBehalf enters a vote given orally or on paper. It asks for confirmation, because nobody else can check the
 // entry.
-func (c *Chair) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) {
+func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) {
 	leave := func() { c.stack.Back() }
 	objects := []fyne.CanvasObject{widget.NewText(voter.Name, widget.StyleHeading), widget.NewText(vote.Question, widget.StyleBody)}
 	remark := input.NewTextArea(i18n.T("vote.for.remark"), "", 3)
 	typed := pane.NewDraft(c.draftStore, "remark/"+draftKey(vote.VoteRef)+"/"+string(voter.ID), remark)
 	remarks := false
 	for i, choice := range vote.Choices {
-		tone := toneOf(choice.Side)
+		tone := appearanceOfSide(choice.Side)
 		remarks = remarks || choice.Remark
 		send := func() {
 			b := poll.Ballot{Marks: []int{i}}
@@ -33,10 +33,10 @@ func (c *Chair) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) {
 				typed.Discard()
 			}
 			leave() // errors are shown on the vote's page
-			c.showResult(err)
+			c.showCommandResult(err)
 		}
-		objects = append(objects, widget.NewButton(phraseText(choice.Label), widget.Outlined, func() {
-			c.confirm(widget.Confirmation{Title: i18n.T("vote.for.ask", voter.Name, phraseText(choice.Label)), HelpText: i18n.T("vote.for.help"),
+		objects = append(objects, widget.NewButton(translatePhrase(choice.Label), widget.Outlined, func() {
+			c.confirm(widget.Confirmation{Title: i18n.T("vote.for.ask", voter.Name, translatePhrase(choice.Label)), HelpText: i18n.T("vote.for.help"),
 				YesLabel: i18n.T("vote.for.yes"), NoLabel: i18n.T("common.cancel")}, send)
 		}).WithHeight(widget.HeightLarge).WithIcon(tone.Icon()))
 	}

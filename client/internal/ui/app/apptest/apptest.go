@@ -26,18 +26,18 @@ import (
 
 // Main runs the tests of a package that uses screentest.New. Call it from TestMain in an external test file.
 func Main(m *testing.M) {
-	screentest.Build = buildApp
+	screentest.BuildApp = buildApp
 	m.Run()
 }
 
 func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
-	a := app.New(servicesOf(h.Fake), w, o)
+	a := app.New(servicesFromFake(h.Fake), w, o)
 	h.Shell, h.OpenAgenda, h.OpenReader, h.OpenSettings = a.Shell, a.Agenda.Open, a.Reader.Open, a.Settings.Open
 	h.Areas = []any{a, &a.SignIn, &a.Settings, &a.Home, &a.Agenda, &a.Attendance, &a.Speak,
 		&a.Requests, &a.Minutes, &a.Reports, &a.Reader, &a.Compare, &a.Projector, &a.Tasks}
 }
 
-func servicesOf(f *screentest.Fake) app.Services {
+func servicesFromFake(f *screentest.Fake) app.Services {
 	return app.Services{
 		Shell:      shell.Services{Device: f, Agenda: f, Chair: f, Drafts: f},
 		SignIn:     signinscreen.Services{Device: f},

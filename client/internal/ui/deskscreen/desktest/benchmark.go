@@ -6,12 +6,12 @@ import (
 	"time"
 )
 
-// MaxStall is how long the UI may block before the user notices.
-const MaxStall = 50 * time.Millisecond
+// MaxUIBlockTime is how long the UI may block before the user notices.
+const MaxUIBlockTime = 50 * time.Millisecond
 
-// BenchmarkStall runs step repeatedly and reports how long it blocks the UI: the median and maximum in 60 Hz frames,
-// and the median relative to limit.
-func BenchmarkStall(b *testing.B, name string, limit time.Duration, step func(n int)) {
+// BenchmarkUIBlockTime runs step repeatedly and reports how long it blocks the UI: the median and maximum in 60 Hz
+// frames, and the median relative to limit.
+func BenchmarkUIBlockTime(b *testing.B, name string, limit time.Duration, step func(n int)) {
 	b.Run(name, func(b *testing.B) {
 		const frame = float64(time.Second) / 60
 		var all []time.Duration

@@ -26,8 +26,8 @@ type Driver struct {
 	Canvas fyne.Canvas
 }
 
-// mainQueue holds the main-thread calls that timers make while the test sleeps. The test runs them in order.
-var mainQueue struct {
+// mainThreadCallQueue holds the main-thread calls that timers make while the test sleeps. The test runs them in order.
+var mainThreadCallQueue struct {
 	sync.Mutex
 	sleeping bool
 	queued   []func()
@@ -35,21 +35,21 @@ var mainQueue struct {
 
 // runOrQueue runs f at once, or queues it while the test sleeps.
 func runOrQueue(f func()) {
-	mainQueue.Lock()
-	if mainQueue.sleeping {
-		mainQueue.queued = append(mainQueue.queued, f)
-		mainQueue.Unlock()
+	mainThreadCallQueue.Lock()
+	if mainThreadCallQueue.sleeping {
+		mainThreadCallQueue.queued = append(mainThreadCallQueue.queued, f)
+		mainThreadCallQueue.Unlock()
 		return
 	}
-	mainQueue.Unlock()
+	mainThreadCallQueue.Unlock()
 	f()
 }
 
-func setSleeping(enabled bool) (queued []func()) {
-	mainQueue.Lock()
-	defer mainQueue.Unlock()
-	queued = mainQueue.queued
-	mainQueue.sleeping, mainQueue.queued = enabled, nil
+func setTestSleeping(enabled bool) (queued []func()) {
+	mainThreadCallQueue.Lock()
+	defer mainThreadCallQueue.Unlock()
+	queued = mainThreadCallQueue.queued
+	mainThreadCallQueue.sleeping, mainThreadCallQueue.queued = enabled, nil
 	return queued
 }
 
@@ -57,19 +57,19 @@ func setSleeping(enabled bool) (queued []func()) {
 func AdvanceTime(d time.Duration) {
 	const step = 5 * time.Millisecond
 	for ; d > 0; d -= step {
-		setSleeping(true)
+		setTestSleeping(true)
 		time.Sleep(min(d, step))
 		synctest.Wait()
-		for _, f := range setSleeping(false) {
+		for _, f := range setTestSleeping(false) {
 			f()
 		}
 	}
 }
 
-// Press taps the button with the given label after its guard delay.
-func (d Driver) Press(label string) {
+// PressButton waits until the double-tap protection has ended, and then taps the button with the given label.
+func (d Driver) PressButton(label string) {
 	d.T.Helper()
-	AdvanceTime(2 * widget.PressGuardDelay)
+	AdvanceTime(2 * widget.DoubleTapGuardDelay)
 	for _, x := range FindAll[*widget.Button](d.Canvas) {
 		if x.Label() == label {
 			test.Tap(x)
@@ -105,8 +105,8 @@ func (d Driver) TapIconButton(label string) {
 	d.T.Fatalf("no icon button %q", label)
 }
 
-// Field returns the visible text field with the given index.
-func (d Driver) Field(index int) *input.TextField {
+// TextFieldAt returns the visible text field with the given index.
+func (d Driver) TextFieldAt(index int) *input.TextField {
 	d.T.Helper()
 	fields := FindAll[*input.TextField](d.Canvas)
 	if index >= len(fields) {
@@ -118,16 +118,16 @@ func (d Driver) Field(index int) *input.TextField {
 // FocusedInput returns the focused widget. On a tablet nothing has the focus initially, so it focuses the first field.
 func (d Driver) FocusedInput() fyne.Focusable {
 	if uitest.OnTablet && d.Canvas.Focused() == nil {
-		d.Canvas.Focus(d.Field(0).Focusable())
+		d.Canvas.Focus(d.TextFieldAt(0).Focusable())
 	}
 	return d.Canvas.Focused()
 }
 
-// WantCalls checks all calls that the fake has recorded.
-func (d Driver) WantCalls(want ...string) {
+// AssertCalls fails the test unless the fake has recorded exactly the given calls.
+func (d Driver) AssertCalls(want ...string) {
 	d.T.Helper()
-	if !slices.Equal(d.Fake.Calls, want) {
-		d.T.Errorf("calls = %q, want %q", d.Fake.Calls, want)
+	if !slices.Equal(d.Fake.RecordedCalls, want) {
+		d.T.Errorf("calls = %q, want %q", d.Fake.RecordedCalls, want)
 	}
 }
 
@@ -221,8 +221,8 @@ func (d Driver) PressEnter() {
 	f.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 }
 
-// FocusedTitle returns the title of the focused card, or "".
-func (d Driver) FocusedTitle() string {
+// FocusedCardTitle returns the title of the focused card, or "".
+func (d Driver) FocusedCardTitle() string {
 	if c, ok := d.Canvas.Focused().(*widget.Card); ok {
 		return c.Data().Title
 	}
@@ -231,18 +231,18 @@ func (d Driver) FocusedTitle() string {
 
 // RowCard returns the card of a list's row, or nil if the row is not rendered.
 func RowCard(l *sortable.List, id string) *widget.Card {
-	card, _ := l.Widgets(id)
+	card, _ := l.RowWidgets(id)
 	return card
 }
 
 // RowDragHandle returns the drag handle of a list's row, or nil if the row is not rendered.
 func RowDragHandle(l *sortable.List, id string) *widget.DragHandle {
-	_, grip := l.Widgets(id)
+	_, grip := l.RowWidgets(id)
 	return grip
 }
 
-// RenderedRows returns the number of rows of a list that have widgets.
-func RenderedRows(l *sortable.List) int {
-	_, n := l.Counts()
+// CountRenderedRows returns the number of rows of a list that have widgets.
+func CountRenderedRows(l *sortable.List) int {
+	_, n := l.RowCounts()
 	return n
 }

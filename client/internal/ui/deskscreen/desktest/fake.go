@@ -28,7 +28,7 @@ type Fake struct {
 	MeetingList      agenda.MeetingsView
 	View             admin.EditorView
 	Roster           admin.PeopleView
-	Tasks            []task.Stats
+	TaskStats        []task.Stats
 	RoomRules        admin.RulesView
 	SignInLog        protocol.SignInLog
 	PersonDevices    []protocol.SignedInDevice
@@ -39,16 +39,17 @@ type Fake struct {
 	InvitationEmails protocol.Invitations
 	// OnGeneratedText, if set, replaces the default response of GeneratedText.
 	OnGeneratedText func(done func(protocol.ReportText, error))
-	// Directory holds the people of other rooms, or nil if there are none. Searches records the queries.
-	Directory     []protocol.DirectoryPerson
-	SearchQueries []string
-	ContactList   map[meeting.PersonID]roster.Contact
+	// PeopleOfOtherRooms holds the people of other rooms, or nil if there are none. SearchQueries records the searches
+	// for them.
+	PeopleOfOtherRooms []protocol.DirectoryPerson
+	SearchQueries      []string
+	ContactsByPerson   map[meeting.PersonID]roster.Contact
 	// SignatureList and SignaturesErr are returned for every document.
-	SignatureList  []protocol.Signature
-	SignaturesErr  error
-	SignatureCalls int
-	Calls          []string
-	Err            error
+	SignatureList      []protocol.Signature
+	SignaturesErr      error
+	SignatureCallCount int
+	RecordedCalls      []string
+	Err                error
 	// uploadCount counts the uploaded files.
 	uploadCount int
 	// PendingCallbacks holds the callbacks of requests that await the server's response.
@@ -57,7 +58,7 @@ type Fake struct {
 }
 
 func (r *Fake) record(format string, args ...any) {
-	r.Calls = append(r.Calls, fmt.Sprintf(format, args...))
+	r.RecordedCalls = append(r.RecordedCalls, fmt.Sprintf(format, args...))
 }
 
 func (r *Fake) recordCommand(format string, args ...any) error {
@@ -82,11 +83,11 @@ func (r *Fake) People() admin.PeopleView { return r.Roster }
 
 func (r *Fake) FindPeople(query string, done func([]protocol.DirectoryPerson, error)) {
 	r.SearchQueries = append(r.SearchQueries, query)
-	if r.Directory == nil {
+	if r.PeopleOfOtherRooms == nil {
 		done(nil, device.NewError(protocol.CodeNotFound))
 		return
 	}
-	done(r.Directory, nil)
+	done(r.PeopleOfOtherRooms, nil)
 }
 
 func (r *Fake) Publish(string) error { return r.recordCommand("publish") }
@@ -102,7 +103,7 @@ func (r *Fake) CancelUpload(uploadID string) { r.record("cancel %s", uploadID) }
 func (r *Fake) RetryUpload(uploadID string) { r.record("retry %s", uploadID) }
 
 func (r *Fake) CreateMeeting(f admin.MeetingForm) (id string, err error) {
-	return "new", r.recordCommand("create %s %s", f.Title, i18n.TimeRange(f.Starts, f.Ends))
+	return "new", r.recordCommand("create %s %s", f.Title, i18n.FormatTimeRange(f.Starts, f.Ends))
 }
 
 func (r *Fake) PreviewCopy(string) (admin.CopySummary, bool) {
@@ -110,14 +111,14 @@ func (r *Fake) PreviewCopy(string) (admin.CopySummary, bool) {
 }
 
 func (r *Fake) CopyMeeting(sourceID string, f admin.MeetingForm, withDocuments bool) (id string, err error) {
-	return "new", r.recordCommand("copy %s as %s|%s|%s|%t", sourceID, f.Title, f.Kind, i18n.TimeRange(f.Starts, f.Ends), withDocuments)
+	return "new", r.recordCommand("copy %s as %s|%s|%s|%t", sourceID, f.Title, f.Kind, i18n.FormatTimeRange(f.Starts, f.Ends), withDocuments)
 }
 
 func (r *Fake) SetMeeting(_ string, f admin.MeetingForm) error {
 	if r.Err == nil {
 		r.View.Form = f
 	}
-	return r.recordCommand("describe %s|%s|%s|%s|%s", f.Title, f.Kind, f.Place, f.Address, i18n.TimeRange(f.Starts, f.Ends))
+	return r.recordCommand("describe %s|%s|%s|%s|%s", f.Title, f.Kind, f.Place, f.Address, i18n.FormatTimeRange(f.Starts, f.Ends))
 }
 
 func (r *Fake) AddItem(_ string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error) {
@@ -132,11 +133,11 @@ func (r *Fake) SetItem(_ string, i meeting.ItemID, f admin.ItemForm) error {
 }
 
 func (r *Fake) MoveItem(_ string, i, parent, before meeting.ItemID) error {
-	return r.recordCommand("move %s%s before %q", i, parentSuffix(parent), before)
+	return r.recordCommand("move %s%s before %q", i, formatParentSuffix(parent), before)
 }
 
 func (r *Fake) RestoreItem(_ string, i, parent, before meeting.ItemID) error {
-	return r.recordCommand("restore %s%s before %q", i, parentSuffix(parent), before)
+	return r.recordCommand("restore %s%s before %q", i, formatParentSuffix(parent), before)
 }
 
 // UpdateItem modifies an item of the view, unless commands are being refused.
@@ -187,7 +188,7 @@ func (r *Fake) GeneratedDocument(id, kind, format string, _ meeting.ItemID, done
 }
 
 func (r *Fake) Signatures(string, meeting.ItemID, string) ([]protocol.Signature, error) {
-	r.SignatureCalls++
+	r.SignatureCallCount++
 	return r.SignatureList, r.SignaturesErr
 }
 
@@ -208,8 +209,8 @@ func (r *Fake) nextUploadID() string {
 	return fmt.Sprint("up", r.uploadCount)
 }
 
-// parentSuffix formats the parent for a recorded call, or returns "" if there is none.
-func parentSuffix(parent meeting.ItemID) string {
+// formatParentSuffix formats the parent for a recorded call, or returns "" if there is none.
+func formatParentSuffix(parent meeting.ItemID) string {
 	if parent == "" {
 		return ""
 	}
@@ -306,7 +307,7 @@ func (r *Fake) AddPerson(p roster.Person, pin string, contact roster.Contact, do
 }
 
 func (r *Fake) SetPerson(p roster.Person, done func(error)) {
-	r.recordAsync(onSuccess(done, func() {
+	r.recordAsync(wrapWithSuccessAction(done, func() {
 		r.Roster.People = slices.Clone(r.Roster.People)
 		for n, q := range r.Roster.People {
 			if q.ID == p.ID {
@@ -326,7 +327,7 @@ func (r *Fake) SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
 }
 
 func (r *Fake) SetList(list roster.ListName, entries []string, done func(error)) {
-	r.recordAsync(onSuccess(done, func() {
+	r.recordAsync(wrapWithSuccessAction(done, func() {
 		r.Roster.SuggestionLists = maps.Clone(r.Roster.SuggestionLists)
 		if r.Roster.SuggestionLists == nil {
 			r.Roster.SuggestionLists = map[roster.ListName][]string{}
@@ -336,7 +337,7 @@ func (r *Fake) SetList(list roster.ListName, entries []string, done func(error))
 }
 
 func (r *Fake) ResetList(list roster.ListName, done func(error)) {
-	r.recordAsync(onSuccess(done, func() {
+	r.recordAsync(wrapWithSuccessAction(done, func() {
 		r.Roster.SuggestionLists = maps.Clone(r.Roster.SuggestionLists)
 		delete(r.Roster.SuggestionLists, list)
 	}), "reset %s", list)
@@ -401,7 +402,7 @@ func (r *Fake) CalendarEntry(id string, done func([]byte, error)) {
 }
 
 func (r *Fake) Contacts(done func(map[meeting.PersonID]roster.Contact, error)) {
-	done(r.ContactList, r.Err)
+	done(r.ContactsByPerson, r.Err)
 }
 
 func (r *Fake) SetContact(person meeting.PersonID, contact roster.Contact, done func(error)) {
@@ -443,11 +444,11 @@ func (r *Fake) PrintPINs(_ admin.PINBatch, onProgress func(admin.PINBatch)) {
 }
 
 func (r *Fake) SetRoomName(name string, done func(error)) {
-	r.recordAsync(onSuccess(done, func() { r.Roster.RoomName = name }), "name room %s", name)
+	r.recordAsync(wrapWithSuccessAction(done, func() { r.Roster.RoomName = name }), "name room %s", name)
 }
 
-// onSuccess wraps done so that apply runs first if the request succeeded.
-func onSuccess(done func(error), apply func()) func(error) {
+// wrapWithSuccessAction wraps done so that apply runs first if the request succeeded.
+func wrapWithSuccessAction(done func(error), apply func()) func(error) {
 	return func(err error) {
 		if err == nil {
 			apply()
@@ -458,21 +459,21 @@ func onSuccess(done func(error), apply func()) func(error) {
 
 // NewFake creates a fake with the given meeting, a sample meeting list and a sample roster.
 func NewFake(view admin.EditorView) *Fake {
-	return &Fake{MeetingList: meetingsView(), View: view, Roster: RosterView(), ContactList: map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}}
+	return &Fake{MeetingList: meetingsView(), View: view, Roster: RosterView(), ContactsByPerson: map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}}
 }
 
-// TaskStatistics returns statistics only for the meeting's own kind.
+// TaskStatistics returns statistics only if the filter names the kind of the sample meeting.
 func (r *Fake) TaskStatistics(filter session.TaskFilter, done func([]task.Stats, error)) {
 	if !filter.ForReview || filter.MeetingKind != r.View.Form.Kind {
 		done(nil, nil)
 		return
 	}
-	done(r.Tasks, nil)
+	done(r.TaskStats, nil)
 }
 
 // AddTaskReviewItem adds the item when the test completes the request.
 func (r *Fake) AddTaskReviewItem(id string, done func(meeting.ItemID, error)) {
-	r.recordAsync(onSuccess(func(err error) { done("review", err) }, func() {
+	r.recordAsync(wrapWithSuccessAction(func(err error) { done("review", err) }, func() {
 		if r.View.Items[0].ID != "review" {
 			r.View.Items = slices.Concat([]agenda.ItemRow{SampleItem("review", "1", task.ReviewTitle, "", 0)}, r.View.Items)
 		}

@@ -11,17 +11,17 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 )
 
-// Browser is a FileBrowser with a few folders.
-type Browser struct{}
+// FakeFileBrowser is a FileBrowser with a few folders.
+type FakeFileBrowser struct{}
 
 // Roots implements filepicker.FileBrowser.
-func (Browser) Roots() []filepicker.Folder {
+func (FakeFileBrowser) Roots() []filepicker.Folder {
 	return []filepicker.Folder{{Name: i18n.T("files.downloads"), Path: "/tai"}, {Name: i18n.T("files.documents"), Path: "/tai/lieu"}, {Name: "USB", Path: "/usb"}}
 }
 
 // List implements filepicker.FileBrowser.
-func (Browser) List(folder string) (filepicker.Listing, error) {
-	l := filepicker.Listing{Path: folder}
+func (FakeFileBrowser) List(folder string) (filepicker.FolderListing, error) {
+	l := filepicker.FolderListing{Path: folder}
 	switch folder {
 	case "/tai":
 		l.Folders = []filepicker.Folder{{Name: "Kỳ họp tháng 11", Path: "/tai/lieu"}}
@@ -41,36 +41,36 @@ func (Browser) List(folder string) (filepicker.Listing, error) {
 	return l, nil
 }
 
-// FilesWithBrowser is a Files that uses the built-in file chooser.
-type FilesWithBrowser struct{ Files }
+// FakeFileDialogWithBrowser is a FakeFileDialog that uses the built-in file chooser.
+type FakeFileDialogWithBrowser struct{ FakeFileDialog }
 
 // Browser implements filepicker.Files.
-func (FilesWithBrowser) Browser() filepicker.FileBrowser { return Browser{} }
+func (FakeFileDialogWithBrowser) Browser() filepicker.FileBrowser { return FakeFileBrowser{} }
 
-// Files is a file dialog that always returns the same files.
-type Files struct{ Selection []admin.File }
+// FakeFileDialog is a file dialog that always returns the same files.
+type FakeFileDialog struct{ Selection []admin.File }
 
 // Pick implements filepicker.Files.
-func (s Files) Pick(onChosen func([]admin.File)) { onChosen(s.Selection) }
+func (s FakeFileDialog) Pick(onChosen func([]admin.File)) { onChosen(s.Selection) }
 
 // PickFolder implements filepicker.Files.
-func (s Files) PickFolder(onChosen func([]admin.File)) { onChosen(s.Selection) }
+func (s FakeFileDialog) PickFolder(onChosen func([]admin.File)) { onChosen(s.Selection) }
 
 // CanPickFolder implements filepicker.Files.
-func (Files) CanPickFolder() bool { return true }
+func (FakeFileDialog) CanPickFolder() bool { return true }
 
 // Browser implements filepicker.Files.
-func (Files) Browser() filepicker.FileBrowser { return nil }
+func (FakeFileDialog) Browser() filepicker.FileBrowser { return nil }
 
-// ManyFiles holds four files that match items of DraftView, and one that does not.
-var ManyFiles = []admin.File{
+// FiveSampleFiles holds four files that match items of DraftMeetingView, and one that does not.
+var FiveSampleFiles = []admin.File{
 	{Name: "1. Báo cáo KTXH tháng 11.pdf", Size: 4_200_000}, {Name: "Mục 3 - Tờ trình quy hoạch.pdf", Size: 18_400_000},
 	{Name: "De an chuyen doi so.pdf", Size: 900_000}, {Name: "02_Phụ lục 1 Thu ngân sách.pdf", Size: 640_000}, {Name: "scan0001.pdf", Size: -1},
 }
 
-// BulkFiles returns 500 realistic files: some match items by number or name, some are duplicates, some match nothing
-// and some have no spaces. It also returns some unsupported names.
-func BulkFiles(items int) (files []admin.File, rejected []string) {
+// GenerateManyFiles returns 500 realistic files: some match items by number or name, some are duplicates, some match
+// nothing and some have no spaces. It also returns some unsupported names.
+func GenerateManyFiles(items int) (files []admin.File, rejected []string) {
 	for n := range 500 {
 		name := fmt.Sprintf("%d. Tờ trình số %d.pdf", n%items+1, n)
 		switch n % 10 {
@@ -89,5 +89,5 @@ func BulkFiles(items int) (files []admin.File, rejected []string) {
 	return files, rejected
 }
 
-// TwoFiles is a file dialog that returns two PDF files.
-var TwoFiles = Files{[]admin.File{{Name: "Báo cáo.pdf", Size: 1000}, {Name: "Phụ lục.pdf", Size: 2000}}}
+// DialogWithTwoFiles is a file dialog that returns two PDF files.
+var DialogWithTwoFiles = FakeFileDialog{[]admin.File{{Name: "Báo cáo.pdf", Size: 1000}, {Name: "Phụ lục.pdf", Size: 2000}}}

@@ -23,12 +23,12 @@ import (
 
 // Window sizes and themes of the tests.
 var (
-	Wide      = fyne.NewSize(1280, 800)
-	Portrait  = fyne.NewSize(800, 1280)
-	Phone     = fyne.NewSize(360, 640)
-	Light     = theme.Options{Mode: theme.Light}
-	Dark      = theme.Options{Mode: theme.Dark}
-	LargeText = theme.Options{Mode: theme.Light, Scale: 2}
+	WideWindowSize     = fyne.NewSize(1280, 800)
+	PortraitWindowSize = fyne.NewSize(800, 1280)
+	PhoneWindowSize    = fyne.NewSize(360, 640)
+	LightTheme         = theme.Options{Mode: theme.Light}
+	DarkTheme          = theme.Options{Mode: theme.Dark}
+	LargeTextTheme     = theme.Options{Mode: theme.Light, Scale: 2}
 )
 
 // Suite builds the UI under test, of type U, and returns it with its host.
@@ -40,7 +40,7 @@ type Harness[U any] struct {
 	UI U
 }
 
-// NewHost returns a host with an empty base, for testing pages on their own.
+// NewHost returns a pane.Host whose bottom page is empty, so that a test can open a single page on it.
 func NewHost(f *Fake) *pane.Host {
 	stack := pane.NewStack(widget.Column(0))
 	host := pane.NewHost(f, stack.Refresh)
@@ -48,7 +48,7 @@ func NewHost(f *Fake) *pane.Host {
 	return host
 }
 
-// NewSession opens the fake's meeting on a host with an empty base.
+// NewSession opens the fake's meeting on a pane.Host whose bottom page is empty.
 func NewSession(f *Fake) *meetingedit.Session {
 	m := meetingedit.New(NewHost(f), "m", f.MeetingEditor)
 	m.Host.Refresh = func() { m.Reload(); m.Host.Stack.Refresh() }
@@ -72,15 +72,15 @@ func (s Suite[U]) Show(t *testing.T, f *Fake, o theme.Options, size fyne.Size) H
 // Run calls run in a synctest bubble, with the given meeting in a wide window.
 func (s Suite[U]) Run(t *testing.T, view admin.EditorView, run func(Harness[U])) {
 	t.Helper()
-	s.RunWith(t, NewFake(view), Wide, run)
+	s.RunWith(t, NewFake(view), WideWindowSize, run)
 }
 
 // RunWith is like Run, with the given fake and window size.
 func (s Suite[U]) RunWith(t *testing.T, f *Fake, size fyne.Size, run func(Harness[U])) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
-		t.Cleanup(mainthread.Replace(runOrQueue))
-		run(s.Show(t, f, Light, size))
+		t.Cleanup(mainthread.ReplaceRunner(runOrQueue))
+		run(s.Show(t, f, LightTheme, size))
 	})
 }
 
@@ -101,7 +101,7 @@ func (s Suite[U]) AssertFitsPhone(t *testing.T, pages map[string]func(Harness[U]
 				t.Run(name, func(t *testing.T) {
 					i18n.SetLanguage(language)
 					defer i18n.SetLanguage(i18n.Vietnamese)
-					c := s.open(t, DraftFake(), theme.Options{Mode: theme.Light, Scale: scale}, Phone, open)
+					c := s.open(t, FakeWithDraftMeeting(), theme.Options{Mode: theme.Light, Scale: scale}, PhoneWindowSize, open)
 					for _, overflow := range uitest.HorizontalOverflows(c) {
 						t.Errorf("at %.0f %%, %s: %s", 100*scale, language, overflow)
 					}
@@ -120,7 +120,7 @@ func (s Suite[U]) AssertNotClipped(t *testing.T, pages map[string]func(Harness[U
 			t.Run(name+" "+d.String(), func(t *testing.T) {
 				i18n.SetLanguage(d.Language)
 				defer i18n.SetLanguage(i18n.Vietnamese)
-				d.CheckLayout(t, s.open(t, extremeFake(), theme.Options{Mode: theme.Light, Scale: d.Scale}, Phone, open), nil)
+				d.CheckLayout(t, s.open(t, fakeWithLongestTexts(), theme.Options{Mode: theme.Light, Scale: d.Scale}, PhoneWindowSize, open), nil)
 			})
 		}
 	}
@@ -134,25 +134,25 @@ func (s Suite[U]) open(t *testing.T, f *Fake, o theme.Options, size fyne.Size, o
 	return b.Canvas
 }
 
-// UndoCheck returns a function that runs step on a draft meeting, undoes and redoes it, and compares the calls of each
-// stage with done, undone and redone. If redone is nil, it stops after the undo.
-func (s Suite[U]) UndoCheck(undo, redo func(Harness[U])) func(t *testing.T, name string, step func(Harness[U]), done, undone, redone []string) {
+// NewUndoRedoChecker returns a function that runs step on a draft meeting, undoes and redoes it, and compares the
+// calls of each stage with done, undone and redone. If redone is nil, it stops after the undo.
+func (s Suite[U]) NewUndoRedoChecker(undo, redo func(Harness[U])) func(t *testing.T, name string, step func(Harness[U]), done, undone, redone []string) {
 	return func(t *testing.T, name string, step func(Harness[U]), done, undone, redone []string) {
 		t.Run(name, func(t *testing.T) {
-			s.Run(t, DraftView(), func(b Harness[U]) {
+			s.Run(t, DraftMeetingView(), func(b Harness[U]) {
 				step(b)
-				b.WantCalls(done...)
-				b.Fake.Calls = nil
+				b.AssertCalls(done...)
+				b.Fake.RecordedCalls = nil
 				undo(b)
-				b.WantCalls(undone...)
+				b.AssertCalls(undone...)
 				if redone == nil {
 					return
 				}
-				b.Fake.Calls = nil
+				b.Fake.RecordedCalls = nil
 				undo(b) // nothing left to undo
-				b.WantCalls()
+				b.AssertCalls()
 				redo(b)
-				b.WantCalls(redone...)
+				b.AssertCalls(redone...)
 			})
 		})
 	}

@@ -15,24 +15,25 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// DiscardedView returns a deleted draft.
-func DiscardedView() admin.EditorView {
-	v := DraftView()
+// DiscardedMeetingView returns a deleted draft.
+func DiscardedMeetingView() admin.EditorView {
+	v := DraftMeetingView()
 	v.CanEdit, v.CanAttach, v.CanPublish, v.PhaseKey, v.Checks = false, false, false, "meetings.discarded", nil
 	v.Discarded = admin.Discarded{Reason: "Lập trùng với phiên họp tháng 11", By: "Trần Thu Vân", At: time.Date(2026, 12, 18, 2, 30, 0, 0, time.UTC)}
 	return v
 }
 
-// sentAt is the same Vietnamese local time wherever the test runs.
-var sentAt = time.Date(2026, 11, 17, 8, 0, 0, 0, time.UTC)
+// invitationSentAt is when the sample invitations were sent. It is fixed, so that it does not depend on the machine's
+// time zone.
+var invitationSentAt = time.Date(2026, 11, 17, 8, 0, 0, 0, time.UTC)
 
 // SampleInvitations returns invitations in every delivery state.
 func SampleInvitations() protocol.Invitations {
 	return protocol.Invitations{Mail: true, Due: 2, Text: "Trân trọng kính mời", People: []protocol.Invitee{
 		{Person: "minh", Name: "Nguyễn Văn Minh", Mail: "minh.nguyen@hailam.gov.vn"},
-		{Person: "tuan", Name: "Trần Anh Tuấn", Mail: "tuan.tran@hailam.gov.vn", Phone: "0912345678", State: protocol.EmailSent, At: sentAt, Outdated: true},
+		{Person: "tuan", Name: "Trần Anh Tuấn", Mail: "tuan.tran@hailam.gov.vn", Phone: "0912345678", State: protocol.EmailSent, At: invitationSentAt, Outdated: true},
 		{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.vn", State: protocol.EmailRefused, Code: protocol.MailNoMailbox, ServerReply: "550 5.1.1 no such user"},
-		{Person: "lan", Name: "Đỗ Thị Lan", Mail: "lan.do@hailam.gov.vn", State: protocol.EmailSent, At: sentAt},
+		{Person: "lan", Name: "Đỗ Thị Lan", Mail: "lan.do@hailam.gov.vn", State: protocol.EmailSent, At: invitationSentAt},
 		{Person: "bao", Name: "Nguyễn Quốc Bảo", Phone: "0987654321"},
 	}}
 }
@@ -49,24 +50,25 @@ func SampleItem(id, number, title, unit string, minutes int, docs ...agenda.Docu
 		Kind: meeting.ItemDiscussion, State: meeting.Waiting, StateKey: "agenda.planned", Documents: docs}
 }
 
-func document(id, title, kind string, pages int, size int64) agenda.DocumentRow {
+func sampleDocument(id, title, kind string, pages int, size int64) agenda.DocumentRow {
 	return agenda.DocumentRow{ID: meeting.DocumentID(id), Title: title, Kind: kind, FileName: title + ".pdf", Pages: pages, Bytes: size, Version: 1}
 }
 
-func participant(id, name, position, unit string, member bool, roles ...meeting.Role) admin.ParticipantRow {
+func sampleParticipant(id, name, position, unit string, member bool, roles ...meeting.Role) admin.ParticipantRow {
 	return admin.ParticipantRow{Participant: meeting.Participant{Person: meeting.PersonID(id), Name: name, Position: position, Unit: unit, Member: member, Roles: roles}, InRoster: true}
 }
 
-// DraftView returns a half-prepared meeting: two items without documents, one active upload and one failed upload.
-func DraftView() admin.EditorView {
+// DraftMeetingView returns a half-prepared meeting: two items without documents, one active upload and one failed
+// upload.
+func DraftMeetingView() admin.EditorView {
 	v := admin.EditorView{MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Draft, PhaseKey: "meetings.draft",
 		IsSecretary: true, Status: agenda.Status{ConnState: session.Live}}, CanEdit: true, CanAttach: true}
 	v.Form = admin.MeetingForm{Title: v.Title, Kind: "Phiên họp thường kỳ", Place: "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố", Starts: MeetingStart, Ends: MeetingStart.Add(210 * time.Minute), Address: meeting.SirMadam}
 	v.Items = []agenda.ItemRow{
-		SampleItem("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "Sở Tài chính", 40, document("a", "Báo cáo kinh tế - xã hội", "Báo cáo", 64, 4_200_000)),
+		SampleItem("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "Sở Tài chính", 40, sampleDocument("a", "Báo cáo kinh tế - xã hội", "Báo cáo", 64, 4_200_000)),
 		SampleItem("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", "Sở Tài chính", 30,
-			document("b", "Tờ trình 12/TTr-STC", "Tờ trình", 27, 1_200_000), document("c", "Phụ lục 1 Thu ngân sách", "Phụ lục", 9, 640_000)),
-		SampleItem("i3", "3", "Quy hoạch khu đô thị ven sông", "Sở Xây dựng", 40, document("d", "Tờ trình quy hoạch", "Tờ trình", 41, 18_400_000)),
+			sampleDocument("b", "Tờ trình 12/TTr-STC", "Tờ trình", 27, 1_200_000), sampleDocument("c", "Phụ lục 1 Thu ngân sách", "Phụ lục", 9, 640_000)),
+		SampleItem("i3", "3", "Quy hoạch khu đô thị ven sông", "Sở Xây dựng", 40, sampleDocument("d", "Tờ trình quy hoạch", "Tờ trình", 41, 18_400_000)),
 		SampleItem("i4", "4", "Đề án chuyển đổi số", "Sở Khoa học và Công nghệ", 25),
 		SampleItem("i5", "5", "Công tác nhân sự", "Sở Nội vụ", 30),
 		SampleItem("i6", "6", "Kết luận phiên họp", "", 10),
@@ -74,12 +76,12 @@ func DraftView() admin.EditorView {
 	v.Items[1].Reporter, v.Items[1].ReporterID = "Lê Thu Hà", "ha"
 	v.Items[4].Restricted, v.Items[4].Audience = true, []meeting.PersonID{"lan"}
 	v.People = []admin.ParticipantRow{
-		participant("minh", "Nguyễn Văn Minh", "Chủ tịch", "Ủy ban nhân dân thành phố", true, meeting.Chair),
-		participant("tuan", "Trần Anh Tuấn", "Phó Chủ tịch", "Ủy ban nhân dân thành phố", true),
-		participant("ha", "Lê Thu Hà", "Giám đốc", "Sở Tài chính", true),
-		participant("lan", "Đỗ Thị Lan", "Chuyên viên", "Văn phòng Ủy ban nhân dân", false, meeting.Secretary),
-		participant("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra", "Thanh tra thành phố", false, meeting.Guest),
-		participant("screen", "Màn hình Phòng họp A", "", "", false, meeting.Projector),
+		sampleParticipant("minh", "Nguyễn Văn Minh", "Chủ tịch", "Ủy ban nhân dân thành phố", true, meeting.Chair),
+		sampleParticipant("tuan", "Trần Anh Tuấn", "Phó Chủ tịch", "Ủy ban nhân dân thành phố", true),
+		sampleParticipant("ha", "Lê Thu Hà", "Giám đốc", "Sở Tài chính", true),
+		sampleParticipant("lan", "Đỗ Thị Lan", "Chuyên viên", "Văn phòng Ủy ban nhân dân", false, meeting.Secretary),
+		sampleParticipant("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra", "Thanh tra thành phố", false, meeting.Guest),
+		sampleParticipant("screen", "Màn hình Phòng họp A", "", "", false, meeting.Projector),
 	}
 	v.NonParticipants = []device.PersonRow{{ID: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc", Unit: "Sở Y tế"}, {ID: "hung", Name: "Đỗ Văn Hưng", Position: "Giám đốc", Unit: "Sở Xây dựng"}}
 	v.Checks = []admin.PublishCheck{{MessageKey: "desk.lacking_uploads", Count: 1, Items: []meeting.ItemID{"i2"}, BlocksPublishing: true}, {MessageKey: "desk.lacking", Count: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
@@ -95,16 +97,16 @@ func DraftView() admin.EditorView {
 	return v
 }
 
-// UploadingView returns a meeting with three uploads.
-func UploadingView() admin.EditorView {
-	v := DraftView()
+// ViewWithUploads returns a meeting with three uploads.
+func ViewWithUploads() admin.EditorView {
+	v := DraftMeetingView()
 	v.Uploads = append(v.Uploads, admin.Upload{ID: "u4", Item: "i6", Name: "Kết luận.pdf", TotalBytes: 700_000, Stage: admin.UploadWaiting})
 	return v
 }
 
-// EmptyView returns a newly created meeting.
-func EmptyView() admin.EditorView {
-	v := DraftView()
+// EmptyMeetingView returns a newly created meeting.
+func EmptyMeetingView() admin.EditorView {
+	v := DraftMeetingView()
 	v.Items, v.Uploads, v.People = nil, nil, v.People[3:4]
 	v.Form.Place, v.Form.Starts, v.Form.Ends = "", time.Time{}, time.Time{}
 	v.Checks = []admin.PublishCheck{{MessageKey: "desk.lacking_chair", BlocksPublishing: true}, {MessageKey: "desk.lacking_items", BlocksPublishing: true}, {MessageKey: "desk.lacking_time"}, {MessageKey: "desk.lacking_people"}}
@@ -112,22 +114,22 @@ func EmptyView() admin.EditorView {
 	return v
 }
 
-// CrowdedView returns a meeting with forty items with long titles, and sixty people.
-func CrowdedView() admin.EditorView {
-	v := DraftView()
+// ViewWithManyItemsAndPeople returns a meeting with forty items with long titles, and sixty people.
+func ViewWithManyItemsAndPeople() admin.EditorView {
+	v := DraftMeetingView()
 	v.Title = LongTitle
 	for n := 7; n <= 40; n++ {
 		v.Items = append(v.Items, SampleItem(fmt.Sprintf("i%d", n), fmt.Sprint(n), LongTitle, "Sở Nông nghiệp và Môi trường thành phố", 15))
 	}
 	for n := range 60 {
-		v.People = append(v.People, participant(fmt.Sprint("p", n), "Nguyễn Hoàng Phương Thảo", "Phó Giám đốc", "Sở Nông nghiệp và Môi trường thành phố", false, meeting.Guest))
+		v.People = append(v.People, sampleParticipant(fmt.Sprint("p", n), "Nguyễn Hoàng Phương Thảo", "Phó Giám đốc", "Sở Nông nghiệp và Môi trường thành phố", false, meeting.Guest))
 	}
 	return v
 }
 
-// NestedView returns a meeting with sub-items, including some under a restricted item.
-func NestedView() admin.EditorView {
-	v := DraftView()
+// ViewWithSubItems returns a meeting with sub-items, including some under a restricted item.
+func ViewWithSubItems() admin.EditorView {
+	v := DraftMeetingView()
 	sub := func(id, number, parent, title string) agenda.ItemRow {
 		i := SampleItem(id, number, title, "Sở Tài chính", 10)
 		i.Parent = meeting.ItemID(parent)
@@ -141,23 +143,23 @@ func NestedView() admin.EditorView {
 	return v
 }
 
-// CompleteView returns a draft that is ready to publish.
-func CompleteView() admin.EditorView {
-	v := DraftView()
+// ReadyToPublishView returns a draft that is ready to publish.
+func ReadyToPublishView() admin.EditorView {
+	v := DraftMeetingView()
 	v.Uploads, v.Checks, v.CanPublish, v.Overdue = nil, nil, true, true
 	return v
 }
 
-// PublishedView returns a published meeting.
-func PublishedView() admin.EditorView {
-	v := CompleteView()
+// PublishedMeetingView returns a published meeting.
+func PublishedMeetingView() admin.EditorView {
+	v := ReadyToPublishView()
 	v.Phase, v.PhaseKey, v.CanPublish = meeting.Published, "meetings.published", false
 	return v
 }
 
-// RepliedView returns a meeting to which some invitees have replied.
-func RepliedView() admin.EditorView {
-	v := PublishedView()
+// ViewWithInvitationReplies returns a meeting to which some invitees have replied.
+func ViewWithInvitationReplies() admin.EditorView {
+	v := PublishedMeetingView()
 	row := func(n int, a meeting.RSVP) admin.AnswerRow {
 		p := v.People[n]
 		return admin.AnswerRow{PersonRow: device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit}, IsMember: p.Member, Answer: a}
@@ -194,9 +196,10 @@ func RosterView() admin.PeopleView {
 		{ID: "screen", Name: "Màn hình Phòng họp A", IsProjector: true, Precedence: 900}}}
 }
 
-// HugeView returns 200 items with 500-character titles. Five of them have 200 documents each, one of 5,000 pages.
-func HugeView() admin.EditorView {
-	v := DraftView()
+// HugeMeetingView returns 200 items with 500-character titles. Five of them have 200 documents each, one of 5,000
+// pages.
+func HugeMeetingView() admin.EditorView {
+	v := DraftMeetingView()
 	v.Items = nil
 	for n := range 200 {
 		title := fmt.Sprintf("%d %s", n, strings.Repeat(LongTitle+" ", 4))
@@ -206,7 +209,7 @@ func HugeView() admin.EditorView {
 		}
 		for d := range 200 {
 			if n < 5 {
-				i.Documents = append(i.Documents, document(fmt.Sprintf("d%d-%d", n, d), LongTitle, "Tờ trình", 5000, 500<<20))
+				i.Documents = append(i.Documents, sampleDocument(fmt.Sprintf("d%d-%d", n, d), LongTitle, "Tờ trình", 5000, 500<<20))
 			}
 		}
 		v.Items = append(v.Items, i)
@@ -216,7 +219,7 @@ func HugeView() admin.EditorView {
 
 // SubmissionsView returns a draft with one overdue request and one submission.
 func SubmissionsView() admin.EditorView {
-	v := DraftView()
+	v := DraftMeetingView()
 	v.Uploads = nil
 	at := MeetingStart.AddDate(0, 0, -4)
 	v.Submissions = []admin.ItemSubmissionsRow{
@@ -230,11 +233,11 @@ func SubmissionsView() admin.EditorView {
 // LongName is a person's name of nearly the maximum length.
 var LongName = strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
 
-// extremeFake returns a fake whose texts have the maximum length, some of them without spaces.
-func extremeFake() *Fake {
+// fakeWithLongestTexts returns a fake whose texts have the maximum length, some of them without spaces.
+func fakeWithLongestTexts() *Fake {
 	word, name := strings.Repeat("ượng", 125), LongName
-	v := HugeView()
-	v.Answers = RepliedView().Answers
+	v := HugeMeetingView()
+	v.Answers = ViewWithInvitationReplies().Answers
 	v.Title, v.Items[1].Title, v.Form.Place = word, word, word
 	for i := range v.People {
 		v.People[i].Name, v.People[i].Position, v.People[i].Unit = name, word, LongTitle
@@ -266,10 +269,10 @@ func QueuedInvitations() protocol.Invitations {
 	return protocol.Invitations{Mail: true, People: []protocol.Invitee{queued("minh", "Nguyễn Văn Minh"), queued("ha", "Lê Thu Hà")}}
 }
 
-// DraftFake returns a fake with DraftView.
-func DraftFake() *Fake { return NewFake(DraftView()) }
+// FakeWithDraftMeeting returns a fake with DraftMeetingView.
+func FakeWithDraftMeeting() *Fake { return NewFake(DraftMeetingView()) }
 
-// FakeWith returns a function that creates a fake with the given meeting.
-func FakeWith(view func() admin.EditorView) func() *Fake {
+// FakeFactoryForView returns a function that creates a fake with the given meeting.
+func FakeFactoryForView(view func() admin.EditorView) func() *Fake {
 	return func() *Fake { return NewFake(view()) }
 }

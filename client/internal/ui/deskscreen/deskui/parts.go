@@ -53,9 +53,9 @@ func AddContactInputs(f *form.Form, c roster.Contact) (mail, phone *form.Input) 
 	return mail, phone
 }
 
-// RankByUsage returns the values that people on the roster have in a field, most frequent first, followed by the
-// unused entries of defaults.
-func RankByUsage(people []device.PersonRow, field func(device.PersonRow) string, defaults []string) []string {
+// FieldValuesByFrequency returns the values that people on the roster have in a field, most frequent first, followed
+// by the unused entries of defaults.
+func FieldValuesByFrequency(people []device.PersonRow, field func(device.PersonRow) string, defaults []string) []string {
 	count := map[string]int{}
 	var out []string
 	for _, p := range people {
@@ -75,8 +75,8 @@ func RankByUsage(people []device.PersonRow, field func(device.PersonRow) string,
 	return out
 }
 
-// UnitOf returns a person's unit, for RankByUsage.
+// UnitOf returns a person's unit, for FieldValuesByFrequency.
 func UnitOf(p device.PersonRow) string { return p.Unit }
 
-// PositionOf returns a person's position, for RankByUsage.
+// PositionOf returns a person's position, for FieldValuesByFrequency.
 func PositionOf(p device.PersonRow) string { return p.Position }

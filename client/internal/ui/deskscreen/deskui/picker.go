@@ -69,13 +69,13 @@ func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObje
 	p.body = pane.FormLayout(title, onLeave, widget.Flow(theme.Gap, footer), objects...)
 	page := pane.Page{Object: p.body}
 	if !fyne.CurrentDevice().IsMobile() {
-		page.Focus = p.search.Focusable()
+		page.InitialFocus = p.search.Focusable()
 	}
 	return page
 }
 
 func (p *PersonPicker) refreshList(emptyText string) {
-	built := p.list.Show(p.search.Text(), func() fyne.CanvasObject {
+	built := p.list.RebuildIfChanged(p.search.Text(), func() fyne.CanvasObject {
 		found := SearchPeople(p.people, p.search.Text())
 		var objects []fyne.CanvasObject
 		for _, r := range found[:min(len(found), MaxListRows)] {
@@ -87,7 +87,7 @@ func (p *PersonPicker) refreshList(emptyText string) {
 		case len(found) == 0:
 			objects = append(objects, widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary))
 		case len(found) > MaxListRows:
-			objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.Number(len(found)-MaxListRows)), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.FormatNumber(len(found)-MaxListRows)), widget.StyleSecondary))
 		}
 		return widget.Column(8, objects...)
 	})
@@ -98,7 +98,7 @@ func (p *PersonPicker) refreshList(emptyText string) {
 
 func (p *PersonPicker) cardData(r device.PersonRow) widget.CardData {
 	on := p.Selected[r.ID]
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.Name, Subtitle: i18n.JoinDots(r.Position, r.Unit), Selected: on, ShowChevron: !p.MultiSelect}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.Name, Subtitle: i18n.JoinWithDots(r.Position, r.Unit), Selected: on, ShowChevron: !p.MultiSelect}
 	if p.MultiSelect {
 		data.Badge = widget.Badge{Icon: icons.Plus}
 	}
@@ -129,13 +129,13 @@ func SearchPeople(people []device.PersonRow, query string) []device.PersonRow {
 	return text.FilterByName(people, query, func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
 }
 
-// ToggleAll selects everybody, or nobody if everybody is selected. emptyText is shown if there are no people.
-func (p *PersonPicker) ToggleAll(emptyText string) {
+// ToggleSelectAll selects everybody, or nobody if everybody is selected. emptyText is shown if there are no people.
+func (p *PersonPicker) ToggleSelectAll(emptyText string) {
 	on := len(p.SelectedIDs()) < len(p.people)
 	for _, r := range p.people {
 		p.Selected[r.ID] = on
 	}
-	p.list.Show(nil, func() fyne.CanvasObject { return nil }) // force a rebuild: the query is the same but the selection changed
+	p.list.RebuildIfChanged(nil, func() fyne.CanvasObject { return nil }) // force a rebuild: the query is the same but the selection changed
 	p.refreshList(emptyText)
 	p.OnChange(len(p.SelectedIDs()))
 }

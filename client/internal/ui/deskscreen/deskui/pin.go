@@ -36,7 +36,7 @@ func FormatPIN(pin string) string {
 	return out
 }
 
-// GeneratePIN returns a random PIN of MinPIN digits, at least four of them distinct. It returns "" if no randomness is
+// GeneratePIN returns a random PIN of MinPINLength digits, at least four of them distinct. It returns "" if no randomness is
 // available.
 func GeneratePIN() string {
 	for range 100 {

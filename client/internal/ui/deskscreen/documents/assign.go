@@ -29,43 +29,45 @@ type fileAssignment struct {
 	item meeting.ItemID // "" if the file is not uploaded
 	// replacedDocument is the document of which this file is a new version, or "".
 	replacedDocument meeting.DocumentID
-	// unmatched is set if neither the number nor the name identified an item.
-	unmatched bool
+	// hasNoMatchingItem is true if the file name matches neither the number nor the title of any agenda item.
+	hasNoMatchingItem bool
 	// isDuplicate is set if an earlier file has the same name.
 	isDuplicate bool
-	// confirmed is set once the user has chosen the item.
-	confirmed bool
+	// isItemChosenByUser is set once the user has chosen the item.
+	isItemChosenByUser bool
 }
 
-// maxFilesWithoutFilter is the number of files that are visible at a glance, so that no filter for uncertain files is
-// needed.
-const maxFilesWithoutFilter = 5
+// maxFilesWithoutReviewFilter is the largest number of files for which the page hides the "needs review" filter.
+const maxFilesWithoutReviewFilter = 5
 
 // needsReview reports whether the user should check the assignment before uploading.
-func (p fileAssignment) needsReview() bool { return !p.confirmed && (p.unmatched || p.isDuplicate) }
-
-// assignPage lists files before upload, each with its item, which the user can change. Only visible rows are rendered.
-type assignPage struct {
-	section        *Section
-	files          []fileAssignment
-	rejectedNames  []string // names of unsupported files
-	filesOverLimit int      // number of files beyond MaxFiles
-
-	list          *sortable.List
-	onlyUncertain bool // list only the files that need review
-	changeCount   int  // counts manual changes
-	header        *pane.Component
-	footer        *pane.Component
-	shownModel    []any
-	page          fyne.CanvasObject
-	uploadButton  *widget.Button
-	itemsByID     map[meeting.ItemID]agenda.ItemRow
+func (p fileAssignment) needsReview() bool {
+	return !p.isItemChosenByUser && (p.hasNoMatchingItem || p.isDuplicate)
 }
 
-// openAssignPage shows the item of each file before uploading. Unmatched files go to fallbackItem or, if that is "",
-// stay unassigned. rejectedNames holds the names of unsupported files.
-func (d *Section) openAssignPage(files []admin.File, fallbackItem meeting.ItemID, rejectedNames []string) {
-	x := &assignPage{section: d, rejectedNames: rejectedNames, filesOverLimit: max(len(files)-filepicker.MaxFiles, 0), header: pane.NewComponent(), footer: pane.NewComponent()}
+// fileAssignmentPage lists files before upload, each with its item, which the user can change. Only visible rows are
+// rendered.
+type fileAssignmentPage struct {
+	section           *Section
+	files             []fileAssignment
+	rejectedFileNames []string // names of unsupported files
+	filesOverLimit    int      // number of files beyond MaxFiles
+
+	list                  *sortable.List
+	showOnlyFilesToReview bool // list only the files that need review
+	changeCount           int  // counts manual changes
+	header                *pane.Component
+	footer                *pane.Component
+	lastDrawnModel        []any
+	page                  fyne.CanvasObject
+	uploadButton          *widget.Button
+	itemsByID             map[meeting.ItemID]agenda.ItemRow
+}
+
+// openFileAssignmentPage shows the item of each file before uploading. Unmatched files go to fallbackItem or, if that
+// is "", stay unassigned. rejectedNames holds the names of unsupported files.
+func (d *Section) openFileAssignmentPage(files []admin.File, fallbackItem meeting.ItemID, rejectedNames []string) {
+	x := &fileAssignmentPage{section: d, rejectedFileNames: rejectedNames, filesOverLimit: max(len(files)-filepicker.MaxFiles, 0), header: pane.NewComponent(), footer: pane.NewComponent()}
 	x.matchFiles(files[:min(len(files), filepicker.MaxFiles)], fallbackItem)
 	x.list = sortable.NewList(d.host.Lifecycle, nil)
 	x.list.OnTap = func(id string) {
@@ -75,23 +77,23 @@ func (d *Section) openAssignPage(files []admin.File, fallbackItem meeting.ItemID
 	}
 	x.refresh()
 	x.page = pane.FormLayout(i18n.T("desk.files_sort"), d.host.Back, x.footer.Object(), x.header.Object(), x.list)
-	d.host.Stack.Push(pane.Page{Object: x.page, Refresh: x.refresh, Focus: x.uploadButton})
+	d.host.Stack.Push(pane.Page{Object: x.page, Refresh: x.refresh, InitialFocus: x.uploadButton})
 }
 
 // matchFiles finds the item for each file. A file with the same name and size as an earlier one is not uploaded unless
 // the user assigns it.
-func (x *assignPage) matchFiles(files []admin.File, fallbackItem meeting.ItemID) {
+func (x *fileAssignmentPage) matchFiles(files []admin.File, fallbackItem meeting.ItemID) {
 	find := newFileMatcher(x.section.meeting.View.Items, x.section.services.RoomAdmin.People().Entries(roster.ListDocuments))
 	sizes := map[string][]int64{}
 	for _, f := range files {
 		p := fileAssignment{file: f, item: find.itemForFile(f)}
 		if p.item == "" {
-			p.item, p.unmatched = fallbackItem, true
+			p.item, p.hasNoMatchingItem = fallbackItem, true
 		}
 		name := strings.ToLower(f.Name)
 		p.isDuplicate = len(sizes[name]) > 0
 		if f.Size >= 0 && slices.Contains(sizes[name], f.Size) {
-			p.item, p.unmatched = "", false
+			p.item, p.hasNoMatchingItem = "", false
 		}
 		sizes[name] = append(sizes[name], f.Size)
 		p.file.Title, p.file.Kind = titleFromFileName(f.Name), find.guessKind(f.Name)
@@ -100,13 +102,13 @@ func (x *assignPage) matchFiles(files []admin.File, fallbackItem meeting.ItemID)
 }
 
 // findItem returns the current state of an agenda item.
-func (x *assignPage) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
+func (x *fileAssignmentPage) findItem(id meeting.ItemID) (agenda.ItemRow, bool) {
 	i, ok := x.itemsByID[id]
 	return i, ok
 }
 
-// counts returns how many files would be uploaded and how many need review.
-func (x *assignPage) counts() (uploadCount, reviewCount int) {
+// countFilesToUploadAndReview returns how many files would be uploaded and how many need review.
+func (x *fileAssignmentPage) countFilesToUploadAndReview() (uploadCount, reviewCount int) {
 	for _, f := range x.files {
 		if _, ok := x.findItem(f.item); ok {
 			uploadCount++
@@ -119,24 +121,24 @@ func (x *assignPage) counts() (uploadCount, reviewCount int) {
 }
 
 // refresh updates the page and reports whether it should stay open.
-func (x *assignPage) refresh() bool {
+func (x *fileAssignmentPage) refresh() bool {
 	d := x.section
-	model := []any{x.changeCount, x.onlyUncertain, itemSummaries(d.meeting.View), pane.CurrentDisplaySettings()}
-	if reflect.DeepEqual(x.shownModel, model) {
+	model := []any{x.changeCount, x.showOnlyFilesToReview, itemSummaries(d.meeting.View), pane.CurrentDisplaySettings()}
+	if reflect.DeepEqual(x.lastDrawnModel, model) {
 		return d.meeting.View.CanEdit
 	}
-	x.shownModel = model
+	x.lastDrawnModel = model
 	x.itemsByID = make(map[meeting.ItemID]agenda.ItemRow, len(d.meeting.View.Items))
 	for _, i := range d.meeting.View.Items {
 		x.itemsByID[i.ID] = i
 	}
-	sent, uncertain := x.counts()
-	x.onlyUncertain = x.onlyUncertain && uncertain > 0
-	built := x.header.Show([]any{uncertain, x.onlyUncertain}, func() fyne.CanvasObject { return x.buildHeader(uncertain) })
-	built = x.footer.Show(sent, func() fyne.CanvasObject { return x.buildFooter(sent) }) || built
+	sent, uncertain := x.countFilesToUploadAndReview()
+	x.showOnlyFilesToReview = x.showOnlyFilesToReview && uncertain > 0
+	built := x.header.RebuildIfChanged([]any{uncertain, x.showOnlyFilesToReview}, func() fyne.CanvasObject { return x.buildHeader(uncertain) })
+	built = x.footer.RebuildIfChanged(sent, func() fyne.CanvasObject { return x.buildFooter(sent) }) || built
 	var rows []sortable.Row
 	for n, f := range x.files {
-		if !x.onlyUncertain || f.needsReview() {
+		if !x.showOnlyFilesToReview || f.needsReview() {
 			rows = append(rows, sortable.Row{ID: strconv.Itoa(n), Card: x.card(f)})
 		}
 	}
@@ -147,47 +149,47 @@ func (x *assignPage) refresh() bool {
 	return d.meeting.View.CanEdit
 }
 
-func (x *assignPage) buildHeader(reviewCount int) fyne.CanvasObject {
+func (x *fileAssignmentPage) buildHeader(reviewCount int) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.files_help"), widget.StyleSecondary)}
-	if len(x.rejectedNames) > 0 {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, unsupportedFilesText(x.rejectedNames), "", nil))
+	if len(x.rejectedFileNames) > 0 {
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, unsupportedFilesText(x.rejectedFileNames), "", nil))
 	}
 	if x.filesOverLimit > 0 {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.files_over", i18n.Number(filepicker.MaxFiles), i18n.Number(x.filesOverLimit)), "", nil))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), i18n.FormatNumber(x.filesOverLimit)), "", nil))
 	}
-	if reviewCount > 0 && reviewCount < len(x.files) && len(x.files) > maxFilesWithoutFilter {
-		at := map[bool]int{true: 1}[x.onlyUncertain]
-		objects = append(objects, input.NewChoice([]string{i18n.T("desk.files_all", i18n.Number(len(x.files))), i18n.T("desk.files_odd", i18n.Number(reviewCount))}, at, func(n int) {
-			x.onlyUncertain = n == 1
+	if reviewCount > 0 && reviewCount < len(x.files) && len(x.files) > maxFilesWithoutReviewFilter {
+		at := map[bool]int{true: 1}[x.showOnlyFilesToReview]
+		objects = append(objects, input.NewChoice([]string{i18n.T("desk.files_all", i18n.FormatNumber(len(x.files))), i18n.T("desk.files_odd", i18n.FormatNumber(reviewCount))}, at, func(n int) {
+			x.showOnlyFilesToReview = n == 1
 			x.section.host.Refresh()
 		}))
 	}
 	return widget.Column(theme.Gap, objects...)
 }
 
-func (x *assignPage) buildFooter(uploadCount int) fyne.CanvasObject {
-	x.uploadButton = widget.NewButton("", widget.Filled, x.upload).WithIcon(icons.Upload).WithPressGuard() // the key press that opened the page must not start the upload
+func (x *fileAssignmentPage) buildFooter(uploadCount int) fyne.CanvasObject {
+	x.uploadButton = widget.NewButton("", widget.Filled, x.upload).WithIcon(icons.Upload).WithDoubleTapGuard() // the key press that opened the page must not start the upload
 	x.uploadButton.SetLabel(i18n.N("desk.files_send", uploadCount))
 	x.uploadButton.SetEnabled(uploadCount > 0)
 	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, x.section.host.Back), x.uploadButton)
 }
 
-func (x *assignPage) card(f fileAssignment) widget.CardData {
+func (x *fileAssignmentPage) card(f fileAssignment) widget.CardData {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.X}, Title: f.file.Name, Subtitle: i18n.T("desk.file_none"), ShowChevron: true}
-	if f.unmatched {
+	if f.hasNoMatchingItem {
 		data.Badge.Icon, data.Subtitle = icons.Info, i18n.T("desk.file_unknown")
 	}
 	size := ""
 	if f.file.Size >= 0 {
-		size = i18n.Bytes(f.file.Size)
+		size = i18n.FormatFileSize(f.file.Size)
 	}
 	chip := func(key string, kind widget.ChipKind) {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T(key), kind))
 	}
 	if i, ok := x.findItem(f.item); ok {
 		data.Badge = widget.Badge{Text: i.Number}
-		data.Subtitle = i18n.Join("\n", i18n.T("desk.item_line", i.Number, truncateTitle(meetingedit.ItemTitle(i))), i18n.JoinDots(f.file.Kind, size))
-		if f.unmatched {
+		data.Subtitle = i18n.Join("\n", i18n.T("desk.item_line", i.Number, truncateTitle(meetingedit.ItemTitle(i))), i18n.JoinWithDots(f.file.Kind, size))
+		if f.hasNoMatchingItem {
 			chip("desk.file_unknown", widget.ChipNotice)
 		}
 		if documentWithFileName(i, f.file.Name) != "" {
@@ -226,10 +228,10 @@ func documentWithFileName(i agenda.ItemRow, name string) meeting.DocumentID {
 }
 
 // pickItem lets the user select the item for one file.
-func (x *assignPage) pickItem(fileIndex int) {
+func (x *fileAssignmentPage) pickItem(fileIndex int) {
 	d, h := x.section, x.section.host
 	take := func(item meeting.ItemID) {
-		x.files[fileIndex].item, x.files[fileIndex].unmatched, x.files[fileIndex].confirmed = item, false, true
+		x.files[fileIndex].item, x.files[fileIndex].hasNoMatchingItem, x.files[fileIndex].isItemChosenByUser = item, false, true
 		x.changeCount++
 		h.Back()
 		h.Refresh()
@@ -274,7 +276,7 @@ func itemSummaries(v admin.EditorView) []itemSummary {
 }
 
 // upload closes the page and uploads the files as assigned.
-func (x *assignPage) upload() {
+func (x *fileAssignmentPage) upload() {
 	d := x.section
 	files := slices.Clone(x.files)
 	for n, f := range files {

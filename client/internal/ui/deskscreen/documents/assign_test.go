@@ -19,17 +19,17 @@ import (
 
 func TestAssignFilesByKeyboard(t *testing.T) {
 	uitest.RequireDesktop(t)
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.UI.openAssignPage(append(desktest.ManyFiles[:5:5], admin.File{Name: "scan0002.pdf", Size: -1}), "", nil)
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.openFileAssignmentPage(append(desktest.FiveSampleFiles[:5:5], admin.File{Name: "scan0002.pdf", Size: -1}), "", nil)
 		b.FocusCard("scan0001.pdf")
 		b.PressEnter()
 		b.FocusCard("Công tác nhân sự")
 		b.PressEnter()
-		if b.FocusedTitle() != "scan0001.pdf" {
-			t.Errorf("the focus is on %q", b.FocusedTitle())
+		if b.FocusedCardTitle() != "scan0001.pdf" {
+			t.Errorf("the focus is on %q", b.FocusedCardTitle())
 		}
-		b.Press(i18n.N("desk.files_send", 5))
-		if n := len(b.Fake.Calls); n != 5 {
+		b.PressButton(i18n.N("desk.files_send", 5))
+		if n := len(b.Fake.RecordedCalls); n != 5 {
 			t.Errorf("%d files were sent", n)
 		}
 	})
@@ -37,29 +37,29 @@ func TestAssignFilesByKeyboard(t *testing.T) {
 
 // BenchmarkManyFiles measures opening and scrolling the assignment page with 500 files.
 func BenchmarkManyFiles(b *testing.B) {
-	defer mainthread.Replace(func(f func()) { f() })()
+	defer mainthread.ReplaceRunner(func(f func()) { f() })()
 	uitest.App(theme.Options{Mode: theme.Light})
-	ui, host := suite(desktest.NewFake(desktest.HugeView()))
+	ui, host := suite(desktest.NewFake(desktest.HugeMeetingView()))
 	defer host.Close()
 	w := test.NewWindow(nil)
 	defer w.Close()
 	w.Resize(fyne.NewSize(1280, 800))
 	w.SetContent(host.Stack.Object())
-	files, rejected := desktest.BulkFiles(200)
-	desktest.BenchmarkStall(b, "open", 2*desktest.MaxStall, func(int) {
-		ui.openAssignPage(files, "", rejected)
+	files, rejected := desktest.GenerateManyFiles(200)
+	desktest.BenchmarkUIBlockTime(b, "open", 2*desktest.MaxUIBlockTime, func(int) {
+		ui.openFileAssignmentPage(files, "", rejected)
 		host.Back()
 	})
-	ui.openAssignPage(files, "", rejected)
+	ui.openFileAssignmentPage(files, "", rejected)
 	list := desktest.FindAll[*sortable.List](w.Canvas())[0]
-	desktest.BenchmarkStall(b, "scroll a screen", desktest.MaxStall, func(n int) {
+	desktest.BenchmarkUIBlockTime(b, "scroll a screen", desktest.MaxUIBlockTime, func(n int) {
 		step := float32(-700)
 		if n%100 >= 50 {
 			step = 700
 		}
 		list.Scroll().Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, step)})
 	})
-	desktest.BenchmarkStall(b, "open the item picker", desktest.MaxStall, func(int) {
+	desktest.BenchmarkUIBlockTime(b, "open the item picker", desktest.MaxUIBlockTime, func(int) {
 		list.OnTap("3")
 		host.Back()
 	})
@@ -67,26 +67,26 @@ func BenchmarkManyFiles(b *testing.B) {
 
 // Each file can be reassigned or skipped. A file with the name of an existing document becomes its new version.
 func TestAssignFiles(t *testing.T) {
-	view := desktest.DraftView()
+	view := desktest.DraftMeetingView()
 	view.Items[2].Documents[0].FileName = "Mục 3 - Tờ trình quy hoạch.pdf"
 	suite.Run(t, view, func(b harness) {
-		b.UI.openAssignPage(desktest.ManyFiles, "i6", nil)
-		b.WantCalls()
+		b.UI.openFileAssignmentPage(desktest.FiveSampleFiles, "i6", nil)
+		b.AssertCalls()
 		b.TapCard("scan0001.pdf")
 		b.TapCard("Công tác nhân sự")
 		b.TapCard("De an chuyen doi so.pdf")
 		b.TapCard(i18n.T("desk.file_none"))
-		b.Press(i18n.N("desk.files_send", 4))
-		b.WantCalls("attach 1. Báo cáo KTXH tháng 11.pdf to i1", "attach 02_Phụ lục 1 Thu ngân sách.pdf to i2",
+		b.PressButton(i18n.N("desk.files_send", 4))
+		b.AssertCalls("attach 1. Báo cáo KTXH tháng 11.pdf to i1", "attach 02_Phụ lục 1 Thu ngân sách.pdf to i2",
 			"replace d of i3 by Mục 3 - Tờ trình quy hoạch.pdf", "attach scan0001.pdf to i5")
 		if b.Host.Stack.Depth() != 0 {
 			t.Error("the assignment page is still open")
 		}
 	})
 	suite.Run(t, view, func(b harness) { // cancelled, so nothing is uploaded
-		b.UI.openAssignPage(desktest.ManyFiles, "i6", nil)
-		b.Press(i18n.T("common.cancel"))
-		b.WantCalls()
+		b.UI.openFileAssignmentPage(desktest.FiveSampleFiles, "i6", nil)
+		b.PressButton(i18n.T("common.cancel"))
+		b.AssertCalls()
 	})
 }
 
@@ -94,13 +94,13 @@ func TestAssignFiles(t *testing.T) {
 // files are named.
 func TestManyFilesAtOnce(t *testing.T) {
 	for _, size := range []fyne.Size{fyne.NewSize(1280, 800), fyne.NewSize(320, 640)} {
-		suite.RunWith(t, desktest.NewFake(desktest.HugeView()), size, func(b harness) {
-			files, rejected := desktest.BulkFiles(200)
+		suite.RunWith(t, desktest.NewFake(desktest.HugeMeetingView()), size, func(b harness) {
+			files, rejected := desktest.GenerateManyFiles(200)
 			files[17] = files[16] // a duplicate: same name and size
-			b.UI.openAssignPage(files, "", rejected)
+			b.UI.openFileAssignmentPage(files, "", rejected)
 			list := desktest.FindAll[*sortable.List](b.Canvas)[0]
-			if len(list.Rows()) != 500 || desktest.RenderedRows(list) > 60 {
-				t.Errorf("%v: %d of %d rows are rendered", size, desktest.RenderedRows(list), len(list.Rows()))
+			if len(list.Rows()) != 500 || desktest.CountRenderedRows(list) > 60 {
+				t.Errorf("%v: %d of %d rows are rendered", size, desktest.CountRenderedRows(list), len(list.Rows()))
 			}
 			if cut := uitest.HorizontalOverflows(b.Canvas); len(cut) > 0 {
 				t.Errorf("%v: cut off: %q", size, cut[:min(len(cut), 3)])
@@ -113,18 +113,18 @@ func TestManyFilesAtOnce(t *testing.T) {
 			if len(list.Rows()) != 100 {
 				t.Errorf("%d files need review", len(list.Rows()))
 			}
-			b.Press(i18n.N("desk.files_send", 449))
-			if n := len(b.Fake.Calls); n != 449 {
+			b.PressButton(i18n.N("desk.files_send", 449))
+			if n := len(b.Fake.RecordedCalls); n != 449 {
 				t.Errorf("%d files were sent", n)
 			}
 		})
 	}
 }
 
-// Once no file is uncertain, all files are listed again.
-func TestManualAssignmentClearsUncertainty(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.UI.openAssignPage(append(desktest.ManyFiles[:4:4], admin.File{Name: "scan.pdf", Size: 5}, admin.File{Name: "scan.pdf", Size: 6}), "", nil)
+// When no file needs review any more, the page lists all files again.
+func TestManuallyAssignedFileNeedsNoReview(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.openFileAssignmentPage(append(desktest.FiveSampleFiles[:4:4], admin.File{Name: "scan.pdf", Size: 5}, admin.File{Name: "scan.pdf", Size: 6}), "", nil)
 		list := desktest.FindAll[*sortable.List](b.Canvas)[0]
 		desktest.FindAll[*input.Choice](b.Canvas)[0].OnSelected(1)
 		for _, left := range []int{1, 6} {
@@ -134,18 +134,18 @@ func TestManualAssignmentClearsUncertainty(t *testing.T) {
 				t.Errorf("%d rows, want %d", len(list.Rows()), left)
 			}
 		}
-		b.Press(i18n.N("desk.files_send", 6))
-		if got := b.Fake.Calls[len(b.Fake.Calls)-2:]; got[0] != "attach scan.pdf to i5" || got[1] != got[0] {
+		b.PressButton(i18n.N("desk.files_send", 6))
+		if got := b.Fake.RecordedCalls[len(b.Fake.RecordedCalls)-2:]; got[0] != "attach scan.pdf to i5" || got[1] != got[0] {
 			t.Errorf("sent: %q", got)
 		}
 	})
 }
 
-// The page reports the files beyond the limit.
+// The page tells the user how many files exceed the limit.
 func TestTooManyFiles(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.UI.openAssignPage(make([]admin.File, filepicker.MaxFiles+3), "", nil)
-		if !b.ShowsText(i18n.T("desk.files_over", i18n.Number(filepicker.MaxFiles), "3")) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.openFileAssignmentPage(make([]admin.File, filepicker.MaxFiles+3), "", nil)
+		if !b.ShowsText(i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), "3")) {
 			t.Error("no notice about the files over the limit")
 		}
 	})

@@ -31,7 +31,7 @@ func documentDetails(doc agenda.DocumentRow) string {
 	if doc.AddedAfterClose {
 		after = i18n.T("agenda.afterwards")
 	}
-	return i18n.JoinDots(after, doc.Kind, i18n.T("desk.pages_size", i18n.Number(doc.Pages), i18n.Bytes(doc.Bytes)), version)
+	return i18n.JoinWithDots(after, doc.Kind, i18n.T("desk.pages_size", i18n.FormatNumber(doc.Pages), i18n.FormatFileSize(doc.Bytes)), version)
 }
 
 func (d *Section) findDocument(item meeting.ItemID, id meeting.DocumentID) (agenda.ItemRow, agenda.DocumentRow, bool) {
@@ -66,7 +66,7 @@ func (d *Section) openDocument(item meeting.ItemID, id meeting.DocumentID) {
 			objects = append(objects, widget.NewButton(pane.SignatureSummary(signed), widget.Plain, func() { d.openSignatures(doc.Title, signed) }).WithIcon(pane.SignatureIcon(signed)))
 		}
 		objects = append(objects, d.documentButtons(i, doc)...)
-		return pane.FormLayout(i18n.JoinDots(i18n.T("agenda.item", i.Number), i18n.T("desk.documents")), h.Back, nil, objects...)
+		return pane.FormLayout(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), i18n.T("desk.documents")), h.Back, nil, objects...)
 	})
 }
 
@@ -86,15 +86,15 @@ func (d *Section) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fy
 		b.SetEnabled(on)
 		out = append(out, b)
 	}
-	if d.options.OnRead != nil {
-		add(i18n.T("chair.read"), widget.Outlined, icons.BookOpen, true, func() { d.options.OnRead(d.meeting.ID, i.ID, doc.ID) })
+	if d.options.OnOpenDocument != nil {
+		add(i18n.T("chair.read"), widget.Outlined, icons.BookOpen, true, func() { d.options.OnOpenDocument(d.meeting.ID, i.ID, doc.ID) })
 	}
 	if !d.meeting.View.CanEdit && !(d.meeting.View.CanAttach && doc.AddedAfterClose) {
 		return out
 	}
 	add(i18n.T("desk.rename"), widget.Outlined, icons.Pencil, true, func() { d.renameDocument(i.ID, doc) })
 	if d.meeting.View.CanEdit {
-		d.contentButtons(i, doc, add)
+		d.addDocumentEditButtons(i, doc, add)
 	}
 	add(i18n.T("common.remove"), widget.Danger, icons.Trash2, true, func() {
 		h.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_document_ask", doc.Title), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
@@ -106,8 +106,8 @@ func (d *Section) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fy
 	return out
 }
 
-// contentButtons adds the buttons that change a document's content or position.
-func (d *Section) contentButtons(i agenda.ItemRow, doc agenda.DocumentRow, add func(label string, kind widget.ButtonKind, icon icons.Name, enabled bool, action func())) {
+// addDocumentEditButtons adds the buttons that change a document's content or position.
+func (d *Section) addDocumentEditButtons(i agenda.ItemRow, doc agenda.DocumentRow, add func(label string, kind widget.ButtonKind, icon icons.Name, enabled bool, action func())) {
 	h := d.host
 	add(i18n.T("desk.replace"), widget.Outlined, icons.Upload, true, func() {
 		d.options.Files.PickFiles(false, func(files []admin.File) {
@@ -119,7 +119,7 @@ func (d *Section) contentButtons(i agenda.ItemRow, doc agenda.DocumentRow, add f
 	})
 	if admin.IsConvertible(doc.FileName) && h.Save != nil {
 		kind := strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))
-		add(i18n.T("desk.original", kind), widget.Outlined, icons.Download, true, func() { d.saveOriginal(i.ID, doc) })
+		add(i18n.T("desk.original", kind), widget.Outlined, icons.Download, true, func() { d.downloadOriginalFile(i.ID, doc) })
 	}
 	add(i18n.T("desk.turn"), widget.Outlined, icons.RotateCw, true, func() { d.openRotateForm(i.ID, doc) })
 	for _, m := range []struct {
@@ -127,17 +127,17 @@ func (d *Section) contentButtons(i agenda.ItemRow, doc agenda.DocumentRow, add f
 		word string
 		icon icons.Name
 	}{{sortable.Up, i18n.T("common.up"), icons.ArrowUp}, {sortable.Down, i18n.T("common.down"), icons.ArrowDown}} {
-		to, ok := sortable.StepTarget(documentNodes(i.Documents), string(doc.ID), m.n, true)
+		to, ok := sortable.TargetOneStepAway(documentNodes(i.Documents), string(doc.ID), m.n, true)
 		if len(i.Documents) > 1 {
 			add(m.word, widget.Outlined, m.icon, ok, func() { d.moveDocument(i.ID, doc.ID, to) })
 		}
 	}
 }
 
-// saveOriginal downloads the file from which a document was converted.
-func (d *Section) saveOriginal(item meeting.ItemID, doc agenda.DocumentRow) {
+// downloadOriginalFile downloads the file from which a document was converted.
+func (d *Section) downloadOriginalFile(item meeting.ItemID, doc agenda.DocumentRow) {
 	h := d.host
-	onResult := h.Lifecycle.Callback(func(err error) { d.meeting.ShowResult(err) })
+	onResult := h.Lifecycle.Callback(func(err error) { d.meeting.ShowCommandResult(err) })
 	d.services.MeetingAdmin.OriginalFile(d.meeting.ID, item, doc.ID, func(data []byte, err error) {
 		if err != nil {
 			onResult(err)
@@ -152,35 +152,35 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	f := form.New(d.host, "document", d.meeting.ID, string(item), string(doc.ID))
 	title := f.AddInput(i18n.T("desk.document_title"), "", doc.Title, true, meeting.MaxTitle)
 	kind := f.AddInput(i18n.T("desk.document_kind"), i18n.T("desk.document_kind_hint"), doc.Kind, false, meeting.MaxKind)
-	f.Suggest(kind, d.services.RoomAdmin.People().Entries(roster.ListDocuments))
-	e := &meetingedit.FormEdit[documentName]{Session: d.meeting, BaseValue: documentName{doc.Title, doc.Kind}, Merge: mergeDocumentName, Equal: sameDocumentName,
-		Current: func() (documentName, bool) {
+	f.AddSuggestions(kind, d.services.RoomAdmin.People().Entries(roster.ListDocuments))
+	e := &meetingedit.FormEdit[documentTitleAndKind]{Session: d.meeting, BaseValue: documentTitleAndKind{doc.Title, doc.Kind}, Merge: mergeTitleAndKind, Equal: sameTitleAndKind,
+		Current: func() (documentTitleAndKind, bool) {
 			_, now, ok := d.findDocument(item, doc.ID)
-			return documentName{now.Title, now.Kind}, ok
+			return documentTitleAndKind{now.Title, now.Kind}, ok
 		},
-		Set: func(_, want documentName) error {
+		Set: func(_, want documentTitleAndKind) error {
 			return d.services.MeetingAdmin.RenameDocument(d.meeting.ID, item, doc.ID, want.title, want.kind)
 		},
 		Describe: func() string { return i18n.T("desk.did_rename", title.Value()) }}
 	f.Autosave = func() error {
-		return e.Save(documentName{title.ValueOr(e.BaseValue.title), kind.ValueOr(e.BaseValue.kind)})
+		return e.Save(documentTitleAndKind{title.ValueOr(e.BaseValue.title), kind.ValueOr(e.BaseValue.kind)})
 	}
 	f.OnModelChange = func() {
 		if now, ok := e.Current(); ok {
-			title.ApplyRemote(e.BaseValue.title, now.title)
-			kind.ApplyRemote(e.BaseValue.kind, now.kind)
+			title.ApplyRemoteChange(e.BaseValue.title, now.title)
+			kind.ApplyRemoteChange(e.BaseValue.kind, now.kind)
 			e.BaseValue = now
 		}
 	}
 	f.Open(i18n.T("desk.rename"), i18n.T("common.done"), title.Field, kind.Object())
 }
 
-// documentName is the title and kind of a document.
-type documentName struct{ title, kind string }
+// documentTitleAndKind is the title and kind of a document.
+type documentTitleAndKind struct{ title, kind string }
 
-func sameDocumentName(a, b documentName) bool { return a == b }
+func sameTitleAndKind(a, b documentTitleAndKind) bool { return a == b }
 
-func mergeDocumentName(current, from, to documentName, ifUnchanged bool) documentName {
+func mergeTitleAndKind(current, from, to documentTitleAndKind, ifUnchanged bool) documentTitleAndKind {
 	form.MergeField(&current.title, from.title, to.title, ifUnchanged)
 	form.MergeField(&current.kind, from.kind, to.kind, ifUnchanged)
 	return current

@@ -27,32 +27,32 @@ func TestParsePageList(t *testing.T) {
 
 // The server rotates the pages. Undo restores the previous version.
 func TestRotatePages(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.openDocument("i2", "b")
-		b.Press(i18n.T("desk.turn"))
-		b.Field(0).SetText("99")
-		b.Press(i18n.T("desk.turn_do"))
+		b.PressButton(i18n.T("desk.turn"))
+		b.TextFieldAt(0).SetText("99")
+		b.PressButton(i18n.T("desk.turn_do"))
 		if !b.ShowsText(i18n.T("desk.turn_pages_bad", 27)) {
 			t.Error("no error for a page out of range")
 		}
-		b.Field(0).SetText("2-3")
+		b.TextFieldAt(0).SetText("2-3")
 		b.TapIconButton(i18n.T("desk.turn_over"))
-		b.Press(i18n.T("desk.turn_do"))
+		b.PressButton(i18n.T("desk.turn_do"))
 		b.Fake.PendingCallbacks[0](device.NewError("document_no_export"))
 		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("document_no_export")) {
 			t.Error("the refusal is not shown on the form")
 		}
-		b.Press(i18n.T("desk.turn_do"))
+		b.PressButton(i18n.T("desk.turn_do"))
 		b.Fake.PendingCallbacks[1](nil)
 		b.Host.Back()
 		b.UI.meeting.Undo()
-		b.WantCalls("rotate [2 3] of b of i2 by 180", "rotate [2 3] of b of i2 by 180", "version 1 of b of i2")
+		b.AssertCalls("rotate [2 3] of b of i2 by 180", "rotate [2 3] of b of i2 by 180", "version 1 of b of i2")
 	})
 }
 
 // The Word file from which a document was converted can be downloaded. An uploaded PDF has no separate original.
 func TestDownloadOriginalFile(t *testing.T) {
-	v := desktest.DraftView()
+	v := desktest.DraftMeetingView()
 	v.Items[1].Documents[0].FileName = "Tờ trình.docx"
 	suite.Run(t, v, func(b harness) {
 		saved := ""
@@ -66,7 +66,7 @@ func TestDownloadOriginalFile(t *testing.T) {
 		}
 		b.Host.Back()
 		b.UI.openDocument("i2", "b")
-		b.Press(i18n.T("desk.original", "DOCX"))
+		b.PressButton(i18n.T("desk.original", "DOCX"))
 		synctest.Wait()
 		if saved != "Tờ trình.docx: the original of b of i2" {
 			t.Errorf("saved %q", saved)
@@ -80,34 +80,34 @@ func sampleSignatures() []protocol.Signature {
 }
 
 func TestDocumentShowsSignatures(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.Fake.SignatureList = sampleSignatures()
 		b.UI.openDocument("i2", "b")
-		b.Press("Chữ ký số mang tên Nguyễn Văn Minh · 20/11/2026 09:30 · còn nguyên vẹn")
+		b.PressButton("Chữ ký số mang tên Nguyễn Văn Minh · 20/11/2026 09:30 · còn nguyên vẹn")
 		if !b.ShowsText(i18n.T("signed.says_whole")) || !b.ShowsText(i18n.T("signed.offline")) {
 			t.Error("the signature details are not shown")
 		}
 		b.Host.Back()
 		b.Host.Back()
-		b.Fake.SignatureList, b.Fake.SignaturesErr, b.Fake.SignatureCalls = nil, device.NewError("network"), 0
+		b.Fake.SignatureList, b.Fake.SignaturesErr, b.Fake.SignatureCallCount = nil, device.NewError("network"), 0
 		b.UI.openDocument("i2", "b")
 		for range 3 {
 			b.Host.Refresh()
 		}
-		if b.Fake.SignatureCalls != 1 {
-			t.Errorf("a failed lookup was made %d times, want 1", b.Fake.SignatureCalls)
+		if b.Fake.SignatureCallCount != 1 {
+			t.Errorf("a failed lookup was made %d times, want 1", b.Fake.SignatureCallCount)
 		}
 	})
 }
 
 func TestReplaceDocumentPicksOneFile(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.UI.options.Files.Files = desktest.FilesWithBrowser{}
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.options.Files.Files = desktest.FakeFileDialogWithBrowser{}
 		b.UI.openDocument("i2", "b")
-		b.Press(i18n.T("desk.replace"))
+		b.PressButton(i18n.T("desk.replace"))
 		synctest.Wait()
 		b.TapCard("Giấy mời.pdf")
-		b.WantCalls("replace b of i2 by Giấy mời.pdf")
+		b.AssertCalls("replace b of i2 by Giấy mời.pdf")
 		if b.Host.Stack.Depth() != 0 {
 			t.Errorf("%d pages are left", b.Host.Stack.Depth())
 		}

@@ -28,7 +28,7 @@ type documentRow struct {
 
 // RefreshList updates the selected item's document rows and reports whether they changed.
 func (d *Section) RefreshList() bool {
-	i, _ := d.meeting.FindItem(d.meeting.Selected)
+	i, _ := d.meeting.FindItem(d.meeting.SelectedItemID)
 	now := documentListModel{item: i.ID, sortable: d.meeting.View.CanEdit && len(i.Documents) > 1, display: pane.CurrentDisplaySettings()}
 	for _, doc := range i.Documents {
 		now.rows = append(now.rows, documentRow{doc.ID, doc.Title, documentDetails(doc)})
@@ -54,22 +54,22 @@ func documentNodes(docs []agenda.DocumentRow) []sortable.Node {
 }
 
 // moveDocument moves a document within its item and records an undo step.
-func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, target sortable.Target) {
+func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, target sortable.DropTarget) {
 	i, doc, ok := d.findDocument(item, id)
 	if !ok {
 		return
 	}
 	from := sortable.PositionOf(documentNodes(i.Documents), string(id))
-	move := func(target sortable.Target) func() error {
+	move := func(target sortable.DropTarget) func() error {
 		return func() error {
 			return d.services.MeetingAdmin.MoveDocument(d.meeting.ID, item, id, meeting.DocumentID(target.BeforeID))
 		}
 	}
 	err := move(target)()
 	if err == nil {
-		d.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_document_move", doc.Title), Undo: move(from), Redo: move(target)})
+		d.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_document_move", doc.Title), Undo: move(from), Redo: move(target)})
 	}
-	d.meeting.ShowResult(err)
+	d.meeting.ShowCommandResult(err)
 }
 
 // removeDocument removes a document from its item. Undo restores it with all its versions.
@@ -81,11 +81,11 @@ func (d *Section) removeDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	remove := func() error { return svc.RemoveDocument(d.meeting.ID, item, doc.ID) }
 	err := remove()
 	if err == nil {
-		s := meetingedit.Step{Description: i18n.T("desk.did_document_remove", doc.Title), Redo: remove}
+		s := meetingedit.UndoStep{Description: i18n.T("desk.did_document_remove", doc.Title), Redo: remove}
 		if known {
 			s.Undo = func() error { return svc.RestoreDocument(d.meeting.ID, item, whole, before) }
 		}
-		d.meeting.RecordStep(s)
+		d.meeting.RecordUndoStep(s)
 	}
-	d.meeting.ShowResult(err)
+	d.meeting.ShowCommandResult(err)
 }

@@ -57,32 +57,33 @@ func splitItemNumber(name string) (number, rest string) {
 // long titles.
 type fileMatcher struct {
 	items []agenda.ItemRow
-	// bigramCounts is the number of syllable bigrams in each title. bigrams is the inverted index: the titles that
-	// contain each bigram, and how often.
-	bigramCounts []int
-	bigrams      map[string][]bigramPosting
-	kinds        []documentKind
+	// bigramCountPerItem is the number of syllable bigrams in each title. occurrencesByBigram lists the titles
+	// that contain each bigram, and how often.
+	bigramCountPerItem  []int
+	occurrencesByBigram map[string][]bigramOccurrence
+	kinds               []documentKind
 }
 
-type bigramPosting struct{ itemIndex, count int }
+type bigramOccurrence struct{ itemIndex, count int }
 
-// documentKind is a document kind as the room names it and as it would appear in a folded file name.
+// documentKind holds the name of a document kind, and the same name in lower case without accents for matching file
+// names.
 type documentKind struct{ name, foldedName string }
 
 func newFileMatcher(items []agenda.ItemRow, kinds []string) *fileMatcher {
-	f := &fileMatcher{items: items, bigramCounts: make([]int, len(items)), bigrams: map[string][]bigramPosting{}}
+	f := &fileMatcher{items: items, bigramCountPerItem: make([]int, len(items)), occurrencesByBigram: map[string][]bigramOccurrence{}}
 	for n, i := range items {
 		if !i.Readable {
 			continue
 		}
 		own, size := countBigrams(i.Title)
-		f.bigramCounts[n] = size
+		f.bigramCountPerItem[n] = size
 		for p, count := range own {
-			f.bigrams[p] = append(f.bigrams[p], bigramPosting{n, count})
+			f.occurrencesByBigram[p] = append(f.occurrencesByBigram[p], bigramOccurrence{n, count})
 		}
 	}
 	for _, k := range kinds {
-		if p := strings.Join(syllables(k), " "); utf8.RuneCountInString(k) <= meeting.MaxKind { // a longer kind could not be saved
+		if p := strings.Join(splitSyllables(k), " "); utf8.RuneCountInString(k) <= meeting.MaxKind { // a longer kind could not be saved
 			f.kinds = append(f.kinds, documentKind{k, " " + p + " "})
 		}
 	}
@@ -108,8 +109,8 @@ func (f *fileMatcher) itemForName(name string) meeting.ItemID {
 	return f.mostSimilarItem(rest)
 }
 
-// itemForFile returns the item for a file. In an archive, the number of a folder takes precedence over the file name,
-// and the file name over the names of folders.
+// itemForFile returns the agenda item for a file. For a file from an archive it tries, in this order, an item number in
+// a folder name, the file name, and the folder names.
 func (f *fileMatcher) itemForFile(file admin.File) meeting.ItemID {
 	folders := strings.Split(file.Folder, "/")
 	slices.Reverse(folders)
@@ -134,7 +135,7 @@ func (f *fileMatcher) mostSimilarItem(name string) meeting.ItemID {
 	own, size := countBigrams(name)
 	common := map[int]int{}
 	for p, count := range own {
-		for _, t := range f.bigrams[p] {
+		for _, t := range f.occurrencesByBigram[p] {
 			common[t.itemIndex] += min(count, t.count)
 		}
 	}
@@ -144,7 +145,7 @@ func (f *fileMatcher) mostSimilarItem(name string) meeting.ItemID {
 		if common[n] == 0 {
 			continue
 		}
-		shared, x, y := float64(common[n]), float64(size), float64(f.bigramCounts[n])
+		shared, x, y := float64(common[n]), float64(size), float64(f.bigramCountPerItem[n])
 		switch like := shared/(x+y) + shared/(2*max(min(x, y), 2)); { // a single bigram is weak evidence
 		case like > best:
 			best, second, found = like, best, i.ID
@@ -160,7 +161,7 @@ func (f *fileMatcher) mostSimilarItem(name string) meeting.ItemID {
 
 // countBigrams returns the frequency of each syllable bigram in s, and their total.
 func countBigrams(s string) (pairs map[string]int, size int) {
-	all := syllables(s)
+	all := splitSyllables(s)
 	pairs = make(map[string]int, len(all))
 	for i := range max(len(all)-1, 0) {
 		pairs[all[i]+" "+all[i+1]]++
@@ -168,14 +169,14 @@ func countBigrams(s string) (pairs map[string]int, size int) {
 	return pairs, max(len(all)-1, 0)
 }
 
-func syllables(s string) []string {
+func splitSyllables(s string) []string {
 	return strings.FieldsFunc(text.Fold(s), func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
 }
 
 // guessKind guesses the document kind from a file name, or returns "". The kind that appears first in the name wins.
 func (f *fileMatcher) guessKind(name string) string {
 	_, rest := splitItemNumber(name)
-	words := syllables(rest)
+	words := splitSyllables(rest)
 	all := " " + strings.Join(words, " ") + " "
 	kind, at := "", len(all)
 	for _, k := range f.kinds {

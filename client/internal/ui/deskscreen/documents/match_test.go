@@ -11,9 +11,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Realistic file names are matched against the agenda of DraftView.
+// Realistic file names are matched against the agenda of DraftMeetingView.
 func TestMatchFileNamesToItems(t *testing.T) {
-	items := desktest.DraftView().Items
+	items := desktest.DraftMeetingView().Items
 	for name, want := range map[string]meeting.ItemID{
 		"3. Báo cáo quy hoạch.pdf":                   "i3",
 		"03_bao cao.PDF":                             "i3",
@@ -64,11 +64,11 @@ func TestGuessKindAndTitleFromFileName(t *testing.T) {
 
 // Any file name maps to an existing item or to none, and gives a valid title.
 func FuzzFileNames(f *testing.F) {
-	for _, file := range desktest.ManyFiles {
+	for _, file := range desktest.FiveSampleFiles {
 		f.Add(file.Name)
 	}
 	f.Add(norm.NFD.String("Mục 12a) Đề án.pdf"))
-	items := desktest.DraftView().Items
+	items := desktest.DraftMeetingView().Items
 	f.Fuzz(func(t *testing.T, name string) {
 		if id := newFileMatcher(items, nil).itemForName(name); id != "" && !func() bool {
 			for _, i := range items {

@@ -67,7 +67,7 @@ func (d *Section) previewSubmission(item meeting.ItemID, submission admin.Submis
 		default:
 			objects = append(objects, newPageImage(x.image))
 		}
-		footer := widget.Flow(theme.Gap, widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { h.Back(); d.openReturnForm(item, submission.ID) }).WithIcon(icons.Undo2),
+		footer := widget.Flow(theme.Gap, widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { h.Back(); d.openReturnSubmissionForm(item, submission.ID) }).WithIcon(icons.Undo2),
 			widget.NewButton(i18n.T("approving.accept"), widget.Filled, func() { h.Back(); d.acceptSubmission(item, submission) }).WithIcon(icons.Check))
 		return pane.FormLayout(submission.FileName, h.Back, footer, objects...)
 	})

@@ -22,10 +22,10 @@ type uploadTracker struct {
 	service  MeetingAdmin
 	uploads  []admin.Upload
 	rowsByID map[string]*widget.ProgressRow
-	// batchSizes holds the known sizes, in bytes, of all files queued since the list was last empty. totalRow shows
-	// their combined progress.
-	batchSizes map[string]int64
-	totalRow   *widget.ProgressRow
+	// fileSizesByUploadID holds the known sizes, in bytes, of all files queued since the list was last empty.
+	// totalProgressRow shows their combined progress.
+	fileSizesByUploadID map[string]int64
+	totalProgressRow    *widget.ProgressRow
 }
 
 // uploadModel holds the fields of an upload that require the item's rows to be rebuilt.
@@ -49,7 +49,7 @@ func (u *uploadTracker) update(list []admin.Upload) {
 			u.updateRow(row, x)
 		}
 	}
-	u.updateTotal()
+	u.updateTotalProgress()
 }
 
 func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload admin.Upload) {
@@ -69,11 +69,11 @@ func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload admin.Upload) 
 	case admin.UploadDone:
 		text := i18n.T("desk.lacks_letters")
 		if !upload.MissingGlyphs {
-			text = i18n.T("desk.fonts_replaced", i18n.Number(upload.Pages), strings.Join(upload.SubstitutedFonts, ", "))
+			text = i18n.T("desk.fonts_replaced", i18n.FormatNumber(upload.Pages), strings.Join(upload.SubstitutedFonts, ", "))
 		}
 		row.Set(widget.Done, 1, text)
 	case admin.UploadSending:
-		row.Set(widget.Running, fraction, i18n.T("desk.sent_of", i18n.Bytes(upload.SentBytes), i18n.Bytes(max(upload.TotalBytes, upload.SentBytes))))
+		row.Set(widget.Running, fraction, i18n.T("desk.sent_of", i18n.FormatFileSize(upload.SentBytes), i18n.FormatFileSize(max(upload.TotalBytes, upload.SentBytes))))
 	case admin.UploadProcessing:
 		row.Set(widget.Running, 1, i18n.T("desk.reading_file"))
 	default:
@@ -83,56 +83,58 @@ func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload admin.Upload) 
 
 // cancel cancels an upload and removes it from the list.
 func (u *uploadTracker) cancel(id string) {
-	delete(u.batchSizes, id)
+	delete(u.fileSizesByUploadID, id)
 	u.service.CancelUpload(id)
 	u.host.Refresh()
 }
 
-// updateTotal updates the combined progress row. A batch ends when no uploads remain.
-func (u *uploadTracker) updateTotal() {
-	left := u.remaining()
+// updateTotalProgress updates the combined progress row. A batch ends when no uploads remain.
+func (u *uploadTracker) updateTotalProgress() {
+	left := u.unfinishedOrFailedUploads()
 	if len(left) == 0 {
-		clear(u.batchSizes)
+		clear(u.fileSizesByUploadID)
 		return
 	}
 	failed, missing, whole := 0, int64(0), int64(0)
 	for _, x := range left {
-		u.batchSizes[x.ID] = max(x.TotalBytes, x.SentBytes, 1)
-		missing += u.batchSizes[x.ID]
+		u.fileSizesByUploadID[x.ID] = max(x.TotalBytes, x.SentBytes, 1)
+		missing += u.fileSizesByUploadID[x.ID]
 		if x.Stage == admin.UploadFailed {
 			failed++
 		} else {
 			missing -= x.SentBytes
 		}
 	}
-	for _, size := range u.batchSizes {
+	for _, size := range u.fileSizesByUploadID {
 		whole += size
 	}
 	fraction := float32(whole-missing) / float32(whole)
-	u.totalRow.OnCancel, u.totalRow.OnRetry = nil, nil
-	done := len(u.batchSizes) - len(left)
+	u.totalProgressRow.OnCancel, u.totalProgressRow.OnRetry = nil, nil
+	done := len(u.fileSizesByUploadID) - len(left)
 	if failed < len(left) {
-		u.totalRow.OnCancel = u.cancelAll
-		u.totalRow.Set(widget.Running, fraction, i18n.T("desk.all_files", done, len(u.batchSizes)))
+		u.totalProgressRow.OnCancel = u.cancelAll
+		u.totalProgressRow.Set(widget.Running, fraction, i18n.T("desk.all_files", done, len(u.fileSizesByUploadID)))
 		return
 	}
 	if slices.ContainsFunc(left, func(x admin.Upload) bool { return isRetryable(x.ErrorCode) }) {
-		u.totalRow.OnRetry = u.retryAll
+		u.totalProgressRow.OnRetry = u.retryAll
 	}
-	u.totalRow.Set(widget.Failed, fraction, i18n.T("desk.all_files_failed", done, len(u.batchSizes), failed))
+	u.totalProgressRow.Set(widget.Failed, fraction, i18n.T("desk.all_files_failed", done, len(u.fileSizesByUploadID), failed))
 }
 
-// remaining returns the uploads that have not succeeded yet.
-func (u *uploadTracker) remaining() []admin.Upload {
+// unfinishedOrFailedUploads returns the uploads that have not succeeded yet.
+func (u *uploadTracker) unfinishedOrFailedUploads() []admin.Upload {
 	return slices.DeleteFunc(slices.Clone(u.uploads), func(x admin.Upload) bool { return x.Stage == admin.UploadDone })
 }
 
-// showsTotal reports whether the batch is large enough to show the combined progress row.
-func (u *uploadTracker) showsTotal() bool { return len(u.batchSizes) > 3 && len(u.remaining()) > 0 }
+// showsTotalProgress reports whether the batch is large enough to show the combined progress row.
+func (u *uploadTracker) showsTotalProgress() bool {
+	return len(u.fileSizesByUploadID) > 3 && len(u.unfinishedOrFailedUploads()) > 0
+}
 
 func (u *uploadTracker) cancelAll() {
 	u.host.Confirm(widget.Confirmation{Title: i18n.T("desk.cancel_all_ask"), YesLabel: i18n.T("desk.cancel_all"), NoLabel: i18n.T("common.no"), Destructive: true}, func() {
-		for _, x := range u.remaining() {
+		for _, x := range u.unfinishedOrFailedUploads() {
 			if x.Stage != admin.UploadFailed {
 				u.cancel(x.ID)
 			}
@@ -165,12 +167,12 @@ func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []admin.Upload,
 	if len(out) <= maxUploadRows {
 		return out, 0
 	}
-	slices.SortStableFunc(out, func(a, b admin.Upload) int { return displayRank(a) - displayRank(b) })
+	slices.SortStableFunc(out, func(a, b admin.Upload) int { return uploadSortOrder(a) - uploadSortOrder(b) })
 	return out[:maxUploadRows], len(out) - maxUploadRows
 }
 
-// displayRank orders uploads for display: 0 for errors and warnings, 1 for active and 2 for queued uploads.
-func displayRank(upload admin.Upload) int {
+// uploadSortOrder orders uploads for display: 0 for errors and warnings, 1 for active and 2 for queued uploads.
+func uploadSortOrder(upload admin.Upload) int {
 	switch upload.Stage {
 	case admin.UploadFailed, admin.UploadDone:
 		return 0
@@ -188,7 +190,7 @@ func (u *uploadTracker) model(item meeting.ItemID) []uploadModel {
 		out = append(out, uploadModel{x.ID, isFinished(x), x.ErrorCode})
 	}
 	if more > 0 {
-		out = append(out, uploadModel{ID: i18n.Number(more)})
+		out = append(out, uploadModel{ID: i18n.FormatNumber(more)})
 	}
 	return out
 }
@@ -198,8 +200,8 @@ func isFinished(upload admin.Upload) bool {
 	return upload.Stage == admin.UploadFailed || upload.Stage == admin.UploadDone
 }
 
-// rows returns the progress rows of an item, with a dismiss button below each finished one.
-func (u *uploadTracker) rows(item meeting.ItemID) []fyne.CanvasObject {
+// buildProgressRows returns the progress rows of an item, with a dismiss button below each finished one.
+func (u *uploadTracker) buildProgressRows(item meeting.ItemID) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	list, more := u.visibleUploads(item)
 	for _, x := range list {
@@ -221,7 +223,7 @@ func (u *uploadTracker) rows(item meeting.ItemID) []fyne.CanvasObject {
 		}
 	}
 	if more > 0 {
-		out = append(out, widget.NewText(i18n.T("desk.more_files", i18n.Number(more)), widget.StyleSecondary))
+		out = append(out, widget.NewText(i18n.T("desk.more_files", i18n.FormatNumber(more)), widget.StyleSecondary))
 	}
 	return out
 }

@@ -10,9 +10,9 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// One row counts all files of a batch, until no uploads remain.
+// One progress row covers all files that are uploaded together, and stays until no uploads remain.
 func TestCombinedUploadProgress(t *testing.T) {
-	v := desktest.EmptyView()
+	v := desktest.EmptyMeetingView()
 	suite.Run(t, v, func(b harness) {
 		show := func(uploads ...admin.Upload) {
 			b.Fake.View.Uploads = uploads
@@ -31,9 +31,9 @@ func TestCombinedUploadProgress(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.all_files", 1, 4)) {
 			t.Error("the total row does not show 1 of 4")
 		}
-		b.UI.uploads.totalRow.OnCancel()
-		b.Press(i18n.T("desk.cancel_all"))
-		b.WantCalls("cancel 2", "cancel 4")
+		b.UI.uploads.totalProgressRow.OnCancel()
+		b.PressButton(i18n.T("desk.cancel_all"))
+		b.AssertCalls("cancel 2", "cancel 4")
 		show(up(3, fail, "network"))
 		if b.ShowsText(i18n.T("desk.all_files_failed", 1, 2, 1)) {
 			t.Error("the total row is shown for a batch of two")
@@ -43,22 +43,22 @@ func TestCombinedUploadProgress(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.all_files_failed", 0, 4, 4)) {
 			t.Error("the total row does not count the failures")
 		}
-		b.Fake.Calls = nil
-		b.UI.uploads.totalRow.OnRetry()
-		b.WantCalls("retry 5", "retry 7", "retry 8") // errors in the file itself are not retried
+		b.Fake.RecordedCalls = nil
+		b.UI.uploads.totalProgressRow.OnRetry()
+		b.AssertCalls("retry 5", "retry 7", "retry 8") // errors in the file itself are not retried
 	})
 }
 
 // The warning stays until it is dismissed, and the upload does not count as active.
 func TestMissingGlyphsWarning(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.UI.options.OnSelect("i2")
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.options.OnSelectItem("i2")
 		b.Fake.View.Uploads = []admin.Upload{{ID: "1", Item: "i2", Name: "x.pdf", TotalBytes: 100, SentBytes: 100, Stage: admin.UploadDone, MissingGlyphs: true}}
 		b.Host.Refresh()
 		if !b.ShowsText(i18n.T("desk.lacks_letters")) {
 			t.Error("the warning is not shown")
 		}
-		if b.UI.uploads.showsTotal() || len(b.UI.uploads.batchSizes) != 0 {
+		if b.UI.uploads.showsTotalProgress() || len(b.UI.uploads.fileSizesByUploadID) != 0 {
 			t.Error("the finished upload counts as active")
 		}
 		b.Fake.View.Uploads[0].MissingGlyphs, b.Fake.View.Uploads[0].Pages, b.Fake.View.Uploads[0].SubstitutedFonts = false, 12, []string{"Tahoma", ".VnAristote"}
@@ -66,14 +66,14 @@ func TestMissingGlyphsWarning(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.fonts_replaced", "12", "Tahoma, .VnAristote")) {
 			t.Error("the warning about replaced fonts is not shown")
 		}
-		b.Press(i18n.T("common.close"))
-		b.WantCalls("cancel 1")
+		b.PressButton(i18n.T("common.close"))
+		b.AssertCalls("cancel 1")
 	})
 }
 
 // Only the first uploads of an item are listed, failed ones first.
 func TestManyUploads(t *testing.T) {
-	v := desktest.DraftView()
+	v := desktest.DraftMeetingView()
 	v.Uploads = nil
 	for n := range 500 {
 		v.Uploads = append(v.Uploads, admin.Upload{ID: fmt.Sprint(n), Item: "i1", Name: fmt.Sprint(n, ".pdf"), TotalBytes: 100})

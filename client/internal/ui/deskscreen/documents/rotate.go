@@ -25,7 +25,7 @@ func (d *Section) openRotateForm(item meeting.ItemID, doc agenda.DocumentRow) {
 	}
 	ways := []int{270, 90, 180}
 	way := form.NewOptionGroup(false, []string{i18n.T("desk.turn_left"), i18n.T("desk.turn_right"), i18n.T("desk.turn_over")}, 1)
-	f.ExtraState = func() any { return way.SelectedIndex() }
+	f.NonTextValues = func() any { return way.SelectedIndex() }
 	f.Save = func() error {
 		list, _ := parsePageList(pages.Value(), doc.Pages)
 		d.rotatePages(f, item, doc, list, ways[max(way.SelectedIndex(), 0)])
@@ -50,11 +50,11 @@ func (d *Section) rotatePages(f *form.Form, item meeting.ItemID, doc agenda.Docu
 		use := func(v meeting.Version) func() error {
 			return func() error { return svc.UseVersion(d.meeting.ID, item, doc.ID, v) }
 		}
-		d.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_turn", doc.Title), Undo: use(before.Latest()), Redo: use(now.Latest())})
+		d.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_turn", doc.Title), Undo: use(before.Latest()), Redo: use(now.Latest())})
 		if !f.IsClosed {
 			f.Close()
 		}
-		d.meeting.ShowResult(nil)
+		d.meeting.ShowCommandResult(nil)
 	}))
 }
 

@@ -63,10 +63,10 @@ type Options struct {
 	Files *filepicker.Picker
 	// Scroll returns the scroll container around the selected item, or nil if the item has its own page.
 	Scroll func() *widget.Scroll
-	// OnSelect is called to show an item.
-	OnSelect func(meeting.ItemID)
-	// OnRead opens a document in the reader. It may be nil.
-	OnRead func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
+	// OnSelectItem is called to show an item.
+	OnSelectItem func(meeting.ItemID)
+	// OnOpenDocument opens a document in the reader. It may be nil.
+	OnOpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
 }
 
 // Section shows the documents of a meeting's selected item. Use it only on the main goroutine.
@@ -87,26 +87,26 @@ type Section struct {
 // New creates the section for a meeting.
 func New(m *meetingedit.Session, services Services, options Options) *Section {
 	d := &Section{host: m.Host, meeting: m, services: services, options: options}
-	d.uploads = &uploadTracker{host: m.Host, service: services.MeetingAdmin, rowsByID: map[string]*widget.ProgressRow{}, batchSizes: map[string]int64{},
-		totalRow: widget.NewProgressRow(icons.Upload, i18n.T("desk.all_title"))}
+	d.uploads = &uploadTracker{host: m.Host, service: services.MeetingAdmin, rowsByID: map[string]*widget.ProgressRow{}, fileSizesByUploadID: map[string]int64{},
+		totalProgressRow: widget.NewProgressRow(icons.Upload, i18n.T("desk.all_title"))}
 	d.List = sortable.NewList(m.Host.Lifecycle, options.Scroll)
-	d.List.OnTap = func(id string) { d.openDocument(m.Selected, meeting.DocumentID(id)) }
-	d.List.OnMove = func(id string, to sortable.Target) { d.moveDocument(m.Selected, meeting.DocumentID(id), to) }
+	d.List.OnTap = func(id string) { d.openDocument(m.SelectedItemID, meeting.DocumentID(id)) }
+	d.List.OnMove = func(id string, to sortable.DropTarget) { d.moveDocument(m.SelectedItemID, meeting.DocumentID(id), to) }
 	return d
 }
 
 // UpdateUploads updates the progress rows in place. Call it after the meeting's view was reloaded.
 func (d *Section) UpdateUploads() { d.uploads.update(d.meeting.View.Uploads) }
 
-// TotalProgress returns the row with the combined progress of all uploads, or nil if there are too few to need one.
-func (d *Section) TotalProgress() fyne.CanvasObject {
-	if !d.uploads.showsTotal() {
+// TotalProgressRow returns the row with the combined progress of all uploads, or nil if there are too few to need one.
+func (d *Section) TotalProgressRow() fyne.CanvasObject {
+	if !d.uploads.showsTotalProgress() {
 		return nil
 	}
-	return d.uploads.totalRow
+	return d.uploads.totalProgressRow
 }
 
-// Model returns the uploads and submissions of an item, as far as they affect Objects.
+// Model returns the upload and submission data of an item. When this data changes, the caller must call Objects again.
 func (d *Section) Model(item meeting.ItemID) any {
 	return []any{d.uploads.model(item), d.submissionsOf(item)}
 }
@@ -116,12 +116,12 @@ func (d *Section) Objects(i agenda.ItemRow) (objects []fyne.CanvasObject) {
 	for _, p := range d.submissionsOf(i.ID).AwaitingReview { // submissions come first, because someone is waiting for a decision
 		objects = append(objects, d.submissionPanel(i.ID, p))
 	}
-	objects = append(objects, widget.Divider(), widget.NewText(i18n.JoinDots(i18n.T("desk.documents"), i18n.Number(len(i.Documents))), widget.StyleLead))
+	objects = append(objects, widget.Divider(), widget.NewText(i18n.JoinWithDots(i18n.T("desk.documents"), i18n.FormatNumber(len(i.Documents))), widget.StyleLead))
 	if len(i.Documents) > 0 {
 		objects = append(objects, d.List)
 	}
-	objects = append(objects, d.assigneeLines(i.ID)...)
-	rows := d.uploads.rows(i.ID)
+	objects = append(objects, d.buildDocumentPreparerLines(i.ID)...)
+	rows := d.uploads.buildProgressRows(i.ID)
 	objects = append(objects, rows...)
 	if len(i.Documents) == 0 && len(rows) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("agenda.no_documents"), widget.StyleSecondary))
@@ -140,7 +140,7 @@ func (d *Section) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
 			d.acceptFiles(files, nil, item)
 			return
 		}
-		d.attach(item, files)
+		d.attachFiles(item, files)
 	}
 	d.AddFilesButton = widget.NewButton(i18n.T("desk.add_documents"), widget.Outlined, func() { d.options.Files.PickFiles(true, attach) }).WithIcon(icons.Upload)
 	buttons := []fyne.CanvasObject{d.AddFilesButton}
@@ -149,7 +149,7 @@ func (d *Section) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
 			d.options.Files.PickFolder(func(files []admin.File) {
 				d.options.Files.UnpackArchives(files, nil, func(files []admin.File, rejected []string, problem string) {
 					if d.meeting.Notice = problem; len(files) > 0 {
-						d.openAssignPage(files, item, rejected)
+						d.openFileAssignmentPage(files, item, rejected)
 					}
 				})
 			})
@@ -162,8 +162,8 @@ func (d *Section) buildAttachControls(i agenda.ItemRow) fyne.CanvasObject {
 	if !d.meeting.View.CanEdit {
 		objects = append(objects, widget.NewText(i18n.T("desk.add_afterwards"), widget.StyleSecondary))
 	}
-	if filepicker.CanDrop() {
-		objects = append(objects, widget.NewPanel(widget.NewText(i18n.T("desk.drop_here"), widget.StyleSecondary.Centered())).Colored(theme.Background, theme.Border))
+	if filepicker.SupportsFileDrop() {
+		objects = append(objects, widget.NewPanel(widget.NewText(i18n.T("desk.drop_here"), widget.StyleSecondary.Centered())).WithColors(theme.Background, theme.Border))
 	}
 	return widget.Column(10, objects...)
 }

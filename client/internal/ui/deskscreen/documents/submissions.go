@@ -42,29 +42,29 @@ func UrgentSubmissions(v admin.EditorView) (out []admin.ItemSubmissionsRow) {
 	return out
 }
 
-// UrgentCards returns the cards above the agenda that remind a late submitter or open a submission that awaits
-// approval.
-func (d *Section) UrgentCards() []fyne.CanvasObject {
+// BuildUrgentSubmissionCards returns the cards above the agenda that remind a late submitter or open a submission that
+// awaits approval.
+func (d *Section) BuildUrgentSubmissionCards() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, r := range UrgentSubmissions(d.meeting.View) {
 		title := i18n.Join(". ", r.Number, r.Title)
 		if n := len(r.AwaitingReview); n > 0 {
 			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: title, Subtitle: i18n.N("approving.wait", n), ShowChevron: true},
-				func() { d.options.OnSelect(r.Item) }))
+				func() { d.options.OnSelectItem(r.Item) }))
 			continue
 		}
 		out = append(out, widget.NewPanel(widget.Column(8, widget.NewText(title, widget.StyleStrong), deskui.IconLine(icons.TriangleAlert, i18n.T("approving.late", r.SubmitterName, dueDayText(r.DueDate))),
-			d.remindButton(r))).Colored(theme.Surface, theme.Negative))
+			d.remindButton(r))).WithColors(theme.Surface, theme.Negative))
 	}
 	return out
 }
 
 // remindButton returns a button that reminds the person asked for documents, with the time of the last reminder.
 func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
-	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.Outlined, func() { d.meeting.ShowResult(d.services.MeetingAdmin.RemindSubmitter(d.meeting.ID, r.Item)) }).WithIcon(icons.Bell)}
+	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.Outlined, func() { d.meeting.ShowCommandResult(d.services.MeetingAdmin.RemindSubmitter(d.meeting.ID, r.Item)) }).WithIcon(icons.Bell)}
 	if !r.RemindedAt.IsZero() {
 		at := r.RemindedAt.Local()
-		objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.ShortDate(at), i18n.Clock(at)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.FormatShortDate(at), i18n.FormatTimeOfDay(at)), widget.StyleSecondary))
 	}
 	return widget.Flow(theme.Gap, objects...)
 }
@@ -74,11 +74,11 @@ func dueDayText(dueDate string) string {
 	if err != nil {
 		return dueDate
 	}
-	return i18n.ShortDate(day)
+	return i18n.FormatShortDate(day)
 }
 
-// assigneeLines shows who prepares an item's documents. It returns nil if nobody was asked.
-func (d *Section) assigneeLines(item meeting.ItemID) []fyne.CanvasObject {
+// buildDocumentPreparerLines shows who prepares an item's documents. It returns nil if nobody was asked.
+func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasObject {
 	r := d.submissionsOf(item)
 	if r.Submitter == "" {
 		return nil
@@ -94,7 +94,7 @@ func (d *Section) assigneeLines(item meeting.ItemID) []fyne.CanvasObject {
 func (d *Section) submissionPanel(item meeting.ItemID, submission admin.SubmissionRow) fyne.CanvasObject {
 	at := submission.At.Local()
 	objects := []fyne.CanvasObject{widget.Flow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipNotice)), widget.NewText(submission.FileName, widget.StyleStrong),
-		widget.NewText(i18n.JoinDots(submission.SubmitterName, i18n.Clock(at)+" "+i18n.ShortDate(at), i18n.T("desk.pages_size", i18n.Number(submission.Pages), i18n.Bytes(submission.Bytes))), widget.StyleSecondary)}
+		widget.NewText(i18n.JoinWithDots(submission.SubmitterName, i18n.FormatTimeOfDay(at)+" "+i18n.FormatShortDate(at), i18n.T("desk.pages_size", i18n.FormatNumber(submission.Pages), i18n.FormatFileSize(submission.Bytes))), widget.StyleSecondary)}
 	if submission.ReplacesTitle != "" {
 		objects = append(objects, widget.NewText(i18n.T("approving.next", submission.ReplacesTitle), widget.StyleSecondary))
 	}
@@ -102,25 +102,25 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission admin.Submissi
 		objects = append(objects, widget.Flow(theme.Gap,
 			widget.NewButton(i18n.T("approving.accept"), widget.Filled, func() { d.acceptSubmission(item, submission) }).WithIcon(icons.Check),
 			widget.NewButton(i18n.T("approving.look"), widget.Outlined, func() { d.previewSubmission(item, submission) }).WithIcon(icons.BookOpen),
-			widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { d.openReturnForm(item, submission.ID) }).WithIcon(icons.Undo2)))
+			widget.NewButton(i18n.T("approving.return"), widget.Outlined, func() { d.openReturnSubmissionForm(item, submission.ID) }).WithIcon(icons.Undo2)))
 	}
-	return widget.NewPanel(widget.Column(8, objects...)).Colored(theme.Surface, theme.Accent)
+	return widget.NewPanel(widget.Column(8, objects...)).WithColors(theme.Surface, theme.Accent)
 }
 
 func (d *Section) acceptSubmission(item meeting.ItemID, submission admin.SubmissionRow) {
 	kind := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListDocuments)).guessKind(submission.FileName)
-	d.meeting.ShowResult(d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, titleFromFileName(submission.FileName), kind))
+	d.meeting.ShowCommandResult(d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, titleFromFileName(submission.FileName), kind))
 }
 
-// openReturnForm asks for a comment and returns the submission to its author.
-func (d *Section) openReturnForm(item meeting.ItemID, submission desks.SubmissionID) {
+// openReturnSubmissionForm asks for a comment and returns the submission to its author.
+func (d *Section) openReturnSubmissionForm(item meeting.ItemID, submission desks.SubmissionID) {
 	f := form.New(d.host, "return", d.meeting.ID, string(item), string(submission))
 	comment := f.AddInput(i18n.T("approving.word"), i18n.T("approving.word_hint"), "", true, desks.MaxReturnText)
 	f.Save = func() error {
 		err := d.services.MeetingAdmin.ReturnSubmission(d.meeting.ID, item, submission, comment.Value())
 		if err == nil {
 			f.Close()
-			d.meeting.ShowResult(nil)
+			d.meeting.ShowCommandResult(nil)
 		}
 		return err
 	}
@@ -137,17 +137,17 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 	}
 	f := form.New(d.host, "papers", d.meeting.ID, string(i.ID))
 	until := f.AddInput(i18n.T("approving.due"), i18n.T("desk.date_hint"), due, true, 20)
-	f.AcceptDate(until)
+	f.MakeDateInput(until)
 	card := widget.NewCard(widget.CardData{}, nil)
 	paint := func() {
 		name, sub := i18n.T("desk.nobody_chosen"), ""
 		if p, ok := d.meeting.Participant(from); ok {
-			name, sub = p.Name, i18n.JoinDots(p.Position, p.Unit)
+			name, sub = p.Name, i18n.JoinWithDots(p.Position, p.Unit)
 		}
 		card.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, ShowChevron: true})
 	}
 	card.OnTapped = func() {
-		p := deskui.NewPersonPicker(d.meeting.Candidates(false), []meeting.PersonID{from})
+		p := deskui.NewPersonPicker(d.meeting.PresenterOrAudienceCandidates(false), []meeting.PersonID{from})
 		p.OnPick = func(id meeting.PersonID) {
 			from = id
 			paint()
@@ -158,13 +158,13 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 		d.host.Stack.Push(p.Page(i18n.T("approving.who"), d.host.Back, none, i18n.T("desk.nobody_yet")))
 	}
 	paint()
-	f.ExtraState = func() any { return from }
+	f.NonTextValues = func() any { return from }
 	f.Save = func() error {
 		day, _ := form.ParseDate(until.Value(), d.host.Now())
-		err := d.services.MeetingAdmin.RequestSubmission(d.meeting.ID, i.ID, from, day.At(12*60).Format(time.DateOnly))
+		err := d.services.MeetingAdmin.RequestSubmission(d.meeting.ID, i.ID, from, day.AtMinuteOfDay(12*60).Format(time.DateOnly))
 		if err == nil {
 			f.Close()
-			d.meeting.ShowResult(nil)
+			d.meeting.ShowCommandResult(nil)
 		}
 		return err
 	}

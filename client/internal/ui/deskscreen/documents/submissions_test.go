@@ -31,22 +31,22 @@ func showSubmissionPreview(b harness) {
 
 func TestSubmissionActions(t *testing.T) {
 	suite.Run(t, desktest.SubmissionsView(), func(b harness) {
-		b.Press(i18n.T("approving.remind"))
+		b.PressButton(i18n.T("approving.remind"))
 		b.TapCard("2. " + b.Fake.View.Items[1].Title) // above the agenda
-		b.Press(i18n.T("approving.accept"))
+		b.PressButton(i18n.T("approving.accept"))
 		showSubmissionPreview(b)
 		b.TapIconButton(i18n.T("reader.next"))
-		b.Press(i18n.T("approving.return"))
-		b.Field(0).SetText("Thiếu phụ lục 2")
-		b.Press(i18n.T("approving.return"))
-		b.Press(i18n.T("approving.ask")) // defaults to the same person and date
-		b.Press(i18n.T("common.done"))
-		b.UI.options.OnSelect("i5") // the item has no presenter, so a person must be chosen
-		b.Press(i18n.T("approving.ask"))
+		b.PressButton(i18n.T("approving.return"))
+		b.TextFieldAt(0).SetText("Thiếu phụ lục 2")
+		b.PressButton(i18n.T("approving.return"))
+		b.PressButton(i18n.T("approving.ask")) // defaults to the same person and date
+		b.PressButton(i18n.T("common.done"))
+		b.UI.options.OnSelectItem("i5") // the item has no presenter, so a person must be chosen
+		b.PressButton(i18n.T("approving.ask"))
 		b.TapCard(i18n.T("desk.nobody_chosen"))
 		b.TapCard("Trần Anh Tuấn")
-		b.Press(i18n.T("common.done"))
-		b.WantCalls("remind submitter of i4", "accept h1 of i2: Tờ trình 12.TTr-STC|Tờ trình", "page 1 of h of i2", "page 2 of h of i2", "return h1 of i2: Thiếu phụ lục 2",
+		b.PressButton(i18n.T("common.done"))
+		b.AssertCalls("remind submitter of i4", "accept h1 of i2: Tờ trình 12.TTr-STC|Tờ trình", "page 1 of h of i2", "page 2 of h of i2", "return h1 of i2: Thiếu phụ lục 2",
 			"submission for i2 from ha until 2026-11-18", "submission for i5 from tuan until 2026-11-18")
 	})
 }

@@ -15,20 +15,20 @@ type harness = desktest.Harness[*Section]
 // suite shows the section on a page of its own, in place of the editor.
 var suite = desktest.Suite[*Section](func(f *desktest.Fake) (*Section, *pane.Host) {
 	m := meetingedit.New(pane.NewHost(f, nil), "m", f.MeetingEditor)
-	m.Selected = "i1"
-	d := New(m, Services{MeetingAdmin: f, Reader: f, RoomAdmin: f}, Options{Files: filepicker.New(m.Host, desktest.TwoFiles), OnSelect: func(id meeting.ItemID) { m.Selected = id; m.Host.Refresh() }})
+	m.SelectedItemID = "i1"
+	d := New(m, Services{MeetingAdmin: f, Reader: f, RoomAdmin: f}, Options{Files: filepicker.New(m.Host, desktest.DialogWithTwoFiles), OnSelectItem: func(id meeting.ItemID) { m.SelectedItemID = id; m.Host.Refresh() }})
 	base := pane.NewFillComponent()
 	m.Host.Stack = pane.NewStack(base.Object())
 	m.Host.Refresh = func() {
 		m.Reload()
 		d.UpdateUploads()
 		d.RefreshList()
-		base.Show([]any{m.Selected, d.Model(m.Selected), d.TotalProgress() != nil}, func() fyne.CanvasObject {
-			objects := d.UrgentCards()
-			if i, ok := m.FindItem(m.Selected); ok {
+		base.RebuildIfChanged([]any{m.SelectedItemID, d.Model(m.SelectedItemID), d.TotalProgressRow() != nil}, func() fyne.CanvasObject {
+			objects := d.BuildUrgentSubmissionCards()
+			if i, ok := m.FindItem(m.SelectedItemID); ok {
 				objects = append(objects, d.Objects(i)...)
 			}
-			return pane.FormLayout("", func() {}, d.TotalProgress(), objects...)
+			return pane.FormLayout("", func() {}, d.TotalProgressRow(), objects...)
 		})
 		m.Host.Stack.Refresh()
 	}

@@ -19,17 +19,17 @@ import (
 // replaceDocument uploads a file as a new version. Undo makes the previous version the latest again, so a version that
 // someone may have seen is never deleted.
 func (d *Section) replaceDocument(item meeting.ItemID, doc agenda.DocumentRow, f admin.File) {
-	d.meeting.RecordStep(*d.startReplace(item, doc.ID, i18n.T("desk.did_replace", doc.Title), func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, item, doc.ID, f) }))
-	d.meeting.ShowResult(nil)
+	d.meeting.RecordUndoStep(*d.startNewVersionUpload(item, doc.ID, i18n.T("desk.did_replace", doc.Title), func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, item, doc.ID, f) }))
+	d.meeting.ShowCommandResult(nil)
 }
 
-// startReplace uploads a new version of a document and returns the undo step.
-func (d *Section) startReplace(item meeting.ItemID, id meeting.DocumentID, description string, send func() (uploadID string)) *meetingedit.Step {
+// startNewVersionUpload uploads a new version of a document and returns the undo step.
+func (d *Section) startNewVersionUpload(item meeting.ItemID, id meeting.DocumentID, description string, send func() (uploadID string)) *meetingedit.UndoStep {
 	svc := d.services.MeetingAdmin
 	before, known := svc.DocumentOf(d.meeting.ID, item, id)
 	upload := send()
 	var after meeting.Version
-	s := &meetingedit.Step{Description: description}
+	s := &meetingedit.UndoStep{Description: description}
 	if !known {
 		return s
 	}
@@ -61,34 +61,38 @@ func (d *Section) uploadFiles(files []fileAssignment) {
 	}
 	files = slices.Clone(files)
 	slices.SortStableFunc(files, func(a, b fileAssignment) int { return turn[a.item] - turn[b.item] })
-	var sent []*meetingedit.Step
+	var sent []*meetingedit.UndoStep
 	for _, f := range files {
 		i, ok := d.meeting.FindItem(f.item)
 		if !ok {
 			continue
 		}
 		if doc := f.replacedDocument; doc != "" {
-			sent = append(sent, d.startReplace(i.ID, doc, "", func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, i.ID, doc, f.file) }))
+			sent = append(sent, d.startNewVersionUpload(i.ID, doc, "", func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, i.ID, doc, f.file) }))
 			continue
 		}
-		sent = append(sent, d.startAttach(i.ID, f.file))
+		sent = append(sent, d.startNewDocumentUpload(i.ID, f.file))
 	}
 	if len(sent) > 0 {
-		s := meetingedit.Step{Description: i18n.N("desk.did_documents", len(sent))}
-		s.Undo = func() error { return runAll(sent, func(x *meetingedit.Step) func() error { return x.Undo }) }
-		s.Redo = func() error { return runAll(sent, func(x *meetingedit.Step) func() error { return x.Redo }) }
-		d.meeting.RecordStep(s)
+		s := meetingedit.UndoStep{Description: i18n.N("desk.did_documents", len(sent))}
+		s.Undo = func() error {
+			return undoOrRedoAllSteps(sent, func(x *meetingedit.UndoStep) func() error { return x.Undo })
+		}
+		s.Redo = func() error {
+			return undoOrRedoAllSteps(sent, func(x *meetingedit.UndoStep) func() error { return x.Redo })
+		}
+		d.meeting.RecordUndoStep(s)
 	}
-	d.meeting.ShowResult(nil)
+	d.meeting.ShowCommandResult(nil)
 }
 
-// startAttach uploads a file as a new document and returns the undo step.
-func (d *Section) startAttach(item meeting.ItemID, f admin.File) *meetingedit.Step {
+// startNewDocumentUpload uploads a file as a new document and returns the undo step.
+func (d *Section) startNewDocumentUpload(item meeting.ItemID, f admin.File) *meetingedit.UndoStep {
 	svc := d.services.MeetingAdmin
 	upload := svc.AttachFile(d.meeting.ID, item, f)
 	var whole meeting.Document
 	var uploaded bool
-	return &meetingedit.Step{Undo: func() error {
+	return &meetingedit.UndoStep{Undo: func() error {
 		id := meeting.DocumentID(upload) // a document has the ID of its upload
 		whole, uploaded = svc.DocumentOf(d.meeting.ID, item, id)
 		svc.CancelUpload(upload)
@@ -105,9 +109,9 @@ func (d *Section) startAttach(item meeting.ItemID, f admin.File) *meetingedit.St
 	}}
 }
 
-// runAll runs the undo or redo function (selected by pickFunc) of every step, even after a refusal, and returns the
-// first error.
-func runAll(steps []*meetingedit.Step, pickFunc func(*meetingedit.Step) func() error) error {
+// undoOrRedoAllSteps runs the undo or redo function (selected by pickFunc) of every step, even after a refusal, and
+// returns the first error.
+func undoOrRedoAllSteps(steps []*meetingedit.UndoStep, pickFunc func(*meetingedit.UndoStep) func() error) error {
 	var first error
 	for _, s := range steps {
 		if do := pickFunc(s); do != nil {
@@ -126,14 +130,14 @@ func (d *Section) HandleDrop(uris []fyne.URI, selectedIsVisible bool) {
 	var rejected []string
 	var files []admin.File
 	for _, u := range uris {
-		if filepicker.IsSupported(u.Name()) {
-			files = append(files, filepicker.FromURI(u))
+		if filepicker.IsSupportedFileType(u.Name()) {
+			files = append(files, filepicker.FileFromURI(u))
 		} else {
 			rejected = append(rejected, u.Name())
 		}
 	}
 	other := meeting.ItemID("")
-	if chosen, ok := d.meeting.FindItem(d.meeting.Selected); ok && chosen.Readable && selectedIsVisible {
+	if chosen, ok := d.meeting.FindItem(d.meeting.SelectedItemID); ok && chosen.Readable && selectedIsVisible {
 		other = chosen.ID
 	}
 	d.acceptFiles(files, rejected, other)
@@ -151,9 +155,9 @@ func (d *Section) acceptFiles(files []admin.File, rejectedNames []string, fallba
 		switch {
 		case len(files) == 0 || len(d.meeting.View.Items) == 0 || !d.meeting.View.CanEdit && fallbackItem == "":
 		case (len(files) == 1 || !d.meeting.View.CanEdit) && fallbackItem != "":
-			d.attach(fallbackItem, files)
+			d.attachFiles(fallbackItem, files)
 		default:
-			d.openAssignPage(files, fallbackItem, rejected)
+			d.openFileAssignmentPage(files, fallbackItem, rejected)
 		}
 	})
 }
@@ -163,15 +167,15 @@ func unsupportedFilesText(names []string) string {
 	const named = 5
 	out := i18n.T("desk.unsupported_drop") + ": " + strings.Join(names[:min(len(names), named)], ", ")
 	if len(names) > named {
-		out += ", " + i18n.T("desk.files_others", i18n.Number(len(names)-named))
+		out += ", " + i18n.T("desk.files_others", i18n.FormatNumber(len(names)-named))
 	}
 	return out
 }
 
-func (d *Section) attach(item meeting.ItemID, files []admin.File) {
+func (d *Section) attachFiles(item meeting.ItemID, files []admin.File) {
 	if over := len(files) - filepicker.MaxFiles; over > 0 {
 		files = files[:filepicker.MaxFiles]
-		d.meeting.SetNotice(i18n.T("desk.files_over", i18n.Number(filepicker.MaxFiles), i18n.Number(over)))
+		d.meeting.SetNotice(i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), i18n.FormatNumber(over)))
 	}
 	all := make([]fileAssignment, len(files))
 	find := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListDocuments))

@@ -19,17 +19,17 @@ import (
 
 // agendaRow holds the data shown in one row of the agenda.
 type agendaRow struct {
-	ID            meeting.ItemID
-	Parent        meeting.ItemID
-	Number        string
-	Title         string
-	Subtitle      string
-	DocumentCount int
-	UploadCount   int
-	FailedUploads int
-	Restricted    bool
-	Readable      bool
-	StateKey      string
+	ID                  meeting.ItemID
+	Parent              meeting.ItemID
+	Number              string
+	Title               string
+	Subtitle            string
+	DocumentCount       int
+	UploadCount         int
+	FailedUploadCount   int
+	Restricted          bool
+	Readable            bool
+	StateTranslationKey string
 }
 
 func agendaRows(v admin.EditorView) []agendaRow {
@@ -46,14 +46,14 @@ func agendaRows(v admin.EditorView) []agendaRow {
 	rows := make([]agendaRow, 0, len(v.Items))
 	for _, i := range v.Items {
 		r := agendaRow{ID: i.ID, Parent: i.Parent, Number: i.Number, Title: meetingedit.ItemTitle(i), DocumentCount: len(i.Documents), Restricted: i.Restricted, Readable: i.Readable,
-			UploadCount: uploads[i.ID], FailedUploads: failed[i.ID]}
+			UploadCount: uploads[i.ID], FailedUploadCount: failed[i.ID]}
 		minutes := ""
 		if m := admin.ItemFormOf(i).PlannedMinutes; m > 0 {
 			minutes = i18n.T("agenda.minutes", m)
 		}
-		r.Subtitle = i18n.JoinDots(i.Reporter, i.Unit, minutes)
+		r.Subtitle = i18n.JoinWithDots(i.Reporter, i.Unit, minutes)
 		if i.State != meeting.Waiting {
-			r.StateKey = i.StateKey
+			r.StateTranslationKey = i.StateKey
 		}
 		rows = append(rows, r)
 	}
@@ -70,18 +70,18 @@ func (ed *Editor) buildAgenda() fyne.CanvasObject {
 	if v.CanEdit {
 		head.Add(widget.NewButton(i18n.T("desk.add_item"), widget.Outlined, ed.addItem).WithIcon(icons.Plus))
 	}
-	objects := append([]fyne.CanvasObject{head}, ed.review.button()...)
+	objects := append([]fyne.CanvasObject{head}, ed.taskReview.button()...)
 	if len(v.Items) == 0 {
 		return widget.Column(10, append(objects, widget.NewText(i18n.T("desk.agenda_empty_help"), widget.StyleSecondary))...)
 	}
-	return widget.Column(10, append(append(objects, ed.documents.UrgentCards()...), ed.agendaList)...)
+	return widget.Column(10, append(append(objects, ed.documents.BuildUrgentSubmissionCards()...), ed.agendaList)...)
 }
 
 func (ed *Editor) newAgendaList() *sortable.List {
 	t := sortable.NewList(ed.host.Lifecycle, func() *widget.Scroll { return ed.columns.ScrollFor(ed.agenda.Object()) })
 	t.AllowNesting = true
 	t.OnTap = func(id string) { ed.selectItem(meeting.ItemID(id)) }
-	t.OnMove = func(id string, to sortable.Target) { ed.moveItem(meeting.ItemID(id), to) }
+	t.OnMove = func(id string, to sortable.DropTarget) { ed.moveItem(meeting.ItemID(id), to) }
 	return t
 }
 
@@ -97,15 +97,15 @@ type agendaModel struct {
 
 // refreshAgendaList updates the agenda rows and reports whether they changed.
 func (ed *Editor) refreshAgendaList() bool {
-	now := agendaModel{agendaRows(ed.Meeting.View), ed.Meeting.Selected, ed.Meeting.View.CanEdit && len(ed.Meeting.View.Items) > 1, ed.Meeting.View.Phase != meeting.Draft, ed.isWide(), pane.CurrentDisplaySettings()}
-	if reflect.DeepEqual(now, ed.shownAgenda) {
+	now := agendaModel{agendaRows(ed.Meeting.View), ed.Meeting.SelectedItemID, ed.Meeting.View.CanEdit && len(ed.Meeting.View.Items) > 1, ed.Meeting.View.Phase != meeting.Draft, ed.isWide(), pane.CurrentDisplaySettings()}
+	if reflect.DeepEqual(now, ed.lastDrawnAgenda) {
 		return false
 	}
-	ed.shownAgenda = now
+	ed.lastDrawnAgenda = now
 	rows := make([]sortable.Row, len(now.rows))
 	for n, r := range now.rows {
 		rows[n] = sortable.Row{ID: string(r.ID), Card: widget.CardData{Badge: widget.Badge{Text: r.Number}, Title: r.Title, Subtitle: r.Subtitle,
-			Selected: r.ID == ed.Meeting.Selected && now.wide, Chips: r.chips(), ShowChevron: !now.wide}}
+			Selected: r.ID == ed.Meeting.SelectedItemID && now.wide, Chips: r.buildStatusChips(), ShowChevron: !now.wide}}
 		if r.Parent != "" {
 			rows[n].Level = 1
 		}
@@ -115,34 +115,34 @@ func (ed *Editor) refreshAgendaList() bool {
 }
 
 // moveItem moves an item to the given position and records an undo step.
-func (ed *Editor) moveItem(id meeting.ItemID, target sortable.Target) {
+func (ed *Editor) moveItem(id meeting.ItemID, target sortable.DropTarget) {
 	i, ok := ed.Meeting.FindItem(id)
 	if !ok || !ed.Meeting.View.CanEdit {
 		return
 	}
 	from := sortable.PositionOf(ed.agendaList.Nodes(), string(id))
-	move := func(target sortable.Target) func() error {
+	move := func(target sortable.DropTarget) func() error {
 		return func() error {
 			return ed.services.MeetingAdmin.MoveItem(ed.Meeting.ID, id, meeting.ItemID(target.ParentID), meeting.ItemID(target.BeforeID))
 		}
 	}
 	err := move(target)()
 	if err == nil {
-		ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_move", i.Number), Undo: move(from), Redo: move(target)})
+		ed.Meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_move", i.Number), Undo: move(from), Redo: move(target)})
 	}
-	ed.Meeting.ShowResult(err)
+	ed.Meeting.ShowCommandResult(err)
 }
 
-// stepItem moves an item one step in the given direction.
-func (ed *Editor) stepItem(id meeting.ItemID, dir sortable.Direction) {
-	if to, ok := sortable.StepTarget(ed.agendaList.Nodes(), string(id), dir, ed.agendaList.KeepParent); ok {
+// moveItemOneStep moves an item one step in the given direction.
+func (ed *Editor) moveItemOneStep(id meeting.ItemID, dir sortable.Direction) {
+	if to, ok := sortable.TargetOneStepAway(ed.agendaList.Nodes(), string(id), dir, ed.agendaList.KeepParent); ok {
 		ed.moveItem(id, to)
 	}
 }
 
-// canStepItem reports whether the item can move in the given direction.
-func (ed *Editor) canStepItem(id meeting.ItemID, dir sortable.Direction) bool {
-	_, ok := sortable.StepTarget(ed.agendaList.Nodes(), string(id), dir, ed.agendaList.KeepParent)
+// canMoveItemOneStep reports whether the item can move in the given direction.
+func (ed *Editor) canMoveItemOneStep(id meeting.ItemID, dir sortable.Direction) bool {
+	_, ok := sortable.TargetOneStepAway(ed.agendaList.Nodes(), string(id), dir, ed.agendaList.KeepParent)
 	return ok
 }
 
@@ -159,7 +159,7 @@ func (ed *Editor) removeItem(i agenda.ItemRow) {
 	remove := func() error { return svc.RemoveItem(ed.Meeting.ID, i.ID) }
 	err := remove()
 	if err == nil {
-		ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_remove", i.Number), Redo: remove, Undo: func() error {
+		ed.Meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_remove", i.Number), Redo: remove, Undo: func() error {
 			if err := svc.RestoreItem(ed.Meeting.ID, i.ID, meeting.ItemID(place.ParentID), meeting.ItemID(place.BeforeID)); err != nil {
 				return err
 			}
@@ -171,23 +171,23 @@ func (ed *Editor) removeItem(i agenda.ItemRow) {
 			return nil
 		}})
 	}
-	ed.Meeting.ShowResult(err)
+	ed.Meeting.ShowCommandResult(err)
 }
 
-func (r agendaRow) chips() []*widget.Chip {
+func (r agendaRow) buildStatusChips() []*widget.Chip {
 	var chips []*widget.Chip
 	add := func(text string, kind widget.ChipKind, icon icons.Name) {
 		chips = append(chips, widget.NewChip(text, kind).WithIcon(icon))
 	}
-	if r.StateKey != "" {
-		add(i18n.T(r.StateKey), widget.ChipNeutral, "")
+	if r.StateTranslationKey != "" {
+		add(i18n.T(r.StateTranslationKey), widget.ChipNeutral, "")
 	}
 	if r.Restricted {
 		add(i18n.T("state.restricted"), widget.ChipNotice, icons.Lock)
 	}
 	switch {
-	case r.FailedUploads > 0:
-		add(i18n.T("desk.failed_short", r.FailedUploads), widget.ChipNotice, icons.TriangleAlert)
+	case r.FailedUploadCount > 0:
+		add(i18n.T("desk.failed_short", r.FailedUploadCount), widget.ChipNotice, icons.TriangleAlert)
 	case r.UploadCount > 0:
 		add(i18n.T("desk.sending_short", r.UploadCount), widget.ChipAccent, icons.Upload)
 	}
@@ -196,7 +196,7 @@ func (r agendaRow) chips() []*widget.Chip {
 		if r.DocumentCount == 0 {
 			kind = widget.ChipNotice
 		}
-		add(i18n.Number(r.DocumentCount), kind, icons.FileText)
+		add(i18n.FormatNumber(r.DocumentCount), kind, icons.FileText)
 	}
 	return chips
 }

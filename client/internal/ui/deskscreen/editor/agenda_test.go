@@ -21,9 +21,9 @@ func isDropIndicatorVisible(l *sortable.List) bool {
 	return dropIndicator(l).Visible() && dropIndicator(l).FillColor != color.Transparent
 }
 
-// An item is dragged by its grip to the drop indicator. Escape cancels the drag.
+// The user drags an item by its drag handle, and a line marks where it will be dropped. Escape cancels the drag.
 func TestDragMovesItem(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		list := b.UI.agendaList
 		dragTo := func(id string, dx float32, to string, fraction float32) {
 			g := desktest.RowDragHandle(list, id)
@@ -51,13 +51,13 @@ func TestDragMovesItem(t *testing.T) {
 		desktest.RowDragHandle(list, "i5").DragEnd()
 		dragTo("i5", 0, "i4", 0.9) // dropped at its current position
 		desktest.RowDragHandle(list, "i5").DragEnd()
-		b.WantCalls(`move i3 before "i1"`, `move i4 in i2 before ""`)
+		b.AssertCalls(`move i3 before "i1"`, `move i4 in i2 before ""`)
 	})
 }
 
 // The agenda scrolls while the pointer is near the edge, and stops when the drag ends.
 func TestDragScrollsAtTheEdge(t *testing.T) {
-	suite.Run(t, desktest.CrowdedView(), func(b harness) {
+	suite.Run(t, desktest.ViewWithManyItemsAndPeople(), func(b harness) {
 		list := b.UI.agendaList
 		g := desktest.RowDragHandle(list, "i2")
 		from := fyne.CurrentApp().Driver().AbsolutePositionForObject(g)
@@ -75,17 +75,17 @@ func TestDragScrollsAtTheEdge(t *testing.T) {
 		if got := list.Scroll().Offset.Y; got != scrolled {
 			t.Error("scrolling continues after the drag")
 		}
-		if len(b.Fake.Calls) != 1 {
-			t.Errorf("calls = %q", b.Fake.Calls)
+		if len(b.Fake.RecordedCalls) != 1 {
+			t.Errorf("calls = %q", b.Fake.RecordedCalls)
 		}
 	})
 }
 
 // Only rows in or near the viewport are rendered.
-func TestLongAgendaIsVirtual(t *testing.T) {
-	suite.Run(t, desktest.CrowdedView(), func(b harness) {
+func TestLongAgendaRendersOnlyVisibleRows(t *testing.T) {
+	suite.Run(t, desktest.ViewWithManyItemsAndPeople(), func(b harness) {
 		list := b.UI.agendaList
-		if n := desktest.RenderedRows(list); n > 25 {
+		if n := desktest.CountRenderedRows(list); n > 25 {
 			t.Errorf("%d of %d rows are rendered", n, len(list.Rows()))
 		}
 		list.Scroll().Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -99999)})
@@ -100,7 +100,7 @@ func TestLongAgendaIsVirtual(t *testing.T) {
 
 // The last row is reachable, with no empty space below it.
 func TestScrollHeightMatchesContent(t *testing.T) {
-	suite.RunWith(t, desktest.NewFake(desktest.DraftView()), fyne.NewSize(360, 640), func(b harness) {
+	suite.RunWith(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(360, 640), func(b harness) {
 		list := b.UI.agendaList
 		s, d := list.Scroll(), fyne.CurrentApp().Driver()
 		ends := d.AbsolutePositionForObject(list).Y - d.AbsolutePositionForObject(s.Content).Y + list.HeightFor(list.Size().Width)
@@ -111,28 +111,28 @@ func TestScrollHeightMatchesContent(t *testing.T) {
 }
 
 func TestEscapeClosesUnchangedForm(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Press(i18n.T("desk.add_item"))
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.PressButton(i18n.T("desk.add_item"))
 		b.FocusedInput().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
-		if b.Host.Stack.Depth() != 0 || b.Host.Stack.Escape() {
+		if b.Host.Stack.Depth() != 0 || b.Host.Stack.HandleEscape() {
 			t.Error("the form is still there")
 		}
 	})
 }
 
 func TestAddItem(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Press(i18n.T("desk.add_item"))
-		b.Field(0).SetText("  Quy hoạch   vùng ")
-		b.Field(1).SetText("Sở Xây dựng")
-		b.Field(2).SetText("45 phút")
-		b.Press(i18n.T("common.add"))
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.PressButton(i18n.T("desk.add_item"))
+		b.TextFieldAt(0).SetText("  Quy hoạch   vùng ")
+		b.TextFieldAt(1).SetText("Sở Xây dựng")
+		b.TextFieldAt(2).SetText("45 phút")
+		b.PressButton(i18n.T("common.add"))
 		if !b.ShowsText(i18n.T("desk.minutes_bad", 1440)) {
 			t.Error("no error for non-numeric minutes")
 		}
-		b.Field(2).SetText("45")
+		b.TextFieldAt(2).SetText("45")
 		b.TapCard(i18n.T("desk.no_reporter"))
-		b.Field(0).SetText("ha le") // without accents, in any order
+		b.TextFieldAt(0).SetText("ha le") // without accents, in any order
 		b.TapCard("Lê Thu Hà")
 		b.TapIconButton(i18n.T("desk.kind_vote"))
 		b.TapIconButton(i18n.T("desk.restrict"))
@@ -140,41 +140,41 @@ func TestAddItem(t *testing.T) {
 		b.TapCard("Nguyễn Văn Minh")
 		b.TapCard("Trần Anh Tuấn")
 		b.TapCard("Trần Anh Tuấn") // deselect again
-		b.Press(i18n.T("common.done"))
-		b.Press(i18n.T("common.add"))
-		b.WantCalls("add Quy hoạch vùng|Sở Xây dựng|ha|vote|45|true|[minh]")
+		b.PressButton(i18n.T("common.done"))
+		b.PressButton(i18n.T("common.add"))
+		b.AssertCalls("add Quy hoạch vùng|Sở Xây dựng|ha|vote|45|true|[minh]")
 	})
 }
 
 func TestEditItemAndItsAudience(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
 		b.TapIconButton(i18n.T("common.edit"))
 		b.TapIconButton(i18n.T("desk.kind_decide"))
-		b.Press(i18n.T("common.done"))
+		b.PressButton(i18n.T("common.done"))
 		b.TapIconButton(i18n.T("common.edit"))
 		b.TapIconButton(i18n.T("desk.restrict"))
-		b.Press(i18n.T("common.done"))
-		b.WantCalls("change i2: Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027|Sở Tài chính|ha|decide|30", "audience i2: true []")
+		b.PressButton(i18n.T("common.done"))
+		b.AssertCalls("change i2: Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027|Sở Tài chính|ha|decide|30", "audience i2: true []")
 	})
 }
 
 func TestMoveAndDeleteItems(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Đề án chuyển đổi số")
 		b.TapIconButton(i18n.T("desk.up"))
 		b.TapIconButton(i18n.T("desk.down"))
 		b.TapIconButton(i18n.T("common.delete"))
-		b.Press(i18n.T("desk.delete_item"))
+		b.PressButton(i18n.T("desk.delete_item"))
 		b.TapCard("Công tác nhân sự")
 		b.TapIconButton(i18n.T("desk.down"))
-		b.WantCalls(`move i4 before "i3"`, `move i4 before "i6"`, "remove i4", `move i5 before ""`)
+		b.AssertCalls(`move i4 before "i3"`, `move i4 before "i6"`, "remove i4", `move i5 before ""`)
 	})
 }
 
 func TestAudienceIsVisibleWithoutScrolling(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Press(i18n.T("desk.add_item"))
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.PressButton(i18n.T("desk.add_item"))
 		for _, x := range desktest.FindAll[*widget.Card](b.Canvas) {
 			if x.Data().Title == i18n.T("desk.invited") {
 				at := fyne.CurrentApp().Driver().AbsolutePositionForObject(x)

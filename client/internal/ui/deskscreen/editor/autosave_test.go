@@ -14,26 +14,26 @@ import (
 
 // A field is saved when typing pauses or the focus moves. Invalid input is reported when the form is closed.
 func TestFieldsAutosave(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editItem(b.Fake.View.Items[0])
-		b.Field(0).SetText("Báo cáo")
-		b.WantCalls()
+		b.TextFieldAt(0).SetText("Báo cáo")
+		b.AssertCalls()
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.WantCalls("change i1: Báo cáo|Sở Tài chính||discuss|40")
-		b.Fake.Calls = nil
-		b.Field(0).SetText("Báo cáo quý")
-		b.Canvas.Focus(b.Field(1).Focusable())
-		b.WantCalls("change i1: Báo cáo quý|Sở Tài chính||discuss|40")
-		b.Fake.Calls = nil
-		b.Field(2).SetText("nhiều")
-		b.Field(1).SetText("Sở Y tế")
+		b.AssertCalls("change i1: Báo cáo|Sở Tài chính||discuss|40")
+		b.Fake.RecordedCalls = nil
+		b.TextFieldAt(0).SetText("Báo cáo quý")
+		b.Canvas.Focus(b.TextFieldAt(1).Focusable())
+		b.AssertCalls("change i1: Báo cáo quý|Sở Tài chính||discuss|40")
+		b.Fake.RecordedCalls = nil
+		b.TextFieldAt(2).SetText("nhiều")
+		b.TextFieldAt(1).SetText("Sở Y tế")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.WantCalls("change i1: Báo cáo quý|Sở Y tế||discuss|40")
-		b.Press(i18n.T("common.done"))
+		b.AssertCalls("change i1: Báo cáo quý|Sở Y tế||discuss|40")
+		b.PressButton(i18n.T("common.done"))
 		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.T("desk.minutes_bad", meeting.MaxMinutes)) {
 			t.Error("no error for the invalid field")
 		}
-		b.Host.Stack.Escape()
+		b.Host.Stack.HandleEscape()
 		if b.Canvas.Overlays().Top() == nil {
 			t.Error("input was discarded without confirmation")
 		}
@@ -42,65 +42,65 @@ func TestFieldsAutosave(t *testing.T) {
 
 // Each secretary sees the other's changes, and neither loses input.
 func TestConcurrentItemEdits(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editItem(b.Fake.View.Items[0])
-		test.Type(b.Field(0).Focusable(), " - dự thảo")
+		test.Type(b.TextFieldAt(0).Focusable(), " - dự thảo")
 		b.Fake.View.Items[0].Title, b.Fake.View.Items[0].Unit = "Báo cáo khác", "Sở Y tế"
 		b.Host.Refresh()
-		if got := b.Field(1).Text(); got != "Sở Y tế" {
+		if got := b.TextFieldAt(1).Text(); got != "Sở Y tế" {
 			t.Errorf("the remote unit is not shown: %q", got)
 		}
-		written := strings.TrimSpace(b.Field(0).Text())
+		written := strings.TrimSpace(b.TextFieldAt(0).Text())
 		if written == "Báo cáo khác" {
 			t.Error("the remote change overwrote the input")
 		}
-		b.Press(i18n.T("common.done"))
-		b.WantCalls("change i1: " + written + "|Sở Y tế||discuss|40")
+		b.PressButton(i18n.T("common.done"))
+		b.AssertCalls("change i1: " + written + "|Sở Y tế||discuss|40")
 	})
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Press(i18n.T("desk.edit_details"))
-		b.Field(2).SetText("Phòng họp C")
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.PressButton(i18n.T("desk.edit_details"))
+		b.TextFieldAt(2).SetText("Phòng họp C")
 		b.Fake.View.Form.Title = "Phiên họp của người khác"
 		b.Host.Refresh()
-		if got := b.Field(0).Text(); got != "Phiên họp của người khác" {
+		if got := b.TextFieldAt(0).Text(); got != "Phiên họp của người khác" {
 			t.Errorf("the remote title is not shown: %q", got)
 		}
-		b.Press(i18n.T("common.done"))
-		b.WantCalls("describe Phiên họp của người khác|Phiên họp thường kỳ|Phòng họp C|sir_madam|08:00 - 11:30 · Thứ Hai, 23/11/2026")
+		b.PressButton(i18n.T("common.done"))
+		b.AssertCalls("describe Phiên họp của người khác|Phiên họp thường kỳ|Phòng họp C|sir_madam|08:00 - 11:30 · Thứ Hai, 23/11/2026")
 	})
 }
 
 func TestCloseSavesPendingInput(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editItem(b.Fake.View.Items[0])
-		b.Field(0).SetText("Báo cáo")
+		b.TextFieldAt(0).SetText("Báo cáo")
 		b.Host.Close()
-		b.WantCalls("change i1: Báo cáo|Sở Tài chính||discuss|40")
+		b.AssertCalls("change i1: Báo cáo|Sở Tài chính||discuss|40")
 	})
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editItem(b.Fake.View.Items[0])
-		b.Press(i18n.T("common.done"))
+		b.PressButton(i18n.T("common.done"))
 		b.Host.Close()
-		b.WantCalls()
+		b.AssertCalls()
 	})
 }
 
 // Valid input is saved even if another field is invalid.
 func TestBackSavesPendingInput(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editItem(b.Fake.View.Items[0])
-		b.Field(0).SetText("Báo cáo")
-		b.Host.Stack.Escape()
-		b.WantCalls("change i1: Báo cáo|Sở Tài chính||discuss|40")
+		b.TextFieldAt(0).SetText("Báo cáo")
+		b.Host.Stack.HandleEscape()
+		b.AssertCalls("change i1: Báo cáo|Sở Tài chính||discuss|40")
 		if b.Host.Stack.Depth() != 0 {
 			t.Error("the form is still open")
 		}
-		b.Fake.Calls = nil
+		b.Fake.RecordedCalls = nil
 		b.UI.editItem(b.Fake.View.Items[0])
-		b.Field(0).SetText("Báo cáo quý")
-		b.Field(2).SetText("nhiều")
-		b.Host.Stack.Escape()
-		b.WantCalls("change i1: Báo cáo quý|Sở Tài chính||discuss|40")
+		b.TextFieldAt(0).SetText("Báo cáo quý")
+		b.TextFieldAt(2).SetText("nhiều")
+		b.Host.Stack.HandleEscape()
+		b.AssertCalls("change i1: Báo cáo quý|Sở Tài chính||discuss|40")
 		if b.Host.Stack.Depth() != 1 {
 			t.Error("invalid input was discarded without confirmation")
 		}

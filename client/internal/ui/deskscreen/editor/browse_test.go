@@ -9,11 +9,11 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 )
 
-func TestBrowse(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.UI.options.Files.Files = desktest.FilesWithBrowser{}
+func TestBuiltInFileBrowser(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.options.Files.Files = desktest.FakeFileDialogWithBrowser{}
 		b.TapCard("Đề án chuyển đổi số")
-		b.Press(i18n.T("desk.add_documents"))
+		b.PressButton(i18n.T("desk.add_documents"))
 		synctest.Wait()
 		b.TapCard("Kỳ họp tháng 11")
 		synctest.Wait()
@@ -21,12 +21,12 @@ func TestBrowse(t *testing.T) {
 		b.TapCard("3. Tờ trình về dự toán ngân sách năm 2027.pdf")
 		b.TapCard("3. Tờ trình về dự toán ngân sách năm 2027.pdf") // deselect it again
 		b.TapCard("4. Tờ trình về dự toán ngân sách năm 2027.pdf")
-		b.Press(i18n.N("desk.files_send", 2))
-		b.WantCalls("attach 1. Tờ trình về dự toán ngân sách năm 2027.pdf to i4", "attach 4. Tờ trình về dự toán ngân sách năm 2027.pdf to i4")
+		b.PressButton(i18n.N("desk.files_send", 2))
+		b.AssertCalls("attach 1. Tờ trình về dự toán ngân sách năm 2027.pdf to i4", "attach 4. Tờ trình về dự toán ngân sách năm 2027.pdf to i4")
 		// The chooser reopens in the last folder. An unreadable folder shows an error, and navigation still works.
-		b.Press(i18n.T("desk.add_documents"))
+		b.PressButton(i18n.T("desk.add_documents"))
 		synctest.Wait()
-		b.Press("USB")
+		b.PressButton("USB")
 		synctest.Wait()
 		if !b.ShowsText(i18n.T("files.failed")) {
 			t.Error("no error for an unreadable folder")
@@ -41,16 +41,16 @@ func TestBrowse(t *testing.T) {
 
 func TestBrowseReportsFilesOverTheLimit(t *testing.T) {
 	for _, button := range []string{"desk.add_documents", "desk.add_folder"} {
-		suite.Run(t, desktest.DraftView(), func(b harness) {
-			b.UI.options.Files.Files, b.UI.options.Files.LastFolder = desktest.FilesWithBrowser{}, "/many"
+		suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+			b.UI.options.Files.Files, b.UI.options.Files.LastFolder = desktest.FakeFileDialogWithBrowser{}, "/many"
 			b.TapCard("Đề án chuyển đổi số")
-			b.Press(i18n.T(button))
+			b.PressButton(i18n.T(button))
 			synctest.Wait()
 			if button == "desk.add_documents" {
-				b.Press(i18n.T("files.all"))
+				b.PressButton(i18n.T("files.all"))
 			}
-			b.Press(i18n.N("desk.files_send", filepicker.MaxFiles))
-			if !b.ShowsText(i18n.T("desk.files_over", i18n.Number(filepicker.MaxFiles), "3")) {
+			b.PressButton(i18n.N("desk.files_send", filepicker.MaxFiles))
+			if !b.ShowsText(i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), "3")) {
 				t.Errorf("%s: no notice about the files left out", button)
 			}
 		})

@@ -17,8 +17,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// openFixForCheck navigates to the place where a failed check can be fixed. It always causes a visible change.
-func (ed *Editor) openFixForCheck(c admin.PublishCheck) {
+// openPageToFixPublishCheck opens the page on which the user can fix a failed pre-publication check. The screen always
+// changes visibly.
+func (ed *Editor) openPageToFixPublishCheck(c admin.PublishCheck) {
 	switch {
 	case c.MessageKey == "desk.lacking_audience" && len(c.Items) > 0:
 		ed.chooseAudience(c.Items[0])
@@ -27,7 +28,7 @@ func (ed *Editor) openFixForCheck(c admin.PublishCheck) {
 	case c.MessageKey == "desk.lacking_invitation":
 		ed.openGuestInvitations()
 	case len(c.Items) > 0:
-		ed.revealItem(ed.nextAfterSelected(c.Items))
+		ed.revealItem(ed.nextItemAfterSelection(c.Items))
 	case c.MessageKey == "desk.lacking_items":
 		ed.addItem()
 	case c.MessageKey == "desk.lacking_rules":
@@ -35,17 +36,17 @@ func (ed *Editor) openFixForCheck(c admin.PublishCheck) {
 	case c.MessageKey == "desk.lacking_time":
 		ed.details.Open()
 	default:
-		ed.participants.OpenList()
+		ed.participants.OpenParticipantList()
 	}
 }
 
-// nextAfterSelected returns the first of items below the selected one, wrapping around, so that repeated taps cycle
-// through them.
-func (ed *Editor) nextAfterSelected(items []meeting.ItemID) meeting.ItemID {
+// nextItemAfterSelection returns the first of the given items that comes after the selected item, wrapping around at
+// the end. Repeated taps therefore visit all of them.
+func (ed *Editor) nextItemAfterSelection(items []meeting.ItemID) meeting.ItemID {
 	place := func(id meeting.ItemID) int {
 		return slices.IndexFunc(ed.Meeting.View.Items, func(i agenda.ItemRow) bool { return i.ID == id })
 	}
-	at := place(ed.Meeting.Selected)
+	at := place(ed.Meeting.SelectedItemID)
 	for _, id := range items {
 		if place(id) > at {
 			return id
@@ -58,7 +59,7 @@ func (ed *Editor) nextAfterSelected(items []meeting.ItemID) meeting.ItemID {
 // feedback on a wide screen, where the item may already be shown.
 func (ed *Editor) revealItem(id meeting.ItemID) {
 	h := ed.host
-	for ed.isCovered() && h.Stack.Back() {
+	for ed.isCoveredByPage() && h.Stack.Back() {
 		continue
 	}
 	ed.selectItem(id)
@@ -74,7 +75,7 @@ func (ed *Editor) choosePresenter(id meeting.ItemID) {
 		return
 	}
 	h := ed.host
-	p := deskui.NewPersonPicker(ed.Meeting.Candidates(false), nil)
+	p := deskui.NewPersonPicker(ed.Meeting.PresenterOrAudienceCandidates(false), nil)
 	p.OnPick = func(who meeting.PersonID) {
 		want := admin.ItemFormOf(i)
 		want.Reporter = who
@@ -83,18 +84,18 @@ func (ed *Editor) choosePresenter(id meeting.ItemID) {
 		}
 		err := set(admin.ItemFormOf(i), want)()
 		if err == nil {
-			ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_item", i.Number), Undo: set(want, admin.ItemFormOf(i)), Redo: set(admin.ItemFormOf(i), want)})
+			ed.Meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_item", i.Number), Undo: set(want, admin.ItemFormOf(i)), Redo: set(admin.ItemFormOf(i), want)})
 		}
 		h.Back()
-		ed.Meeting.ShowResult(err)
+		ed.Meeting.ShowCommandResult(err)
 	}
-	p.Header = widget.NewText(i18n.JoinDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)
+	p.Header = widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)
 	cancel := widget.NewButton(i18n.T("common.cancel"), widget.Outlined, h.Back)
 	h.Stack.Push(p.Page(i18n.T("desk.item_presenter"), h.Back, cancel, i18n.T("desk.nobody_yet")))
 }
 
-// checkCards lists what is missing before the meeting can be published. A card opens the place to fix it.
-func (ed *Editor) checkCards(list []admin.PublishCheck) []fyne.CanvasObject {
+// buildPublishCheckCards lists what is missing before the meeting can be published. A card opens the place to fix it.
+func (ed *Editor) buildPublishCheckCards(list []admin.PublishCheck) []fyne.CanvasObject {
 	if len(list) == 0 {
 		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: i18n.T("desk.complete"), Compact: true}, nil)}
 	}
@@ -104,12 +105,12 @@ func (ed *Editor) checkCards(list []admin.PublishCheck) []fyne.CanvasObject {
 		if c.BlocksPublishing {
 			sub = i18n.T("desk.check_blocks")
 		}
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: checkText(c), Subtitle: sub, ShowChevron: true, Compact: true}, func() { ed.openFixForCheck(c) }))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.TriangleAlert}, Title: publishCheckText(c), Subtitle: sub, ShowChevron: true, Compact: true}, func() { ed.openPageToFixPublishCheck(c) }))
 	}
 	return objects
 }
 
-func checkText(c admin.PublishCheck) string {
+func publishCheckText(c admin.PublishCheck) string {
 	if c.Count > 0 {
 		return i18n.N(c.MessageKey, c.Count)
 	}

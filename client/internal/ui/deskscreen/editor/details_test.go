@@ -15,20 +15,20 @@ import (
 
 // Deleting a draft requires a reason, which can be a suggested one.
 func TestDiscardAndRestoreDraft(t *testing.T) {
-	view := desktest.DraftView()
+	view := desktest.DraftMeetingView()
 	view.CanDiscard = true
 	suite.Run(t, view, func(b harness) {
-		b.Press(i18n.T("desk.edit_details"))
-		b.Press(i18n.T("discard.title"))
-		b.Press(i18n.T("discard.title"))
-		if len(b.Fake.Calls) > 0 || !b.ShowsText(i18n.T("desk.needed")) {
-			t.Fatalf("deleted without a reason: %q", b.Fake.Calls)
+		b.PressButton(i18n.T("desk.edit_details"))
+		b.PressButton(i18n.T("discard.title"))
+		b.PressButton(i18n.T("discard.title"))
+		if len(b.Fake.RecordedCalls) > 0 || !b.ShowsText(i18n.T("desk.needed")) {
+			t.Fatalf("deleted without a reason: %q", b.Fake.RecordedCalls)
 		}
 		desktest.FindAll[*form.Suggestion](b.Canvas)[0].Tapped(&fyne.PointEvent{})
-		b.Press(i18n.T("discard.title"))
-		b.WantCalls("discard: " + i18n.T("discard.twice"))
+		b.PressButton(i18n.T("discard.title"))
+		b.AssertCalls("discard: " + i18n.T("discard.twice"))
 		b.Fake.PendingCallbacks[0](nil)
-		b.Fake.View = desktest.DiscardedView()
+		b.Fake.View = desktest.DiscardedMeetingView()
 		b.Host.Refresh()
 		if !b.ShowsText("Lập trùng với phiên họp tháng 11") {
 			t.Error("the reason is not shown")
@@ -38,11 +38,11 @@ func TestDiscardAndRestoreDraft(t *testing.T) {
 				t.Errorf("%q is offered", x.Label())
 			}
 		}
-		b.Press(i18n.T("discard.undo"))
-		b.WantCalls("discard: "+i18n.T("discard.twice"), "restore meeting")
+		b.PressButton(i18n.T("discard.undo"))
+		b.AssertCalls("discard: "+i18n.T("discard.twice"), "restore meeting")
 	})
-	suite.Run(t, desktest.PublishedView(), func(b harness) {
-		b.Press(i18n.T("desk.edit_details"))
+	suite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
+		b.PressButton(i18n.T("desk.edit_details"))
 		for _, x := range desktest.FindAll[*widget.Button](b.Canvas) {
 			if x.Label() == i18n.T("discard.title") {
 				t.Error("a published meeting can be discarded")
@@ -54,10 +54,10 @@ func TestDiscardAndRestoreDraft(t *testing.T) {
 // Tab visits every field and scrolls it into view, also on a small screen.
 func TestTabScrollsFieldIntoView(t *testing.T) {
 	uitest.RequireDesktop(t)
-	suite.RunWith(t, desktest.NewFake(desktest.DraftView()), fyne.NewSize(360, 640), func(b harness) {
-		b.Press(i18n.T("desk.edit_details"))
+	suite.RunWith(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(360, 640), func(b harness) {
+		b.PressButton(i18n.T("desk.edit_details"))
 		for i := range 7 {
-			f := b.Field(i)
+			f := b.TextFieldAt(i)
 			if b.Canvas.Focused() != f.Focusable() {
 				t.Fatalf("Tab does not lead to field %d", i)
 			}
@@ -70,26 +70,26 @@ func TestTabScrollsFieldIntoView(t *testing.T) {
 	})
 }
 
-// A refusal keeps the form and its input. Escape asks before discarding input.
+// If the command is refused, the form stays open with its input. Escape asks before it discards the input.
 func TestInputSurvivesRefusalAndEscape(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Press(i18n.T("desk.edit_details"))
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.PressButton(i18n.T("desk.edit_details"))
 		b.Fake.Err = device.NewError("conflict")
-		b.Field(0).SetText("Phiên họp tháng 12")
-		b.Press(i18n.T("common.done"))
-		if b.Field(0).Text() != "Phiên họp tháng 12" || !b.ShowsText(i18n.Refusal("conflict")) {
+		b.TextFieldAt(0).SetText("Phiên họp tháng 12")
+		b.PressButton(i18n.T("common.done"))
+		if b.TextFieldAt(0).Text() != "Phiên họp tháng 12" || !b.ShowsText(i18n.Refusal("conflict")) {
 			t.Fatal("the refusal is not shown, or the input was lost")
 		}
 		b.Host.Refresh()
-		b.Canvas.Focus(b.Field(0).Focusable())
+		b.Canvas.Focus(b.TextFieldAt(0).Focusable())
 		b.FocusedInput().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
 		if b.Host.Stack.Depth() != 1 || b.Canvas.Overlays().Top() == nil {
 			t.Fatal("Escape left the form without asking")
 		}
-		b.Press(i18n.T("desk.stay"))
-		b.Fake.Err, b.Fake.Calls = nil, nil
-		b.Press(i18n.T("common.done"))
-		b.WantCalls("describe Phiên họp tháng 12|Phiên họp thường kỳ|Phòng họp A, Trụ sở Ủy ban nhân dân thành phố|sir_madam|08:00 - 11:30 · Thứ Hai, 23/11/2026")
+		b.PressButton(i18n.T("desk.stay"))
+		b.Fake.Err, b.Fake.RecordedCalls = nil, nil
+		b.PressButton(i18n.T("common.done"))
+		b.AssertCalls("describe Phiên họp tháng 12|Phiên họp thường kỳ|Phòng họp A, Trụ sở Ủy ban nhân dân thành phố|sir_madam|08:00 - 11:30 · Thứ Hai, 23/11/2026")
 		if b.Host.Stack.Depth() != 0 {
 			t.Error("the form is still open after saving")
 		}

@@ -37,44 +37,44 @@ func TestDroppedArchiveIsUnpacked(t *testing.T) {
 	if err := out.Close(); err != nil {
 		t.Fatal(err)
 	}
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.DropFiles([]fyne.URI{storage.NewFileURI(path)})
 		synctest.Wait()
 		if !b.ShowsText(i18n.T("desk.unsupported_drop") + ": ghi âm.mp3") {
 			t.Error("the rejected file is not named")
 		}
-		b.Press(i18n.N("desk.files_send", 2))
-		b.WantCalls("attach Phụ lục.xlsx to i2", "attach 3. Bao cao.pdf to i3")
+		b.PressButton(i18n.N("desk.files_send", 2))
+		b.AssertCalls("attach Phụ lục.xlsx to i2", "attach 3. Bao cao.pdf to i3")
 	})
 }
 
 func TestDocuments(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
-		b.Press(i18n.T("desk.add_documents"))
-		b.Press(i18n.T("desk.dismiss_file"))
+		b.PressButton(i18n.T("desk.add_documents"))
+		b.PressButton(i18n.T("desk.dismiss_file"))
 		b.TapCard("Tờ trình 12/TTr-STC")
-		b.Press(i18n.T("common.down"))
-		b.Press(i18n.T("desk.rename"))
-		b.Field(0).SetText("Tờ trình về dự toán")
-		b.Press(i18n.T("common.done"))
-		b.Press(i18n.T("desk.replace"))
+		b.PressButton(i18n.T("common.down"))
+		b.PressButton(i18n.T("desk.rename"))
+		b.TextFieldAt(0).SetText("Tờ trình về dự toán")
+		b.PressButton(i18n.T("common.done"))
+		b.PressButton(i18n.T("desk.replace"))
 		b.TapCard("Phụ lục 1 Thu ngân sách")
-		b.Press(i18n.T("common.remove"))
-		b.Press(i18n.T("common.remove"))
-		b.WantCalls("attach Báo cáo.pdf to i2", "attach Phụ lục.pdf to i2", "cancel u2", `move b of i2 before ""`, "rename b of i2: Tờ trình về dự toán|Tờ trình",
+		b.PressButton(i18n.T("common.remove"))
+		b.PressButton(i18n.T("common.remove"))
+		b.AssertCalls("attach Báo cáo.pdf to i2", "attach Phụ lục.pdf to i2", "cancel u2", `move b of i2 before ""`, "rename b of i2: Tờ trình về dự toán|Tờ trình",
 			"replace b of i2 by Báo cáo.pdf", "remove c of i2")
 	})
 }
 
 // An upload can be retried after a network error, but not if the file is password-protected.
 func TestRetryUpload(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Đề án chuyển đổi số")
 		for _, row := range desktest.FindAll[*widget.ProgressRow](b.Canvas) {
 			row.OnRetry()
 		}
-		b.WantCalls("retry u3")
+		b.AssertCalls("retry u3")
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
 		for _, row := range desktest.FindAll[*widget.ProgressRow](b.Canvas) {
 			if row.OnRetry != nil {
@@ -86,7 +86,7 @@ func TestRetryUpload(t *testing.T) {
 
 // The row is updated in place, so its button can be pressed during the upload.
 func TestUploadProgressReusesRow(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
 		before := desktest.FindAll[*widget.ProgressRow](b.Canvas)[0]
 		b.Fake.View.Uploads[0].SentBytes = 41_000_000
@@ -100,32 +100,32 @@ func TestUploadProgressReusesRow(t *testing.T) {
 
 func TestDropFiles(t *testing.T) {
 	uris := []fyne.URI{storage.NewFileURI("/tmp/3. Bao cao.pdf"), storage.NewFileURI("/tmp/Bảng.dwg"), storage.NewFileURI("/tmp/Tờ trình.PDF")}
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Đề án chuyển đổi số")
 		b.UI.DropFiles(uris[1:])
-		b.WantCalls("attach Tờ trình.PDF to i4")
+		b.AssertCalls("attach Tờ trình.PDF to i4")
 		if !b.ShowsText(i18n.T("desk.unsupported_drop") + ": Bảng.dwg") {
 			t.Error("the rejected file is not named")
 		}
 	})
-	suite.RunWith(t, desktest.NewFake(desktest.DraftView()), fyne.NewSize(360, 640), func(b harness) {
+	suite.RunWith(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(360, 640), func(b harness) {
 		b.UI.DropFiles(uris)
-		b.WantCalls()
-		b.Press(i18n.N("desk.files_send", 1)) // the other file matches no item
-		b.WantCalls("attach 3. Bao cao.pdf to i3")
+		b.AssertCalls()
+		b.PressButton(i18n.N("desk.files_send", 1)) // the other file matches no item
+		b.AssertCalls("attach 3. Bao cao.pdf to i3")
 	})
-	closed := desktest.DraftView()
+	closed := desktest.DraftMeetingView()
 	closed.CanEdit, closed.CanAttach = false, false
 	suite.Run(t, closed, func(b harness) {
 		b.UI.DropFiles(uris)
-		b.WantCalls()
+		b.AssertCalls()
 	})
 }
 
 // After the meeting has closed, signed scans and notices can still be added and removed. Earlier documents cannot be
 // removed.
 func TestAddDocumentsToClosedMeeting(t *testing.T) {
-	closed := desktest.DraftView()
+	closed := desktest.DraftMeetingView()
 	closed.CanEdit, closed.Phase = false, meeting.Closed
 	scan := closed.Items[0].Documents[0]
 	scan.ID, scan.Title, scan.AddedAfterClose = "scan", "Thông báo kết luận", true
@@ -139,13 +139,13 @@ func TestAddDocumentsToClosedMeeting(t *testing.T) {
 		if b.ShowsText(i18n.T("common.remove")) {
 			t.Error("a document of the meeting can be removed")
 		}
-		b.Host.Stack.Escape()
+		b.Host.Stack.HandleEscape()
 		b.TapCard(scan.Title)
 		if b.ShowsText(i18n.T("desk.replace")) {
 			t.Error("a document of a closed meeting can be replaced")
 		}
-		b.Press(i18n.T("common.remove"))
-		b.Press(i18n.T("common.remove"))
-		b.WantCalls("remove scan of " + string(closed.Items[0].ID))
+		b.PressButton(i18n.T("common.remove"))
+		b.PressButton(i18n.T("common.remove"))
+		b.AssertCalls("remove scan of " + string(closed.Items[0].ID))
 	})
 }

@@ -28,12 +28,13 @@ type Options struct {
 	Files *filepicker.Picker
 	// Votes shows the votes of the selected item. It may be nil.
 	Votes VotesPanel
-	// Depth is the depth of the host's stack when the editor is on top: 0 if the editor is the base.
-	Depth int
+	// PageStackDepth is the number of pages on the page stack while the editor is on top. It is 0 if the editor is the
+	// bottom page.
+	PageStackDepth int
 	// OnLeave is called when the user leaves the editor, and OnOpenRules to show the room's voting rules.
 	OnLeave, OnOpenRules func()
-	// OnRead opens a document in the reader. It may be nil.
-	OnRead func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
+	// OnOpenDocument opens a document in the reader. It may be nil.
+	OnOpenDocument func(meetingID string, item meeting.ItemID, doc meeting.DocumentID)
 }
 
 // Editor shows one meeting in up to three columns. Use it only on the main goroutine.
@@ -43,15 +44,15 @@ type Editor struct {
 	host         *pane.Host
 	services     Services
 	options      Options
-	details      *meetingform.Details
+	details      *meetingform.DetailsForms
 	documents    *documents.Section
 	participants *participants.Pages
 	invitations  *invitations.Pages
-	review       *taskReview
+	taskReview   *taskReview
 
 	topBar, footer, overview, agenda, item *pane.Component
 	agendaList                             *sortable.List
-	shownAgenda                            agendaModel // what agendaList currently displays
+	lastDrawnAgenda                        agendaModel // what agendaList currently displays
 	columns                                *pane.Columns
 	content                                *fyne.Container
 }
@@ -62,8 +63,8 @@ func New(host *pane.Host, id string, services Services, options Options) *Editor
 	ed := &Editor{Meeting: m, host: host, services: services, options: options, details: options.Forms.Details(m),
 		participants: participants.New(m, services.Participants), invitations: invitations.New(m, services.Invitations),
 		topBar: pane.NewComponent(), footer: pane.NewComponent(), overview: pane.NewComponent(), agenda: pane.NewComponent(), item: pane.NewComponent()}
-	ed.documents = documents.New(m, services.Documents, documents.Options{Files: options.Files, Scroll: ed.itemScroll, OnSelect: ed.selectItem, OnRead: options.OnRead})
-	ed.review, ed.agendaList = &taskReview{editor: ed}, ed.newAgendaList()
+	ed.documents = documents.New(m, services.Documents, documents.Options{Files: options.Files, Scroll: ed.itemScroll, OnSelectItem: ed.selectItem, OnOpenDocument: options.OnOpenDocument})
+	ed.taskReview, ed.agendaList = &taskReview{editor: ed}, ed.newAgendaList()
 	overview, agenda, item := ed.overview.Object(), ed.agenda.Object(), ed.item.Object()
 	ed.columns = pane.NewColumns(
 		pane.Breakpoint{MinWidth: 1180, Columns: [][]fyne.CanvasObject{{overview}, {agenda}, {item}}, Widths: []float32{320, 0, 420}},
@@ -89,22 +90,22 @@ func (ed *Editor) Object() fyne.CanvasObject { return ed.content }
 func (ed *Editor) Refresh() {
 	ed.Meeting.Reload()
 	v := ed.Meeting.View
-	if _, ok := ed.Meeting.FindItem(ed.Meeting.Selected); !ok {
-		ed.Meeting.Selected = ""
+	if _, ok := ed.Meeting.FindItem(ed.Meeting.SelectedItemID); !ok {
+		ed.Meeting.SelectedItemID = ""
 		if len(v.Items) > 0 {
-			ed.Meeting.Selected = v.Items[0].ID
+			ed.Meeting.SelectedItemID = v.Items[0].ID
 		}
 	}
 	ed.documents.UpdateUploads()
 	ed.invitations.ReloadEmailsIfChanged()
-	ed.review.fetchIfNeeded()
-	changed := ed.topBar.Show([]any{v.Exists, v.UnavailableCode, v.Title, v.PhaseKey, v.CanPublish, v.CanEdit, v.Checks, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), ed.isWide()}, ed.buildTopBar)
-	changed = ed.footer.Show([]any{v.Status.ConnState, v.Status.EndErrorCode, ed.Meeting.RefusalCode, ed.Meeting.Notice, ed.documents.TotalProgress() != nil, ed.Meeting.History.Notice, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), v.CanEdit}, ed.buildFooter) || changed
-	changed = ed.overview.Show([]any{v.Exists, v.Form, v.Checks, v.Phase, v.Members, v.Delegates, v.Guests, v.CanEdit, v.DocumentCount, v.PlannedMinutes, len(v.Items), v.UnavailableCode, v.DocumentDeadline, v.Overdue, v.DeadlineUncertain, v.Answers, v.Discarded, ed.invitations.EmailCardModel()}, ed.buildOverview) || changed
-	changed = ed.agenda.Show([]any{v.Exists, len(v.Items) == 0, v.CanEdit, documents.UrgentSubmissions(v), ed.review.model()}, ed.buildAgenda) || changed
+	ed.taskReview.fetchIfNeeded()
+	changed := ed.topBar.RebuildIfChanged([]any{v.Exists, v.UnavailableCode, v.Title, v.PhaseKey, v.CanPublish, v.CanEdit, v.Checks, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), ed.isWide()}, ed.buildTopBar)
+	changed = ed.footer.RebuildIfChanged([]any{v.Status.ConnState, v.Status.EndErrorCode, ed.Meeting.RefusalCode, ed.Meeting.Notice, ed.documents.TotalProgressRow() != nil, ed.Meeting.History.Notice, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), v.CanEdit}, ed.buildFooter) || changed
+	changed = ed.overview.RebuildIfChanged([]any{v.Exists, v.Form, v.Checks, v.Phase, v.Members, v.Delegates, v.Guests, v.CanEdit, v.DocumentCount, v.PlannedMinutes, len(v.Items), v.UnavailableCode, v.DocumentDeadline, v.Overdue, v.DeadlineUncertain, v.Answers, v.Discarded, ed.invitations.EmailCardModel()}, ed.buildOverview) || changed
+	changed = ed.agenda.RebuildIfChanged([]any{v.Exists, len(v.Items) == 0, v.CanEdit, documents.UrgentSubmissions(v), ed.taskReview.model()}, ed.buildAgenda) || changed
 	changed = ed.refreshAgendaList() || changed
 	changed = ed.documents.RefreshList() || changed
-	changed = ed.item.Show(ed.itemModel(), ed.buildSidePanel) || changed
+	changed = ed.item.RebuildIfChanged(ed.itemModel(), ed.buildSidePanel) || changed
 	changed = ed.refreshVotes() || changed
 	if changed {
 		ed.content.Refresh()
@@ -117,7 +118,7 @@ func (ed *Editor) refreshVotes() bool {
 	if votesPanel == nil {
 		return false
 	}
-	item, _ := ed.Meeting.FindItem(ed.Meeting.Selected)
+	item, _ := ed.Meeting.FindItem(ed.Meeting.SelectedItemID)
 	return votesPanel.Refresh(ed.Meeting.ID, item)
 }
 
@@ -160,12 +161,12 @@ func (ed *Editor) buildFooter() fyne.CanvasObject {
 	objects := deskui.ConnectionBanners(ed.Meeting.View.Status)
 	add := func(b fyne.CanvasObject) { objects = append(objects, b) }
 	if ed.Meeting.RefusalCode != "" {
-		add(widget.NewBanner(widget.BannerError, i18n.Refusal(ed.Meeting.RefusalCode), i18n.T("common.close"), func() { ed.Meeting.ShowResult(nil) }))
+		add(widget.NewBanner(widget.BannerError, i18n.Refusal(ed.Meeting.RefusalCode), i18n.T("common.close"), func() { ed.Meeting.ShowCommandResult(nil) }))
 	}
 	if ed.Meeting.Notice != "" {
 		add(widget.NewBanner(widget.BannerNotice, ed.Meeting.Notice, i18n.T("common.close"), func() { ed.Meeting.SetNotice("") }))
 	}
-	if total := ed.documents.TotalProgress(); total != nil {
+	if total := ed.documents.TotalProgressRow(); total != nil {
 		add(total)
 	}
 	if b := ed.Meeting.UndoBanner(); b != nil {
@@ -191,7 +192,7 @@ func (ed *Editor) buildSidePanel() fyne.CanvasObject {
 
 // selectItem shows an item beside the agenda, or on its own page if the screen is narrow.
 func (ed *Editor) selectItem(id meeting.ItemID) {
-	ed.Meeting.Selected = id
+	ed.Meeting.SelectedItemID = id
 	if ed.isWide() {
 		ed.host.Refresh()
 		return
@@ -200,7 +201,7 @@ func (ed *Editor) selectItem(id meeting.ItemID) {
 	ed.host.Push(func() (any, bool) {
 		_, ok := ed.Meeting.FindItem(id)
 		ed.documents.RefreshList()
-		return ed.itemModel(), ok && ed.Meeting.Selected == id
+		return ed.itemModel(), ok && ed.Meeting.SelectedItemID == id
 	}, func() fyne.CanvasObject {
 		i, _ := ed.Meeting.FindItem(id)
 		return pane.FormLayout(i18n.T("agenda.item", i.Number), ed.host.Back, nil, ed.buildItem())
@@ -230,21 +231,22 @@ func (ed *Editor) DropFiles(uris []fyne.URI) { ed.documents.HandleDrop(uris, ed.
 
 // Undo reverts the last change to the meeting, unless another page covers the editor.
 func (ed *Editor) Undo() {
-	if !ed.isCovered() {
+	if !ed.isCoveredByPage() {
 		ed.Meeting.Undo()
 	}
 }
 
 // Redo repeats the change that Undo reverted, unless another page covers the editor.
 func (ed *Editor) Redo() {
-	if !ed.isCovered() {
+	if !ed.isCoveredByPage() {
 		ed.Meeting.Redo()
 	}
 }
 
-// isCovered reports whether a page lies over the editor, not counting one for the item on a narrow screen.
-func (ed *Editor) isCovered() bool {
-	own := ed.options.Depth
+// isCoveredByPage reports whether another page hides the editor. The selected item's own page on a narrow screen does
+// not count.
+func (ed *Editor) isCoveredByPage() bool {
+	own := ed.options.PageStackDepth
 	if !ed.isWide() {
 		own++
 	}

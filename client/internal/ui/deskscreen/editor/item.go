@@ -33,19 +33,19 @@ func itemKindLabel(k meeting.ItemKind) string {
 // itemModel returns everything that the selected item's panel depends on. It excludes upload progress, which is
 // updated in place.
 func (ed *Editor) itemModel() any {
-	i, ok := ed.Meeting.FindItem(ed.Meeting.Selected)
+	i, ok := ed.Meeting.FindItem(ed.Meeting.SelectedItemID)
 	documents := len(i.Documents)
 	i.UsedTime, i.Overtime, i.Documents = 0, false, nil // the document rows are refreshed separately
 	var moves [4]bool
 	for n := range moves {
-		moves[n] = ed.canStepItem(i.ID, sortable.Direction(n))
+		moves[n] = ed.canMoveItemOneStep(i.ID, sortable.Direction(n))
 	}
-	return []any{ok, i, documents, moves, ed.documents.Model(ed.Meeting.Selected), ed.Meeting.View.CanEdit, ed.Meeting.View.Phase, ed.isWide(), len(ed.Meeting.View.People)}
+	return []any{ok, i, documents, moves, ed.documents.Model(ed.Meeting.SelectedItemID), ed.Meeting.View.CanEdit, ed.Meeting.View.Phase, ed.isWide(), len(ed.Meeting.View.People)}
 }
 
 // buildItem builds the panel of the selected item with its documents and uploads.
 func (ed *Editor) buildItem() fyne.CanvasObject {
-	i, ok := ed.Meeting.FindItem(ed.Meeting.Selected)
+	i, ok := ed.Meeting.FindItem(ed.Meeting.SelectedItemID)
 	if !ok {
 		if !ed.Meeting.View.Exists {
 			return nil
@@ -56,9 +56,9 @@ func (ed *Editor) buildItem() fyne.CanvasObject {
 	if m := admin.ItemFormOf(i).PlannedMinutes; m > 0 {
 		minutes = i18n.T("agenda.minutes", m)
 	}
-	objects := []fyne.CanvasObject{widget.NewText(i18n.JoinDots(i18n.T("agenda.item", i.Number), itemKindLabel(i.Kind), minutes), widget.StyleStrong.Colored(theme.Accent)),
+	objects := []fyne.CanvasObject{widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), itemKindLabel(i.Kind), minutes), widget.StyleStrong.Colored(theme.Accent)),
 		widget.NewText(meetingedit.ItemTitle(i), widget.StyleHeading)}
-	if by := i18n.JoinDots(i.Reporter, i.Unit); by != "" {
+	if by := i18n.JoinWithDots(i.Reporter, i.Unit); by != "" {
 		objects = append(objects, deskui.IconLine(icons.User, by))
 	}
 	if i.Restricted {
@@ -86,8 +86,8 @@ func (ed *Editor) itemButtons(i agenda.ItemRow) fyne.CanvasObject {
 		buttons = append(buttons, widget.NewIconButton(icons.Pencil, i18n.T("common.edit"), func() { ed.editItem(i) }))
 	}
 	move := func(icon icons.Name, key string, dir sortable.Direction) {
-		b := widget.NewIconButton(icon, i18n.T(key), func() { ed.stepItem(i.ID, dir) })
-		b.SetEnabled(ed.canStepItem(i.ID, dir))
+		b := widget.NewIconButton(icon, i18n.T(key), func() { ed.moveItemOneStep(i.ID, dir) })
+		b.SetEnabled(ed.canMoveItemOneStep(i.ID, dir))
 		buttons = append(buttons, b)
 	}
 	move(icons.ArrowUp, "desk.up", sortable.Up)

@@ -24,14 +24,15 @@ type itemFields struct {
 	form                 *form.Form
 	title, unit, minutes *form.Input
 	kind                 *form.OptionGroup
-	restricted           *form.OptionGroup
+	restrictedOption     *form.OptionGroup
 	presenter            meeting.PersonID
 	presenterCard        *widget.Card
 	audience             []meeting.PersonID
 	audienceCard         *widget.Card
-	// parent is the restricted parent item, or nil. widerAudience allows this item a wider audience than its parent.
-	parent        *agenda.ItemRow
-	widerAudience *form.OptionGroup
+	// parent is the parent item if that item is restricted, or nil. widerThanParentOption lets more people see this
+	// item than its parent.
+	parent                *agenda.ItemRow
+	widerThanParentOption *form.OptionGroup
 	// edit holds the values last loaded into the fields or saved.
 	edit meetingedit.FormEdit[admin.ItemForm]
 }
@@ -50,22 +51,22 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *it
 		x.parent = &p
 	}
 	x.minutes.Validate = validateMinutes
-	f.Suggest(x.unit, deskui.RankByUsage(ed.services.RoomAdmin.People().People, deskui.UnitOf, slices.Concat(ed.services.RoomAdmin.People().Entries(roster.ListUnits), ed.services.RoomAdmin.People().Entries(roster.ListIssuers))))
+	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(ed.services.RoomAdmin.People().People, deskui.UnitOf, slices.Concat(ed.services.RoomAdmin.People().Entries(roster.ListUnits), ed.services.RoomAdmin.People().Entries(roster.ListIssuers))))
 	x.kind = form.NewOptionGroup(false, itemKindLabels(), max(slices.Index(itemKinds, values.Kind), 0))
 	restricted := []int{}
 	if values.Restricted {
 		restricted = append(restricted, 0)
 	}
-	x.restricted = form.NewOptionGroup(true, []string{i18n.T("desk.restrict")}, restricted...)
-	x.widerAudience = form.NewOptionGroup(true, []string{i18n.T("desk.wider")}, map[bool]int{true: 0, false: -1}[values.WiderThanParent])
-	x.restricted.OnChange = x.onSelectionChanged
-	x.widerAudience.OnChange = x.onSelectionChanged
+	x.restrictedOption = form.NewOptionGroup(true, []string{i18n.T("desk.restrict")}, restricted...)
+	x.widerThanParentOption = form.NewOptionGroup(true, []string{i18n.T("desk.wider")}, map[bool]int{true: 0, false: -1}[values.WiderThanParent])
+	x.restrictedOption.OnChange = x.onSelectionChanged
+	x.widerThanParentOption.OnChange = x.onSelectionChanged
 	x.kind.OnChange = f.ScheduleAutosave
 	x.presenterCard = widget.NewCard(widget.CardData{}, x.pickPresenter)
 	x.audienceCard = widget.NewCard(widget.CardData{}, x.pickAudience)
 	x.updateCards()
-	f.ExtraState = func() any {
-		return []any{x.kind.SelectedIndex(), x.restricted.SelectedIndex(), x.widerAudience.SelectedIndex(), x.presenter, slices.Clone(x.audience)}
+	f.NonTextValues = func() any {
+		return []any{x.kind.SelectedIndex(), x.restrictedOption.SelectedIndex(), x.widerThanParentOption.SelectedIndex(), x.presenter, slices.Clone(x.audience)}
 	}
 	return x
 }
@@ -95,11 +96,11 @@ func (x *itemFields) updateCards() {
 	name := i18n.T("desk.no_reporter")
 	sub := ""
 	if p, ok := x.editor.Meeting.Participant(x.presenter); ok {
-		name, sub = p.Name, i18n.JoinDots(p.Position, p.Unit)
+		name, sub = p.Name, i18n.JoinWithDots(p.Position, p.Unit)
 	}
 	x.presenterCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: name, Subtitle: sub, ShowChevron: true})
 	who, help := i18n.T("desk.audience"), i18n.N("desk.audience_count", len(x.audience))
-	if x.restricted.SelectedIndex() < 0 {
+	if x.restrictedOption.SelectedIndex() < 0 {
 		who, help = i18n.T("desk.invited"), i18n.N("desk.invited_count", len(x.audience))
 	}
 	x.audienceCard.Set(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: who, Subtitle: help, ShowChevron: true})
@@ -107,24 +108,24 @@ func (x *itemFields) updateCards() {
 
 func (x *itemFields) objects() []fyne.CanvasObject {
 	// The audience comes before the less important fields, so that it is visible without scrolling.
-	who := []fyne.CanvasObject{x.restricted.Object(i18n.T("desk.who_sees")), x.audienceCard,
+	who := []fyne.CanvasObject{x.restrictedOption.Object(i18n.T("desk.who_sees")), x.audienceCard,
 		widget.NewText(i18n.T("desk.guests_help")+" "+i18n.T("desk.restrict_help"), widget.StyleSecondary)}
 	if x.parent != nil {
-		who = append(who, x.widerAudience.Object(i18n.T("desk.below_restricted", x.parent.Number)))
+		who = append(who, x.widerThanParentOption.Object(i18n.T("desk.below_restricted", x.parent.Number)))
 	}
 	return []fyne.CanvasObject{x.title.Field, x.unit.Object(), widget.Column(4, form.Label(i18n.T("desk.item_presenter")), x.presenterCard),
 		widget.Column(8, who...), x.minutes.Field, x.kind.Object(i18n.T("desk.item_kind"))}
 }
 
-func (x *itemFields) read() admin.ItemForm {
+func (x *itemFields) readFormValues() admin.ItemForm {
 	minutes, _ := strconv.Atoi(x.minutes.Value())
 	return admin.ItemForm{Title: x.title.Value(), Unit: x.unit.Value(), Reporter: x.presenter, Kind: itemKinds[max(x.kind.SelectedIndex(), 0)], PlannedMinutes: minutes,
-		Restricted: x.restricted.SelectedIndex() >= 0, Audience: x.audience, WiderThanParent: x.widerAudience.SelectedIndex() >= 0, Parent: x.edit.BaseValue.Parent}
+		Restricted: x.restrictedOption.SelectedIndex() >= 0, Audience: x.audience, WiderThanParent: x.widerThanParentOption.SelectedIndex() >= 0, Parent: x.edit.BaseValue.Parent}
 }
 
 // save saves the valid changes.
 func (x *itemFields) save() error {
-	edited, base := x.read(), x.edit.BaseValue
+	edited, base := x.readFormValues(), x.edit.BaseValue
 	edited.Title, edited.Unit = x.title.ValueOr(base.Title), x.unit.ValueOr(base.Unit)
 	if x.minutes.ErrorText() != "" {
 		edited.PlannedMinutes = base.PlannedMinutes
@@ -132,28 +133,28 @@ func (x *itemFields) save() error {
 	return x.edit.Save(edited)
 }
 
-// applyRemote shows other users' changes in the fields that this user has not edited.
-func (x *itemFields) applyRemote() {
+// applyRemoteChanges shows other users' changes in the fields that this user has not edited.
+func (x *itemFields) applyRemoteChanges() {
 	now, ok := x.edit.Current()
 	if !ok {
 		return
 	}
-	edited, base := x.read(), x.edit.BaseValue
-	x.title.ApplyRemote(base.Title, now.Title)
-	x.unit.ApplyRemote(base.Unit, now.Unit)
-	x.minutes.ApplyRemote(minutesText(base.PlannedMinutes), minutesText(now.PlannedMinutes))
+	edited, base := x.readFormValues(), x.edit.BaseValue
+	x.title.ApplyRemoteChange(base.Title, now.Title)
+	x.unit.ApplyRemoteChange(base.Unit, now.Unit)
+	x.minutes.ApplyRemoteChange(minutesText(base.PlannedMinutes), minutesText(now.PlannedMinutes))
 	shown := mergeItem(edited, base, now, true)
 	x.presenter, x.audience = shown.Reporter, slices.Clone(shown.Audience)
 	x.kind.Set(max(slices.Index(itemKinds, shown.Kind), 0), true)
-	x.restricted.Set(0, shown.Restricted)
-	x.widerAudience.Set(0, shown.WiderThanParent)
+	x.restrictedOption.Set(0, shown.Restricted)
+	x.widerThanParentOption.Set(0, shown.WiderThanParent)
 	x.edit.BaseValue = now // the user's edits now count as changes to the current value
 	x.updateCards()
 }
 
 func (x *itemFields) pickPresenter() {
 	h := x.editor.host
-	p := deskui.NewPersonPicker(x.editor.Meeting.Candidates(false), []meeting.PersonID{x.presenter})
+	p := deskui.NewPersonPicker(x.editor.Meeting.PresenterOrAudienceCandidates(false), []meeting.PersonID{x.presenter})
 	p.OnPick = func(id meeting.PersonID) {
 		x.presenter = id
 		x.onSelectionChanged()
@@ -165,8 +166,8 @@ func (x *itemFields) pickPresenter() {
 
 func (x *itemFields) pickAudience() {
 	h := x.editor.host
-	restricted := x.restricted.SelectedIndex() >= 0
-	p := deskui.NewPersonPicker(x.editor.Meeting.Candidates(!restricted), x.audience)
+	restricted := x.restrictedOption.SelectedIndex() >= 0
+	p := deskui.NewPersonPicker(x.editor.Meeting.PresenterOrAudienceCandidates(!restricted), x.audience)
 	p.MultiSelect = true
 	title := i18n.T("desk.invited")
 	if restricted {
@@ -194,19 +195,19 @@ func (ed *Editor) openNewItem(f admin.ItemForm, title string) {
 	svc := ed.services.MeetingAdmin
 	x := newItemFields(ed, "", f)
 	x.form.Save = func() error {
-		id, err := svc.AddItem(ed.Meeting.ID, x.read(), "")
+		id, err := svc.AddItem(ed.Meeting.ID, x.readFormValues(), "")
 		if err != nil {
 			return err
 		}
-		ed.Meeting.Selected = id
-		s := meetingedit.Step{Description: i18n.T("desk.did_add", x.title.Value())}
+		ed.Meeting.SelectedItemID = id
+		s := meetingedit.UndoStep{Description: i18n.T("desk.did_add", x.title.Value())}
 		if ed.Meeting.View.Phase == meeting.Draft {
 			s.Undo = func() error { return svc.RemoveItem(ed.Meeting.ID, id) }
 			s.Redo = func() error { return svc.RestoreItem(ed.Meeting.ID, id, f.Parent, "") }
 		}
-		ed.Meeting.RecordStep(s)
+		ed.Meeting.RecordUndoStep(s)
 		x.form.Close()
-		ed.Meeting.ShowResult(nil)
+		ed.Meeting.ShowCommandResult(nil)
 		return nil
 	}
 	x.form.Open(title, i18n.T("common.add"), x.objects()...)
@@ -219,8 +220,8 @@ func (ed *Editor) editItem(i agenda.ItemRow) {
 		Current:  func() (admin.ItemForm, bool) { now, ok := ed.Meeting.FindItem(i.ID); return admin.ItemFormOf(now), ok },
 		Set:      func(now, want admin.ItemForm) error { return ed.setItem(i.ID, now, want) },
 		Describe: func() string { now, _ := ed.Meeting.FindItem(i.ID); return i18n.T("desk.did_item", now.Number) }}
-	x.form.Autosave, x.form.OnModelChange = x.save, x.applyRemote
-	x.form.Open(i18n.JoinDots(i18n.T("common.edit"), i18n.T("agenda.item", i.Number)), i18n.T("common.done"), x.objects()...)
+	x.form.Autosave, x.form.OnModelChange = x.save, x.applyRemoteChanges
+	x.form.Open(i18n.JoinWithDots(i18n.T("common.edit"), i18n.T("agenda.item", i.Number)), i18n.T("common.done"), x.objects()...)
 }
 
 func sameItem(a, b admin.ItemForm) bool {

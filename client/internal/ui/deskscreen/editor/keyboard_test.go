@@ -15,7 +15,7 @@ import (
 // The focus is restored even if the page below was rebuilt meanwhile.
 func TestFocusIsRestoredAfterClosingPage(t *testing.T) {
 	uitest.RequireDesktop(t)
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.FocusCard(i18n.T("desk.people"))
 		b.PressEnter()
 		if b.Canvas.Focused() != nil {
@@ -24,21 +24,21 @@ func TestFocusIsRestoredAfterClosingPage(t *testing.T) {
 		b.FocusCard("Trần Anh Tuấn")
 		b.PressEnter()
 		b.TapIconButton(i18n.T("role.secretary")) // the list below has been rebuilt
-		b.Press(i18n.T("common.done"))
-		b.WantCalls("participant tuan [secretary] true ")
-		if b.FocusedTitle() != "Trần Anh Tuấn" {
-			t.Errorf("the focus is on %q, %T", b.FocusedTitle(), b.Canvas.Focused())
+		b.PressButton(i18n.T("common.done"))
+		b.AssertCalls("participant tuan [secretary] true ")
+		if b.FocusedCardTitle() != "Trần Anh Tuấn" {
+			t.Errorf("the focus is on %q, %T", b.FocusedCardTitle(), b.Canvas.Focused())
 		}
-		b.Host.Stack.Escape()
-		if b.FocusedTitle() != i18n.T("desk.people") {
-			t.Errorf("in the editor the focus is on %q", b.FocusedTitle())
+		b.Host.Stack.HandleEscape()
+		if b.FocusedCardTitle() != i18n.T("desk.people") {
+			t.Errorf("in the editor the focus is on %q", b.FocusedCardTitle())
 		}
 	})
 }
 
 func TestFocusMovesToNextItemAfterDelete(t *testing.T) {
 	uitest.RequireDesktop(t)
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.selectItem("i4")
 		for _, x := range desktest.FindAll[*widget.IconButton](b.Canvas) {
 			if x.LabelText() == i18n.T("common.delete") {
@@ -46,20 +46,20 @@ func TestFocusMovesToNextItemAfterDelete(t *testing.T) {
 			}
 		}
 		b.PressEnter()
-		b.Press(i18n.T("desk.delete_item"))
+		b.PressButton(i18n.T("desk.delete_item"))
 		b.Fake.View.Items = append(b.Fake.View.Items[:3:3], b.Fake.View.Items[4:]...)
 		b.Host.Refresh()
 		if x, ok := b.Canvas.Focused().(*widget.IconButton); !ok || x.LabelText() != i18n.T("common.delete") {
 			t.Errorf("the focus is on %T", b.Canvas.Focused())
 		}
-		b.WantCalls("remove i4")
+		b.AssertCalls("remove i4")
 	})
 }
 
 // Tab never focuses an invisible widget and skips disabled ones.
 func TestTabFocusIsAlwaysVisible(t *testing.T) {
 	uitest.RequireDesktop(t)
-	suite.RunWith(t, desktest.NewFake(desktest.DraftView()), fyne.NewSize(1280, 480), func(b harness) {
+	suite.RunWith(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(1280, 480), func(b harness) {
 		b.UI.selectItem("i2")
 		d := fyne.CurrentApp().Driver()
 		for range 60 {

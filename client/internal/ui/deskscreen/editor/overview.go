@@ -17,7 +17,7 @@ import (
 // copyMeeting opens the form that copies the open meeting.
 func (ed *Editor) copyMeeting() {
 	f := ed.Meeting.View.Form
-	ed.options.Forms.OpenCopy(agenda.MeetingRow{ID: ed.Meeting.ID, Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends}, true)
+	ed.options.Forms.OpenCopyMeetingForm(agenda.MeetingRow{ID: ed.Meeting.ID, Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends}, true)
 }
 
 // buildOverview builds the meeting's details, its participants and the checklist of what is missing.
@@ -29,11 +29,11 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 	case !v.Exists:
 		return widget.EmptyState(icons.Clock, i18n.T("common.loading"), "", nil)
 	}
-	when := i18n.TimeRange(v.Form.Starts, v.Form.Ends)
+	when := i18n.FormatTimeRange(v.Form.Starts, v.Form.Ends)
 	if when == "" {
 		when = i18n.T("desk.no_time")
 	}
-	facts := []fyne.CanvasObject{widget.NewText(i18n.JoinDots(v.Form.Kind, i18n.T("desk.summary", len(v.Items), v.PlannedMinutes, v.DocumentCount)), widget.StyleSecondary),
+	facts := []fyne.CanvasObject{widget.NewText(i18n.JoinWithDots(v.Form.Kind, i18n.T("desk.summary", len(v.Items), v.PlannedMinutes, v.DocumentCount)), widget.StyleSecondary),
 		deskui.IconLine(icons.Clock, when)}
 	if v.Form.Place != "" {
 		facts = append(facts, deskui.IconLine(icons.MapPin, v.Form.Place))
@@ -43,12 +43,12 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 	}
 	var objects []fyne.CanvasObject
 	if !v.Discarded.At.IsZero() {
-		objects = append(objects, ed.details.DiscardedPanel())
+		objects = append(objects, ed.details.BuildDiscardedDraftPanel())
 	}
 	objects = append(objects, widget.NewPanel(widget.Column(10, facts...)),
-		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: ed.Meeting.ParticipantSummary(), ShowChevron: true}, ed.participants.OpenList))
+		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: ed.Meeting.ParticipantSummary(), ShowChevron: true}, ed.participants.OpenParticipantList))
 	if v.Phase != meeting.Draft && v.Answers.Total() > 0 {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.AnswersText(v.Answers), ShowChevron: true}, ed.participants.OpenAnswers))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.InvitationReplySummary(v.Answers), ShowChevron: true}, ed.participants.OpenInvitationReplies))
 	}
 	if v.CanEdit && v.Phase != meeting.Draft {
 		objects = append(objects, ed.invitations.EmailCard()...)
@@ -58,7 +58,7 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 		objects = append(objects, documentDeadlineLine(v))
 	}
 	if draft {
-		objects = append(objects, ed.checkCards(v.Checks)...)
+		objects = append(objects, ed.buildPublishCheckCards(v.Checks)...)
 	}
 	row := func(title string, icon icons.Name, open func()) {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, ShowChevron: true, Compact: true}, open))
@@ -74,9 +74,9 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 
 // documentDeadlineLine shows the deadline for documents, with a warning if the days off of that year are unknown.
 func documentDeadlineLine(v admin.EditorView) fyne.CanvasObject {
-	text := i18n.T("desk.due", i18n.ShortDate(v.DocumentDeadline), v.DeadlineWorkingDays)
+	text := i18n.T("desk.due", i18n.FormatShortDate(v.DocumentDeadline), v.DeadlineWorkingDays)
 	if v.Overdue {
-		text = i18n.T("desk.overdue", i18n.ShortDate(v.DocumentDeadline), v.DeadlineWorkingDays)
+		text = i18n.T("desk.overdue", i18n.FormatShortDate(v.DocumentDeadline), v.DeadlineWorkingDays)
 	}
 	if v.DeadlineUncertain {
 		text += ". " + i18n.T("vote.ahead.deadline_lunar")

@@ -14,8 +14,8 @@ import (
 )
 
 func TestRepliesAreCountedAndRemindersSent(t *testing.T) {
-	suite.Run(t, desktest.RepliedView(), func(b harness) {
-		if !b.ShowsText(participants.AnswersText(b.Fake.View.Answers)) {
+	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
+		if !b.ShowsText(participants.InvitationReplySummary(b.Fake.View.Answers)) {
 			t.Error("the overview does not count the replies")
 		}
 		b.TapCard(i18n.T("answer.list"))
@@ -24,18 +24,18 @@ func TestRepliesAreCountedAndRemindersSent(t *testing.T) {
 				t.Errorf("the list lacks %q", text)
 			}
 		}
-		b.Press(i18n.N("answer.remind", 1))
-		b.WantCalls("remind")
-		b.Press(i18n.T("answer.copy_names"))
+		b.PressButton(i18n.N("answer.remind", 1))
+		b.AssertCalls("remind")
+		b.PressButton(i18n.T("answer.copy_names"))
 		if got := fyne.CurrentApp().Clipboard().Content(); got != "Nguyễn Quốc Bảo, Chánh Thanh tra, Thanh tra thành phố\n" {
 			t.Errorf("copied %q", got)
 		}
 	})
 }
 
-// Sending to everybody takes two taps from the overview, and fixing an address one more.
+// From the overview, two taps send the invitations to everybody. Correcting an e-mail address takes one more tap.
 func TestSendInvitations(t *testing.T) {
-	suite.Run(t, desktest.RepliedView(), func(b harness) {
+	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
 		if b.ShowsText(i18n.T("letters.title")) {
 			t.Error("e-mails are offered without a mail server")
 		}
@@ -49,12 +49,12 @@ func TestSendInvitations(t *testing.T) {
 		if !b.ShowsText(i18n.T("letters.why.no_mailbox")) || !b.ShowsText(i18n.T("letters.old")) {
 			t.Error("the list does not show the reasons")
 		}
-		b.Press(i18n.N("letters.send", 2))
-		b.WantCalls("e-mails of m")
-		if !b.ShowsText(i18n.JoinDots(i18n.T("letters.kind.sent"), "3")) || b.ShowsText(i18n.N("letters.due", 2)) {
+		b.PressButton(i18n.N("letters.send", 2))
+		b.AssertCalls("e-mails of m")
+		if !b.ShowsText(i18n.JoinWithDots(i18n.T("letters.kind.sent"), "3")) || b.ShowsText(i18n.N("letters.due", 2)) {
 			t.Error("the list does not show the delivery status")
 		}
-		b.Press(i18n.T("letters.copy"))
+		b.PressButton(i18n.T("letters.copy"))
 		if got := fyne.CurrentApp().Clipboard().Content(); got != "Trân trọng kính mời" || !b.ShowsText(i18n.T("desk.copied")) {
 			t.Errorf("copied %q", got)
 		}
@@ -62,24 +62,25 @@ func TestSendInvitations(t *testing.T) {
 		if !b.ShowsText("550 5.1.1 no such user") {
 			t.Error("the mail server's reply is not shown")
 		}
-		b.Press(i18n.T("letters.contact"))
-		b.Field(0).SetText("ha.le@hailam")
-		b.Press(i18n.T("common.save"))
+		b.PressButton(i18n.T("letters.contact"))
+		b.TextFieldAt(0).SetText("ha.le@hailam")
+		b.PressButton(i18n.T("common.save"))
 		if !b.ShowsText(i18n.T("letters.bad_mail")) {
 			t.Error("an invalid address is accepted")
 		}
-		b.Field(0).SetText("ha.le@hailam.gov.vn")
-		b.Press(i18n.T("common.save"))
-		b.WantCalls("e-mails of m", "contact ha ha.le@hailam.gov.vn|0912345678")
+		b.TextFieldAt(0).SetText("ha.le@hailam.gov.vn")
+		b.PressButton(i18n.T("common.save"))
+		b.AssertCalls("e-mails of m", "contact ha ha.le@hailam.gov.vn|0912345678")
 	})
 }
 
-// Polling continues from the overview. An abandoned e-mail is not described as being retried.
+// The editor keeps polling the e-mail status while the overview is shown. If the server has given up on an e-mail, the
+// UI must not say that it is being retried.
 func TestQueuedEmailsArePolled(t *testing.T) {
-	suite.Run(t, desktest.RepliedView(), func(b harness) {
+	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
 		b.Fake.InvitationEmails = desktest.QueuedInvitations()
 		b.UI.invitations.OpenEmails()
-		b.Host.Stack.Escape()
+		b.Host.Stack.HandleEscape()
 		gone := protocol.Invitee{Person: "ha", Name: "Lê Thu Hà", Mail: "ha@hailam.gov.vn", State: protocol.EmailRefused, Code: protocol.MailNoServer}
 		b.Fake.InvitationEmails = protocol.Invitations{Mail: true, People: []protocol.Invitee{gone}}
 		desktest.AdvanceTime(invitations.BackgroundPollInterval + time.Second)
@@ -94,7 +95,7 @@ func TestQueuedEmailsArePolled(t *testing.T) {
 }
 
 func TestOverviewOpensInvitation(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard(i18n.T("desk.invitation"))
 		if !b.ShowsText(i18n.T("desk.invitation_help")) {
 			t.Error("the invitation is not shown")

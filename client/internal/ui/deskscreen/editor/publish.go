@@ -20,39 +20,40 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// openPublish previews who will receive what, with a button to publish the meeting.
+// openPublish opens a page that shows which participants will receive which agenda items, with a button to publish the
+// meeting.
 func (ed *Editor) openPublish() {
 	h := ed.host
 	h.Push(func() (any, bool) {
 		v := ed.Meeting.View
-		return []any{agendaRows(v), audiences(v), v.People, v.Checks, v.CanPublish, v.DocumentCount}, v.Phase == meeting.Draft && v.CanEdit
+		return []any{agendaRows(v), audiencesOfItems(v), v.People, v.Checks, v.CanPublish, v.DocumentCount}, v.Phase == meeting.Draft && v.CanEdit
 	}, func() fyne.CanvasObject {
 		v := ed.Meeting.View
 		send := widget.NewButton("", widget.Filled, func() {
 			err := ed.services.Chair.Publish(ed.Meeting.ID)
 			if err == nil {
-				ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T(ed.Meeting.View.Status.ConfirmationKey("desk.did_publish"))})
+				ed.Meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T(ed.Meeting.View.Status.ConfirmationKey("desk.did_publish"))})
 			}
 			h.Back()
-			ed.Meeting.ShowResult(err)
-		}).WithHeight(widget.HeightLarge).WithPressGuard()
+			ed.Meeting.ShowCommandResult(err)
+		}).WithHeight(widget.HeightLarge).WithDoubleTapGuard()
 		send.SetLabel(i18n.T("desk.publish"))
 		send.SetEnabled(v.CanPublish)
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.publish_ask"), widget.StyleHeading),
 			widget.NewText(i18n.T("desk.publish_to", ed.Meeting.ParticipantSummary()), widget.StyleBody)}
-		objects = append(objects, ed.checkCards(v.Checks)...)
+		objects = append(objects, ed.buildPublishCheckCards(v.Checks)...)
 		objects = append(objects, form.Label(i18n.T("desk.who_gets")))
 		for _, i := range v.Items {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i),
-				Subtitle: i18n.JoinDots(i18n.N("agenda.documents", len(i.Documents)), audienceText(i)), Compact: true}, nil))
+				Subtitle: i18n.JoinWithDots(i18n.N("agenda.documents", len(i.Documents)), audienceText(i)), Compact: true}, nil))
 		}
 		objects = append(objects, ed.guestAccessCards()...)
 		return pane.FormLayout(i18n.T("desk.publish"), h.Back, widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, h.Back).WithHeight(widget.HeightLarge), send), objects...)
 	})
 }
 
-// audiences returns the audience of each item.
-func audiences(v admin.EditorView) [][]meeting.PersonID {
+// audiencesOfItems returns, for each agenda item, the people who are explicitly given access to it.
+func audiencesOfItems(v admin.EditorView) [][]meeting.PersonID {
 	out := make([][]meeting.PersonID, len(v.Items))
 	for n, i := range v.Items {
 		out[n] = i.Audience
@@ -67,7 +68,7 @@ func audienceText(i agenda.ItemRow) string {
 	case i.Restricted:
 		return i18n.T("desk.only_for", len(i.Audience))
 	case len(i.Audience) > 0:
-		return i18n.JoinDots(i18n.T("desk.for_all"), i18n.N("desk.invited_count", len(i.Audience)))
+		return i18n.JoinWithDots(i18n.T("desk.for_all"), i18n.N("desk.invited_count", len(i.Audience)))
 	}
 	return i18n.T("desk.for_all")
 }
@@ -112,7 +113,7 @@ func (ed *Editor) openGuestInvitations() {
 	}
 	h := ed.host
 	h.Push(func() (any, bool) {
-		return []any{agendaRows(ed.Meeting.View), audiences(ed.Meeting.View)}, ed.Meeting.View.CanEdit && len(ed.Meeting.View.Items) > 0
+		return []any{agendaRows(ed.Meeting.View), audiencesOfItems(ed.Meeting.View)}, ed.Meeting.View.CanEdit && len(ed.Meeting.View.Items) > 0
 	}, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
 		for _, i := range ed.Meeting.View.Items {
@@ -133,7 +134,7 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 		return
 	}
 	h := ed.host
-	p := deskui.NewPersonPicker(ed.Meeting.Candidates(!i.Restricted), i.Audience)
+	p := deskui.NewPersonPicker(ed.Meeting.PresenterOrAudienceCandidates(!i.Restricted), i.Audience)
 	p.MultiSelect = true
 	title := i18n.T("desk.invited")
 	if i.Restricted {
@@ -149,15 +150,15 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 		}
 		err := set(p.SelectedIDs())()
 		if err == nil {
-			ed.Meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_audience", i.Number), Undo: set(i.Audience), Redo: set(p.SelectedIDs())})
+			ed.Meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_audience", i.Number), Undo: set(i.Audience), Redo: set(p.SelectedIDs())})
 			h.Back()
-			ed.Meeting.ShowResult(nil)
+			ed.Meeting.ShowCommandResult(nil)
 			return
 		}
-		failure.Show(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
+		failure.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
 		page.Object.Refresh()
 	})
-	p.Header = widget.NewText(i18n.JoinDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)
+	p.Header = widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)
 	page = p.Page(title, h.Back, widget.Column(8, failure.Object(), done), i18n.T("desk.nobody_yet"))
 	h.Stack.Push(page)
 }

@@ -15,13 +15,13 @@ import (
 
 // "All" does not include guests, so the preview lists what each guest receives.
 func TestPublishPreviewListsGuestAccess(t *testing.T) {
-	view := desktest.CompleteView()
+	view := desktest.ReadyToPublishView()
 	suite.Run(t, view, func(b harness) {
-		b.Press(i18n.T("desk.publish"))
+		b.PressButton(i18n.T("desk.publish"))
 		if !b.ShowsText(i18n.T("desk.for_all")) || !b.ShowsText(i18n.T("desk.guest_sees_none")) {
 			t.Error("the preview does not show that the guest receives nothing")
 		}
-		v := desktest.CompleteView()
+		v := desktest.ReadyToPublishView()
 		v.Items[1].Audience, v.Items[2].Audience = []meeting.PersonID{"bao"}, []meeting.PersonID{"bao"}
 		b.Fake.View = v
 		b.Host.Refresh()
@@ -32,31 +32,31 @@ func TestPublishPreviewListsGuestAccess(t *testing.T) {
 }
 
 func TestPublishChecksOpenPersonPicker(t *testing.T) {
-	view := desktest.DraftView()
+	view := desktest.DraftMeetingView()
 	view.Checks = append(view.Checks, admin.PublishCheck{MessageKey: "desk.lacking_invitation", Count: 1})
 	suite.Run(t, view, func(b harness) {
 		b.TapCard(i18n.N("desk.lacking_audience", 1))
 		b.TapCard("Trần Anh Tuấn")
-		b.Press(i18n.T("common.done"))
+		b.PressButton(i18n.T("common.done"))
 		b.TapCard(i18n.N("desk.lacking_invitation", 1))
 		b.TapCard("Quy hoạch khu đô thị ven sông")
 		b.TapCard("Nguyễn Quốc Bảo")
-		b.Press(i18n.T("common.done"))
-		b.WantCalls("audience i5: true [tuan lan]", "audience i3: false [bao]")
+		b.PressButton(i18n.T("common.done"))
+		b.AssertCalls("audience i5: true [tuan lan]", "audience i3: false [bao]")
 	})
 }
 
 func TestPublish(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Press(i18n.T("desk.publish"))
-		b.Press(i18n.T("desk.publish"))
-		b.WantCalls() // an upload is still in progress
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.PressButton(i18n.T("desk.publish"))
+		b.PressButton(i18n.T("desk.publish"))
+		b.AssertCalls() // an upload is still in progress
 	})
-	suite.Run(t, desktest.CompleteView(), func(b harness) {
-		b.Press(i18n.T("desk.publish"))
-		b.WantCalls()
-		b.Press(i18n.T("desk.publish"))
-		b.WantCalls("publish")
+	suite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
+		b.PressButton(i18n.T("desk.publish"))
+		b.AssertCalls()
+		b.PressButton(i18n.T("desk.publish"))
+		b.AssertCalls("publish")
 		if b.Host.Stack.Depth() != 0 {
 			t.Error("the preview is still open")
 		}
@@ -64,13 +64,13 @@ func TestPublish(t *testing.T) {
 }
 
 func TestPublishChecksOpenPageToFixThem(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard(i18n.N("desk.lacking", 3))
-		if b.UI.Meeting.Selected != "i4" {
-			t.Errorf("selected %q", b.UI.Meeting.Selected)
+		if b.UI.Meeting.SelectedItemID != "i4" {
+			t.Errorf("selected %q", b.UI.Meeting.SelectedItemID)
 		}
 	})
-	suite.Run(t, desktest.EmptyView(), func(b harness) {
+	suite.Run(t, desktest.EmptyMeetingView(), func(b harness) {
 		b.TapCard(i18n.T("desk.lacking_time"))
 		if len(desktest.FindAll[*input.TextField](b.Canvas)) != 7 {
 			t.Error("the details' form is not open")
@@ -78,26 +78,27 @@ func TestPublishChecksOpenPageToFixThem(t *testing.T) {
 	})
 }
 
-// Tapping a failed check changes the screen even if its item is already shown, and also in the publish preview.
-func TestEveryCheckTapHasVisibleEffect(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+// A tap on a failed pre-publication check always changes the screen: also if the affected item is already shown, and
+// also on the publish page.
+func TestTapOnEveryPublishCheckHasVisibleEffect(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard(i18n.N("desk.lacking_reporter", 4))
 		if !b.ShowsText(i18n.T("desk.item_presenter")) || b.Host.Stack.Depth() != 1 {
 			t.Fatal("the presenter picker is not open")
 		}
 		b.TapCard("Trần Anh Tuấn")
-		if b.Host.Stack.Depth() != 0 || len(b.Fake.Calls) != 1 || !strings.Contains(b.Fake.Calls[0], "tuan") {
-			t.Errorf("calls = %q", b.Fake.Calls)
+		if b.Host.Stack.Depth() != 0 || len(b.Fake.RecordedCalls) != 1 || !strings.Contains(b.Fake.RecordedCalls[0], "tuan") {
+			t.Errorf("calls = %q", b.Fake.RecordedCalls)
 		}
 		for _, want := range []meeting.ItemID{"i4", "i5", "i6", "i4"} {
 			b.TapCard(i18n.N("desk.lacking", 3))
-			if b.UI.Meeting.Selected != want || b.Canvas.Focused() != fyne.Focusable(b.UI.documents.AddFilesButton) {
-				t.Errorf("selected %q, want %q with the focus on the add button", b.UI.Meeting.Selected, want)
+			if b.UI.Meeting.SelectedItemID != want || b.Canvas.Focused() != fyne.Focusable(b.UI.documents.AddFilesButton) {
+				t.Errorf("selected %q, want %q with the focus on the add button", b.UI.Meeting.SelectedItemID, want)
 			}
 		}
-		b.Press(i18n.T("desk.publish"))
+		b.PressButton(i18n.T("desk.publish"))
 		b.TapCard(i18n.N("desk.lacking", 3))
-		if b.Host.Stack.Depth() != 0 || b.UI.Meeting.Selected != "i5" {
+		if b.Host.Stack.Depth() != 0 || b.UI.Meeting.SelectedItemID != "i5" {
 			t.Error("the preview still covers the selected item")
 		}
 	})

@@ -21,7 +21,7 @@ var suite = desktest.Suite[*Editor](func(f *desktest.Fake) (*Editor, *pane.Host)
 		Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
 		Invitations:  invitations.Services{Agenda: f, RollCall: f, RoomAdmin: f}}
 	forms := meetingform.New(host, meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f}, nil)
-	ed = New(host, "m", services, Options{Forms: forms, Files: filepicker.New(host, desktest.TwoFiles), OnLeave: func() {}})
+	ed = New(host, "m", services, Options{Forms: forms, Files: filepicker.New(host, desktest.DialogWithTwoFiles), OnLeave: func() {}})
 	host.Stack = pane.NewStack(ed.Object())
 	host.Refresh()
 	return ed, host

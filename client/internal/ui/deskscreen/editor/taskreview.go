@@ -19,9 +19,9 @@ import (
 // tasks.
 type taskReview struct {
 	editor         *Editor
-	fetched        bool   // the tasks were fetched during the current connection
-	kind           string // meeting kind of the last request; a meeting reviews the tasks of its own kind
-	openTasks      int
+	statsFetched   bool   // the tasks were fetched during the current connection
+	meetingKind    string // meeting kind of the last request; a meeting reviews the tasks of its own kind
+	openTaskCount  int
 	requestPending bool // the list is being fetched
 }
 
@@ -29,19 +29,19 @@ type taskReview struct {
 func (r *taskReview) fetchIfNeeded() {
 	h, v := r.editor.host, r.editor.Meeting.View
 	live, kind := v.Status.ConnState == session.Live, v.Form.Kind
-	if asks := live && (!r.fetched || r.kind != kind) && r.isAvailable(); !asks {
-		r.fetched = r.fetched && live
+	if asks := live && (!r.statsFetched || r.meetingKind != kind) && r.isAvailable(); !asks {
+		r.statsFetched = r.statsFetched && live
 		return
 	}
-	r.fetched, r.kind = true, kind
+	r.statsFetched, r.meetingKind = true, kind
 	r.editor.services.Tasks.TaskStatistics(session.TaskFilter{ForReview: true, MeetingKind: kind}, func(all []task.Stats, err error) {
 		h.Lifecycle.Post(func() {
-			if err != nil || kind != r.kind {
+			if err != nil || kind != r.meetingKind {
 				return
 			}
-			r.openTasks = 0
+			r.openTaskCount = 0
 			for _, f := range all {
-				r.openTasks += f.Open + f.Overdue
+				r.openTaskCount += f.Open + f.Overdue
 			}
 			h.Refresh()
 		})
@@ -59,16 +59,16 @@ func (r *taskReview) isOnAgenda() bool {
 }
 
 func (r *taskReview) model() any {
-	return []any{r.isAvailable(), r.openTasks, r.requestPending, r.isOnAgenda(), r.editor.Meeting.View.Status.ConnState == session.Live}
+	return []any{r.isAvailable(), r.openTaskCount, r.requestPending, r.isOnAgenda(), r.editor.Meeting.View.Status.ConnState == session.Live}
 }
 
 // button returns the button that adds the review item or updates its task list.
 func (r *taskReview) button() []fyne.CanvasObject {
 	exists := r.isOnAgenda()
-	if !r.isAvailable() || r.openTasks == 0 && !exists {
+	if !r.isAvailable() || r.openTaskCount == 0 && !exists {
 		return nil
 	}
-	label, icon := i18n.N("desk.review", r.openTasks), icons.Plus
+	label, icon := i18n.N("desk.review", r.openTaskCount), icons.Plus
 	if exists {
 		label, icon = i18n.T("desk.review_again"), icons.RefreshCw
 	}
@@ -88,23 +88,24 @@ func (r *taskReview) addToAgenda() {
 		ed.host.Lifecycle.Post(func() {
 			r.requestPending = false
 			if err == nil {
-				r.recordStep(item, exists)
+				r.showResultAndRecordUndo(item, exists)
 			}
-			ed.Meeting.ShowResult(err)
+			ed.Meeting.ShowCommandResult(err)
 		})
 	})
 	ed.host.Refresh()
 }
 
-// recordStep shows what was done. Adding a new item can be undone like any other item.
-func (r *taskReview) recordStep(item meeting.ItemID, exists bool) {
+// showResultAndRecordUndo tells the user that the review item was added or updated. If the item is new, it also
+// records an undo step.
+func (r *taskReview) showResultAndRecordUndo(item meeting.ItemID, exists bool) {
 	ed := r.editor
 	if exists {
 		ed.Meeting.ShowUndoNotice(i18n.T("desk.did_replace", task.ReviewTitle))
 		return
 	}
-	ed.Meeting.Selected = item
-	s := meetingedit.Step{Description: i18n.T("desk.did_add", task.ReviewTitle)}
+	ed.Meeting.SelectedItemID = item
+	s := meetingedit.UndoStep{Description: i18n.T("desk.did_add", task.ReviewTitle)}
 	if ed.Meeting.View.Phase == meeting.Draft {
 		before := meeting.ItemID("")
 		if len(ed.Meeting.View.Items) > 0 {
@@ -113,5 +114,5 @@ func (r *taskReview) recordStep(item meeting.ItemID, exists bool) {
 		s.Undo = func() error { return r.editor.services.MeetingAdmin.RemoveItem(ed.Meeting.ID, item) }
 		s.Redo = func() error { return r.editor.services.MeetingAdmin.RestoreItem(ed.Meeting.ID, item, "", before) }
 	}
-	ed.Meeting.RecordStep(s)
+	ed.Meeting.RecordUndoStep(s)
 }

@@ -12,29 +12,29 @@ import (
 var openTaskStats = []task.Stats{{Unit: "Sở Tài chính", Month: "2026-10", OnTime: 4, Open: 3, Overdue: 2}, {Unit: "Sở Xây dựng", Month: "2026-11", Late: 1, Open: 2}}
 
 func offerTaskReview(b harness) {
-	b.Fake.Tasks, b.UI.review.fetched = openTaskStats, false
+	b.Fake.TaskStats, b.UI.taskReview.statsFetched = openTaskStats, false
 	b.Host.Refresh()
 }
 
 // The first tap adds the open tasks and the next updates their list. Taps during a request are ignored.
 func TestAddTaskReviewToAgenda(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		label := i18n.N("desk.review", 7)
 		if b.ShowsText(i18n.N("desk.review", 0)) {
 			t.Error("the review is offered without open tasks")
 		}
 		offerTaskReview(b)
-		b.Press(label)
-		b.Press(label) // the list is still being fetched
-		b.WantCalls("review tasks in m")
+		b.PressButton(label)
+		b.PressButton(label) // the list is still being fetched
+		b.AssertCalls("review tasks in m")
 		b.Fake.PendingCallbacks[0](nil)
-		if b.UI.Meeting.Selected != "review" || !b.ShowsText(i18n.T("desk.did_add", task.ReviewTitle)) {
-			t.Errorf("%s is selected, or the undo notice is missing", b.UI.Meeting.Selected)
+		if b.UI.Meeting.SelectedItemID != "review" || !b.ShowsText(i18n.T("desk.did_add", task.ReviewTitle)) {
+			t.Errorf("%s is selected, or the undo notice is missing", b.UI.Meeting.SelectedItemID)
 		}
-		b.Press(i18n.T("common.undo"))
-		b.Press(i18n.T("common.redo"))
-		b.Press(i18n.T("desk.review_again"))
-		b.WantCalls("review tasks in m", "remove review", `restore review before "i1"`, "review tasks in m")
+		b.PressButton(i18n.T("common.undo"))
+		b.PressButton(i18n.T("common.redo"))
+		b.PressButton(i18n.T("desk.review_again"))
+		b.AssertCalls("review tasks in m", "remove review", `restore review before "i1"`, "review tasks in m")
 		b.Fake.PendingCallbacks[1](nil)
 		if !b.ShowsText(i18n.T("desk.did_replace", task.ReviewTitle)) {
 			t.Error("no notice about the updated list")
@@ -43,14 +43,14 @@ func TestAddTaskReviewToAgenda(t *testing.T) {
 }
 
 func TestRefusedTaskReviewCanBeRetried(t *testing.T) {
-	suite.Run(t, desktest.EmptyView(), func(b harness) {
+	suite.Run(t, desktest.EmptyMeetingView(), func(b harness) {
 		offerTaskReview(b)
-		b.Press(i18n.N("desk.review", 7))
+		b.PressButton(i18n.N("desk.review", 7))
 		b.Fake.PendingCallbacks[0](device.NewError("network"))
 		if !b.ShowsText(i18n.Refusal("network")) {
 			t.Error("the refusal is not shown")
 		}
-		b.Press(i18n.N("desk.review", 7))
-		b.WantCalls("review tasks in m", "review tasks in m")
+		b.PressButton(i18n.N("desk.review", 7))
+		b.AssertCalls("review tasks in m", "review tasks in m")
 	})
 }

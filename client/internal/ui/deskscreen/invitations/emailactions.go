@@ -65,7 +65,7 @@ func (inv *Pages) openPerson(id meeting.PersonID) {
 		return []any{p, inv.requestPending, device.ErrorCode(inv.lastErr)}, ok
 	}, func() fyne.CanvasObject {
 		p, _ := find()
-		objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinDots(p.Mail, p.Phone), widget.StyleBody),
+		objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinWithDots(p.Mail, p.Phone), widget.StyleBody),
 			widget.NewText(i18n.Join(". ", i18n.T("letters.kind."+deliveryState(p)), deliveryDetails(p)), widget.StyleBody)}
 		if p.Code != "" && p.ServerReply != "" {
 			objects = append(objects, widget.NewText(i18n.T("letters.server_said", p.ServerReply), widget.StyleSecondary))
@@ -104,7 +104,7 @@ func deliveryDetails(invitee protocol.Invitee) string {
 		return i18n.T("letters.old")
 	case invitee.State == protocol.EmailSent:
 		at := invitee.At.In(workday.Zone)
-		return i18n.T("letters.at", i18n.Clock(at), i18n.ShortDate(at))
+		return i18n.T("letters.at", i18n.FormatTimeOfDay(at), i18n.FormatShortDate(at))
 	}
 	return ""
 }
@@ -137,7 +137,7 @@ func (inv *Pages) openContact(invitee protocol.Invitee, current roster.Contact) 
 	f := form.New(h, "contact", string(invitee.Person))
 	mail, phone := deskui.AddContactInputs(f, current)
 	f.Save = func() error {
-		inv.services.RoomAdmin.SetContact(invitee.Person, roster.Contact{Mail: mail.Value(), Phone: phone.Value()}, f.RequestCallback(func() { inv.updateStatus(inv.services.RoomAdmin.Invitations) }))
+		inv.services.RoomAdmin.SetContact(invitee.Person, roster.Contact{Mail: mail.Value(), Phone: phone.Value()}, f.BeginRequest(func() { inv.updateStatus(inv.services.RoomAdmin.Invitations) }))
 		return nil
 	}
 	f.Open(i18n.T("letters.contact"), i18n.T("common.save"), widget.NewText(invitee.Name, widget.StyleHeading), mail.Field, phone.Field)

@@ -114,10 +114,10 @@ func (inv *Pages) emailSummary() string {
 	var parts []string
 	for _, k := range deliveryStates {
 		if n := inv.countEmails(k.key); n > 0 {
-			parts = append(parts, i18n.T("letters.kind."+k.key)+" "+i18n.Number(n))
+			parts = append(parts, i18n.T("letters.kind."+k.key)+" "+i18n.FormatNumber(n))
 		}
 	}
-	return i18n.JoinDots(parts...)
+	return i18n.JoinWithDots(parts...)
 }
 
 // EmailCard returns the overview card that opens the e-mail page, or nil without a mail server.
@@ -140,7 +140,7 @@ func (inv *Pages) OpenEmails() {
 	inv.updateStatus(inv.services.RoomAdmin.Invitations)
 	part := pane.NewFillComponent()
 	refresh := func() bool {
-		part.Show([]any{inv.emails, inv.requestPending, device.ErrorCode(inv.lastErr), inv.notice, i18n.Current()}, inv.buildEmailPage)
+		part.RebuildIfChanged([]any{inv.emails, inv.requestPending, device.ErrorCode(inv.lastErr), inv.notice, i18n.CurrentLanguage()}, inv.buildEmailPage)
 		return inv.meeting.View.Exists
 	}
 	refresh()
@@ -160,7 +160,7 @@ func (inv *Pages) buildEmailPage() fyne.CanvasObject {
 	mailError := inv.mailServerError()
 	for _, k := range deliveryStates {
 		if n := inv.countEmails(k.key); n > 0 {
-			objects = append(objects, form.Label(i18n.JoinDots(i18n.T("letters.kind."+k.key), i18n.Number(n))))
+			objects = append(objects, form.Label(i18n.JoinWithDots(i18n.T("letters.kind."+k.key), i18n.FormatNumber(n))))
 		}
 		for _, p := range inv.emails.People {
 			if deliveryState(p) == k.key {
@@ -225,7 +225,7 @@ func (inv *Pages) emailRow(invitee protocol.Invitee, icon icons.Name, mailError 
 	if invitee.State == protocol.EmailQueued && invitee.Code == mailError {
 		why = ""
 	}
-	data := widget.CardData{Badge: widget.Badge{Icon: icon}, Title: invitee.Name, Subtitle: i18n.Join("\n", i18n.JoinDots(invitee.Mail, invitee.Phone), why), Compact: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icon}, Title: invitee.Name, Subtitle: i18n.Join("\n", i18n.JoinWithDots(invitee.Mail, invitee.Phone), why), Compact: true}
 	open := func() { inv.openPerson(invitee.Person) }
 	if invitee.Mail == "" {
 		if !inv.services.Agenda.Meetings().CanCreate {

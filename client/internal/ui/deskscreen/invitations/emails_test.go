@@ -26,33 +26,33 @@ func showMailServerDown(b harness) {
 }
 
 func TestResendWithdrawAndPhoneList(t *testing.T) {
-	suite.Run(t, desktest.RepliedView(), func(b harness) {
+	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
 		saved := ""
 		showEmailPage(b)
 		b.Host.Save = func(name string, data []byte, done func(error)) {
 			saved = name + " " + string(data)
 			done(nil)
 		}
-		b.Press(i18n.T("letters.phones"))
+		b.PressButton(i18n.T("letters.phones"))
 		if saved != "danh-ba.xlsx phones of m" || !b.ShowsText(i18n.T("vote.chair.saved")) {
 			t.Errorf("saved %q", saved)
 		}
 		b.TapCard("Lê Thu Hà")
-		b.Press(i18n.T("letters.send_again"))
-		b.Press(i18n.T("letters.withdraw"))
-		b.Press(i18n.T("letters.withdraw")) // press again in the confirmation dialog
+		b.PressButton(i18n.T("letters.send_again"))
+		b.PressButton(i18n.T("letters.withdraw"))
+		b.PressButton(i18n.T("letters.withdraw")) // press again in the confirmation dialog
 		if !b.ShowsText(i18n.T("letters.kind.withdrawn")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("letters.withdraw")) {
 			t.Error("the withdrawal is not shown, or is still offered")
 		}
 		b.TapCard("Đỗ Thị Lan")
-		b.Press(i18n.T("letters.withdraw_again"))
-		b.WantCalls("e-mails of m to [ha]", "e-mails of m to [] withdrawn", "e-mails of m to [lan] withdrawn")
+		b.PressButton(i18n.T("letters.withdraw_again"))
+		b.AssertCalls("e-mails of m to [ha]", "e-mails of m to [] withdrawn", "e-mails of m to [lan] withdrawn")
 	})
 }
 
 // The page must not claim that the e-mails were sent.
 func TestMailServerOutageIsReportedOnce(t *testing.T) {
-	suite.Run(t, desktest.RepliedView(), func(b harness) {
+	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
 		showMailServerDown(b)
 		n := 0
 		for _, x := range desktest.FindAll[*widget.Text](b.Canvas) {
@@ -60,7 +60,7 @@ func TestMailServerOutageIsReportedOnce(t *testing.T) {
 				n++
 			}
 		}
-		if n != 1 || !b.ShowsText(i18n.JoinDots(i18n.T("letters.kind.waiting"), "2")) || b.ShowsText(i18n.T("letters.kind.sent")) {
+		if n != 1 || !b.ShowsText(i18n.JoinWithDots(i18n.T("letters.kind.waiting"), "2")) || b.ShowsText(i18n.T("letters.kind.sent")) {
 			t.Errorf("the outage is shown %d times, or the counts are wrong", n)
 		}
 	})
@@ -69,19 +69,19 @@ func TestMailServerOutageIsReportedOnce(t *testing.T) {
 // If an address was corrected after sending, the form shows the new one. It does not open if the contacts cannot be
 // loaded.
 func TestContactFormShowsCurrentAddress(t *testing.T) {
-	suite.Run(t, desktest.RepliedView(), func(b harness) {
-		b.Fake.ContactList = map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}
+	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
+		b.Fake.ContactsByPerson = map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}
 		showEmailPage(b)
 		b.TapCard("Lê Thu Hà")
 		b.Fake.Err = device.NewError("network")
-		b.Press(i18n.T("letters.contact"))
+		b.PressButton(i18n.T("letters.contact"))
 		if len(desktest.FindAll[*input.TextField](b.Canvas)) > 0 || !b.ShowsText(i18n.Refusal("network")) {
 			t.Error("the form opened although the contacts could not be loaded")
 		}
 		b.Fake.Err = nil
-		b.Press(i18n.T("letters.contact"))
-		b.Field(1).SetText("0987654321")
-		b.Press(i18n.T("common.save"))
-		b.WantCalls("contact ha ha.le@hailam.gov.vn|0987654321")
+		b.PressButton(i18n.T("letters.contact"))
+		b.TextFieldAt(1).SetText("0987654321")
+		b.PressButton(i18n.T("common.save"))
+		b.AssertCalls("contact ha ha.le@hailam.gov.vn|0987654321")
 	})
 }

@@ -36,13 +36,13 @@ func showInvitationOffline(b harness) {
 }
 
 func TestInvitationCanBeRetriedWhenOffline(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		showInvitationOffline(b)
 		if !b.ShowsText(i18n.T("desk.invitation_offline")) {
 			t.Fatal("the offline message is not shown")
 		}
 		b.Fake.OnGeneratedText = nil
-		b.Press(i18n.T("common.retry"))
+		b.PressButton(i18n.T("common.retry"))
 		if !b.ShowsText(serverInvitation) {
 			t.Error("the invitation is not shown after the retry")
 		}
@@ -50,7 +50,7 @@ func TestInvitationCanBeRetriedWhenOffline(t *testing.T) {
 }
 
 func TestInvitationReloadsWhenMeetingChanges(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		var requests []func(protocol.ReportText, error)
 		b.Fake.OnGeneratedText = func(done func(protocol.ReportText, error)) { requests = append(requests, done) }
 		b.UI.OpenInvitationText()
@@ -72,26 +72,26 @@ func TestInvitationReloadsWhenMeetingChanges(t *testing.T) {
 }
 
 func TestInvitationIsCopiedAndSaved(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		var saved string
 		b.Host.Save = func(name string, data []byte, done func(error)) {
 			saved = name + " " + string(data)
 			done(nil)
 		}
 		b.UI.OpenInvitationText()
-		b.Press(i18n.T("desk.invitation_copy"))
+		b.PressButton(i18n.T("desk.invitation_copy"))
 		if got := fyne.CurrentApp().Clipboard().Content(); got != serverInvitation || !b.ShowsText(got) || !b.ShowsText(i18n.T("desk.copied")) {
 			t.Errorf("copied: %q", got)
 		}
-		b.Press(i18n.T("papers.word"))
+		b.PressButton(i18n.T("papers.word"))
 		if saved != "giay-moi.docx invitation of m" || !b.ShowsText(i18n.T("vote.chair.saved")) {
 			t.Errorf("saved: %q", saved)
 		}
-		b.Press(i18n.T("desk.invitation_ics"))
+		b.PressButton(i18n.T("desk.invitation_ics"))
 		if saved != "giay-moi.ics entry of m" {
 			t.Errorf("saved: %q", saved)
 		}
-		b.Press(i18n.T("letters.phones")) // shown here if the room has no mail server
+		b.PressButton(i18n.T("letters.phones")) // shown here if the room has no mail server
 		if saved != "danh-ba.xlsx phones of m" {
 			t.Errorf("saved: %q", saved)
 		}

@@ -13,8 +13,8 @@ type FormEdit[F any] struct {
 	// Current returns the stored value, or false if it was removed. Set sends the differences.
 	Current func() (F, bool)
 	Set     func(now, want F) error
-	// Merge applies the differences between from and to onto now; with ifUnchanged, only to fields in which now still
-	// equals from. Equal compares two values.
+	// Merge copies into now the fields that differ between from and to. If ifUnchanged is true, it copies a field only
+	// if now still has from's value. Equal compares two values.
 	Merge func(now, from, to F, ifUnchanged bool) F
 	Equal func(a, b F) bool
 	// Describe returns the description of the undo step.
@@ -22,7 +22,7 @@ type FormEdit[F any] struct {
 
 	BaseValue F // the value last loaded into the fields or saved
 	change    *form.Change[F]
-	step      *Step
+	step      *UndoStep
 }
 
 // Save saves the user's changes and returns the error. Other users' changes to other fields are preserved.
@@ -37,24 +37,24 @@ func (e *FormEdit[F]) Save(edited F) error {
 		if err := e.Set(now, want); err != nil {
 			return err
 		}
-		if e.Session.History.isLast(e.step) {
-			e.change.Extend(now, e.BaseValue, edited, e.Merge)
+		if e.Session.History.isNextToUndo(e.step) {
+			e.change.AddEdit(now, e.BaseValue, edited, e.Merge)
 		} else {
-			e.beginStep(now, want)
+			e.beginUndoStep(now, want)
 		}
 	}
 	e.BaseValue = edited
 	return nil
 }
 
-// beginStep starts a new undo step, separate from earlier changes.
-func (e *FormEdit[F]) beginStep(now, want F) {
+// beginUndoStep starts a new undo step, separate from earlier changes.
+func (e *FormEdit[F]) beginUndoStep(now, want F) {
 	c := &form.Change[F]{Before: now, After: want}
 	e.change = c
-	e.step = e.Session.RecordStep(Step{Description: e.Describe(), Undo: func() error { return e.apply(c.After, c.Before) }, Redo: func() error { return e.apply(c.Before, c.After) }})
+	e.step = e.Session.RecordUndoStep(UndoStep{Description: e.Describe(), Undo: func() error { return e.applyChange(c.After, c.Before) }, Redo: func() error { return e.applyChange(c.Before, c.After) }})
 }
 
-func (e *FormEdit[F]) apply(from, to F) error {
+func (e *FormEdit[F]) applyChange(from, to F) error {
 	e.Session.Reload()
 	now, ok := e.Current()
 	if !ok {

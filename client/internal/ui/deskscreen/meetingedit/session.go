@@ -18,11 +18,11 @@ type Session struct {
 	Host *pane.Host
 	ID   string
 	// View is the meeting as of the last Reload.
-	View        admin.EditorView
-	Selected    meeting.ItemID
-	RefusalCode string // error code of the last command that has no form of its own
-	Notice      string // message about the last file drop
-	History     History
+	View           admin.EditorView
+	SelectedItemID meeting.ItemID
+	RefusalCode    string // error code of the last command that has no form of its own
+	Notice         string // message about the last file drop
+	History        UndoHistory
 	// Inactive is set after the user has left the meeting, and while another meeting is open on top of it.
 	Inactive bool
 	loadView func(meetingID string) admin.EditorView
@@ -53,13 +53,13 @@ func (m *Session) FindItem(id meeting.ItemID) (agenda.ItemRow, bool) {
 	return m.View.Items[i], true
 }
 
-// ShowResult stores the error of a command (nil for success) and refreshes the screen.
-func (m *Session) ShowResult(err error) {
+// ShowCommandResult stores the error of a command (nil for success) and refreshes the screen.
+func (m *Session) ShowCommandResult(err error) {
 	m.RefusalCode = device.ErrorCode(err)
 	m.Host.Refresh()
 }
 
-// SetNotice shows a message that is not a refusal; "" clears it.
+// SetNotice shows an informational message. An empty message clears it.
 func (m *Session) SetNotice(message string) {
 	m.Notice = message
 	m.Host.Refresh()
@@ -80,9 +80,9 @@ func (m *Session) Participant(id meeting.PersonID) (admin.ParticipantRow, bool) 
 	return m.View.People[at], true
 }
 
-// Candidates returns the participants who can present an item or be in its audience. If onlyGuests is set, it returns
-// only guests.
-func (m *Session) Candidates(onlyGuests bool) []device.PersonRow {
+// PresenterOrAudienceCandidates returns the participants who can present an item or be in its audience. If onlyGuests
+// is set, it returns only guests.
+func (m *Session) PresenterOrAudienceCandidates(onlyGuests bool) []device.PersonRow {
 	var out []device.PersonRow
 	for _, p := range m.View.People {
 		if p.Has(meeting.Projector) || onlyGuests && !p.Has(meeting.Guest) {

@@ -10,27 +10,27 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Step is a change to a meeting that can be undone and redone. Undo and Redo return the error of their command.
-type Step struct {
+// UndoStep is a change to a meeting that can be undone and redone. Undo and Redo return the error of their command.
+type UndoStep struct {
 	// Description is shown to the user, for example "Đã xóa nội dung 3".
 	Description string
 	Undo, Redo  func() error // Undo is nil for an irreversible step, which also blocks undoing earlier steps
 }
 
-// History holds the steps of one meeting, oldest first.
-type History struct {
-	doneSteps, undoneSteps []*Step
+// UndoHistory holds the steps of one meeting, oldest first.
+type UndoHistory struct {
+	undoStack, redoStack []*UndoStep
 	// Notice is the text in the editor's footer. noticeSeq stops an old timer from clearing a newer notice.
 	Notice    string
 	noticeSeq int
 }
 
-// RecordStep adds a step to the history and shows its description.
-func (m *Session) RecordStep(s Step) *Step {
+// RecordUndoStep adds a step to the history and shows its description.
+func (m *Session) RecordUndoStep(s UndoStep) *UndoStep {
 	h := &m.History
-	h.doneSteps = append(h.doneSteps, &s)
-	h.doneSteps = h.doneSteps[max(0, len(h.doneSteps)-pane.MaxUndoSteps):]
-	h.undoneSteps = nil
+	h.undoStack = append(h.undoStack, &s)
+	h.undoStack = h.undoStack[max(0, len(h.undoStack)-pane.MaxUndoSteps):]
+	h.redoStack = nil
 	m.ShowUndoNotice(s.Description)
 	return &s
 }
@@ -52,50 +52,50 @@ func (m *Session) ShowUndoNotice(message string) {
 }
 
 // CanUndo reports whether the history has a step, even an irreversible one.
-func (h *History) CanUndo() bool { return len(h.doneSteps) > 0 }
+func (h *UndoHistory) CanUndo() bool { return len(h.undoStack) > 0 }
 
 // CanRedo reports whether a step has been undone and can be repeated.
-func (h *History) CanRedo() bool { return len(h.undoneSteps) > 0 }
+func (h *UndoHistory) CanRedo() bool { return len(h.redoStack) > 0 }
 
 // Undo reverts the last step, or shows a notice if it is irreversible. A step whose undo is refused is dropped.
 func (m *Session) Undo() {
 	h := &m.History
-	n := len(h.doneSteps)
+	n := len(h.undoStack)
 	if n == 0 || !m.View.CanEdit {
 		return
 	}
-	s := h.doneSteps[n-1]
+	s := h.undoStack[n-1]
 	if s.Undo == nil {
 		m.ShowUndoNotice(i18n.T("desk.undo_not", s.Description))
 		m.Host.Refresh()
 		return
 	}
-	h.doneSteps = h.doneSteps[:n-1]
+	h.undoStack = h.undoStack[:n-1]
 	err := s.Undo()
 	if err == nil {
-		h.undoneSteps = append(h.undoneSteps, s)
+		h.redoStack = append(h.redoStack, s)
 		m.ShowUndoNotice(i18n.T("desk.undone", s.Description))
 	} else {
 		m.ShowUndoNotice(i18n.T("desk.undo_not", s.Description))
 	}
-	m.ShowResult(err)
+	m.ShowCommandResult(err)
 }
 
 // Redo repeats the last undone step.
 func (m *Session) Redo() {
 	h := &m.History
-	n := len(h.undoneSteps)
+	n := len(h.redoStack)
 	if n == 0 || !m.View.CanEdit {
 		return
 	}
-	s := h.undoneSteps[n-1]
-	h.undoneSteps = h.undoneSteps[:n-1]
+	s := h.redoStack[n-1]
+	h.redoStack = h.redoStack[:n-1]
 	err := s.Redo()
 	if err == nil {
-		h.doneSteps = append(h.doneSteps, s)
+		h.undoStack = append(h.undoStack, s)
 		m.ShowUndoNotice(s.Description)
 	}
-	m.ShowResult(err)
+	m.ShowCommandResult(err)
 }
 
 // UndoBanner returns the notice about the last step with its undo or redo action, or nil.
@@ -105,15 +105,15 @@ func (m *Session) UndoBanner() fyne.CanvasObject {
 		return nil
 	}
 	action, do := "", func() {}
-	if n := len(h.doneSteps); n > 0 && h.Notice == h.doneSteps[n-1].Description && h.doneSteps[n-1].Undo != nil {
+	if n := len(h.undoStack); n > 0 && h.Notice == h.undoStack[n-1].Description && h.undoStack[n-1].Undo != nil {
 		action, do = i18n.T("common.undo"), m.Undo
-	} else if n := len(h.undoneSteps); n > 0 && h.Notice == i18n.T("desk.undone", h.undoneSteps[n-1].Description) {
+	} else if n := len(h.redoStack); n > 0 && h.Notice == i18n.T("desk.undone", h.redoStack[n-1].Description) {
 		action, do = i18n.T("common.redo"), m.Redo
 	}
 	return widget.NewBanner(widget.BannerNotice, h.Notice, action, do)
 }
 
-// isLast reports whether s is the next step to undo.
-func (h *History) isLast(s *Step) bool {
-	return s != nil && len(h.doneSteps) > 0 && h.doneSteps[len(h.doneSteps)-1] == s
+// isNextToUndo reports whether s is the next step to undo.
+func (h *UndoHistory) isNextToUndo(s *UndoStep) bool {
+	return s != nil && len(h.undoStack) > 0 && h.undoStack[len(h.undoStack)-1] == s
 }

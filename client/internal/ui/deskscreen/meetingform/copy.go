@@ -20,12 +20,12 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// OpenCopy opens the form for a copy of a meeting, prefilled with its details and the likely date of its next
-// occurrence. If sourceIsOpen is set, the source is open in an editor and must stay loaded after the form closes.
-func (mf *Forms) OpenCopy(source agenda.MeetingRow, sourceIsOpen bool) {
+// OpenCopyMeetingForm opens the form for a copy of a meeting, prefilled with its details and the likely date of its
+// next occurrence. If sourceIsOpen is set, the source is open in an editor and must stay loaded after the form closes.
+func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool) {
 	mf.services.Device.OpenMeeting(source.ID)
 	m := admin.MeetingForm{Kind: source.Kind, Place: source.Place, Address: mf.services.MeetingAdmin.MeetingEditor(source.ID).Form.Address}
-	m.Title, m.Starts = nextOccurrence(source.Title, source.Starts, mf.host.Now())
+	m.Title, m.Starts = guessNextTitleAndStart(source.Title, source.Starts, mf.host.Now())
 	if !source.Ends.IsZero() {
 		m.Ends = source.Ends.AddDate(0, 0, daysBetween(source.Starts, m.Starts))
 	}
@@ -43,7 +43,7 @@ func (mf *Forms) OpenCopy(source agenda.MeetingRow, sourceIsOpen bool) {
 		}
 	}
 	x.form.Save = func() error {
-		m, ok := x.read()
+		m, ok := x.readFormValues()
 		if !ok {
 			return nil
 		}
@@ -76,7 +76,7 @@ func newCopySummary(mf *Forms, sourceID string) *copySummary {
 func (x *copySummary) refresh() (ready, rebuilt bool) {
 	n, ok := x.forms.services.MeetingAdmin.PreviewCopy(x.sourceID)
 	gone := x.forms.services.MeetingAdmin.MeetingEditor(x.sourceID).UnavailableCode
-	rebuilt = x.component.Show([]any{n, ok, gone}, func() fyne.CanvasObject {
+	rebuilt = x.component.RebuildIfChanged([]any{n, ok, gone}, func() fyne.CanvasObject {
 		switch {
 		case gone != "":
 			return widget.NewBanner(widget.BannerError, i18n.Refusal(gone), "", nil)
@@ -103,10 +103,10 @@ var (
 	weekPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(?i)(tuần\s+)(\d{1,2})`) })
 )
 
-// nextOccurrence guesses the title and start of the next meeting in a series. If the title names the meeting's month,
-// it advances by months and keeps the weekday; otherwise it advances by weeks. The result is after both starts and
-// now. If starts is zero, nothing changes.
-func nextOccurrence(title string, starts, now time.Time) (string, time.Time) {
+// guessNextTitleAndStart guesses the title and start of the next meeting in a series. If the title names the meeting's
+// month, it advances by months and keeps the weekday; otherwise it advances by weeks. The result is after both starts
+// and now. If starts is zero, nothing changes.
+func guessNextTitleAndStart(title string, starts, now time.Time) (string, time.Time) {
 	if starts.IsZero() {
 		return title, starts
 	}
@@ -148,8 +148,8 @@ func nextOccurrence(title string, starts, now time.Time) (string, time.Time) {
 	return title, next
 }
 
-// addWeeksInMonth adds weeks to the first such weekday of a month without leaving the month: the third Monday stays
-// the third, and the fifth becomes the fourth if there are only four.
+// addWeeksInMonth adds weeks to first, a date in the first week of a month. If the result would fall into the next
+// month, it returns the month's last such weekday.
 func addWeeksInMonth(first time.Time, weeks int) time.Time {
 	for ; weeks > 0; weeks-- {
 		if later := first.AddDate(0, 0, 7*weeks); later.Month() == first.Month() {

@@ -13,35 +13,37 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Details opens the forms of an existing meeting.
-type Details struct {
+// DetailsForms opens the forms of an existing meeting.
+type DetailsForms struct {
 	forms   *Forms
 	meeting *meetingedit.Session
 }
 
 // Details returns the forms of an open meeting.
-func (mf *Forms) Details(m *meetingedit.Session) *Details { return &Details{forms: mf, meeting: m} }
+func (mf *Forms) Details(m *meetingedit.Session) *DetailsForms {
+	return &DetailsForms{forms: mf, meeting: m}
+}
 
 // openDiscardForm asks for a reason and deletes the draft. Common reasons are suggested.
-func (d *Details) openDiscardForm() {
+func (d *DetailsForms) openDiscardForm() {
 	f := form.New(d.forms.host, "discard", d.meeting.ID)
 	reason := f.AddInput(i18n.T("discard.reason"), i18n.T("discard.reason_hint"), "", true, meeting.MaxReason)
-	f.Suggest(reason, []string{i18n.T("discard.twice"), i18n.T("discard.not_held"), i18n.T("discard.mistake")})
+	f.AddSuggestions(reason, []string{i18n.T("discard.twice"), i18n.T("discard.not_held"), i18n.T("discard.mistake")})
 	f.Save = func() error {
-		d.forms.services.MeetingAdmin.DiscardMeeting(d.meeting.ID, reason.Value(), f.RequestCallback(func() { d.meeting.RefusalCode = "" }))
+		d.forms.services.MeetingAdmin.DiscardMeeting(d.meeting.ID, reason.Value(), f.BeginRequest(func() { d.meeting.RefusalCode = "" }))
 		return nil
 	}
 	f.Open(i18n.T("discard.title"), i18n.T("discard.title"), widget.NewText(d.meeting.View.Title, widget.StyleHeading),
 		widget.NewText(i18n.T("discard.help"), widget.StyleSecondary), reason.Object())
 }
 
-// DiscardedPanel shows who deleted the draft and why, with a button to restore it.
-func (d *Details) DiscardedPanel() fyne.CanvasObject {
+// BuildDiscardedDraftPanel shows who deleted the draft and why, with a button to restore it.
+func (d *DetailsForms) BuildDiscardedDraftPanel() fyne.CanvasObject {
 	v := d.meeting.View.Discarded
 	at := v.At.Local()
 	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("discard.done"), widget.StyleHeading),
-		widget.NewText(v.Reason, widget.StyleBody), widget.NewText(i18n.JoinDots(v.By, i18n.Clock(at)+" "+i18n.ShortDate(at)), widget.StyleSecondary),
-		widget.Flow(theme.Gap, widget.NewButton(i18n.T("discard.undo"), widget.Filled, func() { d.meeting.ShowResult(d.forms.services.MeetingAdmin.RestoreMeeting(d.meeting.ID)) }).WithIcon(icons.Undo2)))).Colored(theme.Surface, theme.Negative)
+		widget.NewText(v.Reason, widget.StyleBody), widget.NewText(i18n.JoinWithDots(v.By, i18n.FormatTimeOfDay(at)+" "+i18n.FormatShortDate(at)), widget.StyleSecondary),
+		widget.Flow(theme.Gap, widget.NewButton(i18n.T("discard.undo"), widget.Filled, func() { d.meeting.ShowCommandResult(d.forms.services.MeetingAdmin.RestoreMeeting(d.meeting.ID)) }).WithIcon(icons.Undo2)))).WithColors(theme.Surface, theme.Negative)
 }
 
 func sameMeeting(a, b admin.MeetingForm) bool {
@@ -62,7 +64,7 @@ func mergeMeeting(current, from, to admin.MeetingForm, ifUnchanged bool) admin.M
 }
 
 // Open opens the autosaving form with the meeting's details.
-func (d *Details) Open() {
+func (d *DetailsForms) Open() {
 	x := newMeetingFields(d.forms, d.meeting.ID, d.meeting.View.Form)
 	e := &meetingedit.FormEdit[admin.MeetingForm]{Session: d.meeting, BaseValue: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
 		Current: func() (admin.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
@@ -70,14 +72,14 @@ func (d *Details) Open() {
 			return d.forms.services.MeetingAdmin.SetMeeting(d.meeting.ID, want)
 		},
 		Describe: func() string { return i18n.T("desk.did_details") }}
-	x.form.Autosave = func() error { return e.Save(x.validValues(e.BaseValue)) }
+	x.form.Autosave = func() error { return e.Save(x.readValidValues(e.BaseValue)) }
 	x.formOfAddress.OnChange = x.form.ScheduleAutosave
-	x.form.ValidateTogether = func() bool {
-		_, ok := x.read()
+	x.form.ValidateAcrossFields = func() bool {
+		_, ok := x.readFormValues()
 		return ok
 	}
 	x.form.OnModelChange = func() {
-		x.applyRemote(e.BaseValue, d.meeting.View.Form)
+		x.applyRemoteChanges(e.BaseValue, d.meeting.View.Form)
 		e.BaseValue = d.meeting.View.Form
 	}
 	objects := x.objects()

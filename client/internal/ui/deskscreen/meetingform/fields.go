@@ -13,9 +13,9 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-var addressForms = []meeting.FormOfAddress{meeting.Comrade, meeting.SirMadam, meeting.Deputy}
+var formsOfAddress = []meeting.FormOfAddress{meeting.Comrade, meeting.SirMadam, meeting.Deputy}
 
-func addressFormLabels() []string {
+func formOfAddressLabels() []string {
 	return []string{i18n.T("desk.address_comrade"), i18n.T("desk.address_sir_madam"), i18n.T("desk.address_deputy")}
 }
 
@@ -28,7 +28,8 @@ type meetingFields struct {
 	formOfAddress       *form.OptionGroup
 }
 
-// newMeetingFields creates the fields. draftID identifies the draft: the meeting, or the source of a new one.
+// newMeetingFields creates the fields. draftID is the key for saving unsent input: the ID of the meeting, or of the
+// meeting being copied.
 func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFields {
 	f := form.New(mf.host, "meeting", draftID)
 	x := &meetingFields{form: f,
@@ -36,17 +37,17 @@ func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFi
 		kind:      f.AddInput(i18n.T("desk.kind"), i18n.T("desk.kind_hint"), m.Kind, false, meeting.MaxKind),
 		place:     f.AddInput(i18n.T("desk.place"), i18n.T("desk.place_hint"), m.Place, false, meeting.MaxPlace),
 		firstDay:  f.AddInput(i18n.T("desk.date"), i18n.T("desk.date_hint"), form.FormatDate(m.Starts), false, 20),
-		startTime: f.AddInput(i18n.T("desk.from"), i18n.T("desk.time_hint"), form.FormatClock(m.Starts), false, 20),
-		endTime:   f.AddInput(i18n.T("desk.to"), i18n.T("desk.time_hint"), form.FormatClock(m.Ends), false, 20),
+		startTime: f.AddInput(i18n.T("desk.from"), i18n.T("desk.time_hint"), form.FormatTimeOfDay(m.Starts), false, 20),
+		endTime:   f.AddInput(i18n.T("desk.to"), i18n.T("desk.time_hint"), form.FormatTimeOfDay(m.Ends), false, 20),
 	}
 	x.lastDay = f.AddInput(i18n.T("desk.last_day"), i18n.T("desk.last_day_hint"), lastDayText(m), false, 20)
-	f.Suggest(x.kind, mf.services.RoomAdmin.People().Entries(roster.ListMeetings))
-	f.Suggest(x.place, mf.services.RoomAdmin.People().Entries(roster.ListPlaces))
-	f.AcceptDate(x.firstDay)
-	f.AcceptDate(x.lastDay)
-	x.startTime.Validate, x.endTime.Validate = form.ValidateClock, form.ValidateClock
-	x.formOfAddress = form.NewOptionGroup(false, addressFormLabels(), max(slices.Index(addressForms, m.Address), 0))
-	f.ExtraState = func() any { return x.formOfAddress.SelectedIndex() }
+	f.AddSuggestions(x.kind, mf.services.RoomAdmin.People().Entries(roster.ListMeetings))
+	f.AddSuggestions(x.place, mf.services.RoomAdmin.People().Entries(roster.ListPlaces))
+	f.MakeDateInput(x.firstDay)
+	f.MakeDateInput(x.lastDay)
+	x.startTime.Validate, x.endTime.Validate = form.ValidateTimeOfDay, form.ValidateTimeOfDay
+	x.formOfAddress = form.NewOptionGroup(false, formOfAddressLabels(), max(slices.Index(formsOfAddress, m.Address), 0))
+	f.NonTextValues = func() any { return x.formOfAddress.SelectedIndex() }
 	return x
 }
 
@@ -54,9 +55,10 @@ func (x *meetingFields) objects() []fyne.CanvasObject {
 	return []fyne.CanvasObject{x.title.Field, x.kind.Object(), x.place.Object(), form.NewFieldPair(x.firstDay.Field, x.startTime.Field), form.NewFieldPair(x.lastDay.Field, x.endTime.Field), x.formOfAddress.Object(i18n.T("desk.address"))}
 }
 
-// read returns the form's values. If the times are inconsistent, it shows an error under the field and returns false.
-func (x *meetingFields) read() (admin.MeetingForm, bool) {
-	m := admin.MeetingForm{Title: x.title.Value(), Kind: x.kind.Value(), Place: x.place.Value(), Address: addressForms[max(x.formOfAddress.SelectedIndex(), 0)]}
+// readFormValues returns the form's values. If the times are inconsistent, it shows an error under the field and
+// returns false.
+func (x *meetingFields) readFormValues() (admin.MeetingForm, bool) {
+	m := admin.MeetingForm{Title: x.title.Value(), Kind: x.kind.Value(), Place: x.place.Value(), Address: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)]}
 	from, to, field, message := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
 	if message != "" {
 		x.form.ShowFieldError(map[string]*form.Input{"day": x.firstDay, "from": x.startTime, "to": x.endTime}[field], message)
@@ -70,8 +72,8 @@ func (x *meetingFields) read() (admin.MeetingForm, bool) {
 // error, field names the invalid field and message describes the error.
 func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string) (from, to time.Time, field, message string) {
 	first, dated := form.ParseDate(firstDay, now)
-	start, timed := form.ParseClock(fromClock)
-	end, ends := form.ParseClock(toClock)
+	start, timed := form.ParseTimeOfDay(fromClock)
+	end, ends := form.ParseTimeOfDay(toClock)
 	last, other := form.ParseDate(lastDay, now)
 	switch {
 	case !dated && (timed || ends || other):
@@ -81,7 +83,7 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 	case !dated:
 		return from, to, "", ""
 	}
-	from = first.At(start)
+	from = first.AtMinuteOfDay(start)
 	if !ends && !other {
 		return from, to, "", ""
 	}
@@ -91,16 +93,16 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 	if !other {
 		last = first
 	}
-	if to = last.At(end); !to.After(from) {
+	if to = last.AtMinuteOfDay(end); !to.After(from) {
 		return from, to, "to", i18n.T("desk.ends_before")
 	}
 	return from, to, "", ""
 }
 
-// validValues returns the values of the valid fields, and the values from base for the others. Inconsistent times are
-// reported only when the form is closed.
-func (x *meetingFields) validValues(base admin.MeetingForm) admin.MeetingForm {
-	m := admin.MeetingForm{Title: x.title.ValueOr(base.Title), Kind: x.kind.ValueOr(base.Kind), Place: x.place.ValueOr(base.Place), Address: addressForms[max(x.formOfAddress.SelectedIndex(), 0)],
+// readValidValues returns the values of the valid fields, and the values from base for the others. Inconsistent times
+// are reported only when the form is closed.
+func (x *meetingFields) readValidValues(base admin.MeetingForm) admin.MeetingForm {
+	m := admin.MeetingForm{Title: x.title.ValueOr(base.Title), Kind: x.kind.ValueOr(base.Kind), Place: x.place.ValueOr(base.Place), Address: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)],
 		Starts: base.Starts, Ends: base.Ends}
 	for _, in := range []*form.Input{x.firstDay, x.startTime, x.lastDay, x.endTime} {
 		if in.ErrorText() != "" {
@@ -113,17 +115,17 @@ func (x *meetingFields) validValues(base admin.MeetingForm) admin.MeetingForm {
 	return m
 }
 
-// applyRemote shows other users' changes in the fields that this user has not edited.
-func (x *meetingFields) applyRemote(base, current admin.MeetingForm) {
-	x.title.ApplyRemote(base.Title, current.Title)
-	x.kind.ApplyRemote(base.Kind, current.Kind)
-	x.place.ApplyRemote(base.Place, current.Place)
-	x.firstDay.ApplyRemote(form.FormatDate(base.Starts), form.FormatDate(current.Starts))
-	x.startTime.ApplyRemote(form.FormatClock(base.Starts), form.FormatClock(current.Starts))
-	x.lastDay.ApplyRemote(lastDayText(base), lastDayText(current))
-	x.endTime.ApplyRemote(form.FormatClock(base.Ends), form.FormatClock(current.Ends))
-	if addressForms[max(x.formOfAddress.SelectedIndex(), 0)] == base.Address {
-		x.formOfAddress.Set(max(slices.Index(addressForms, current.Address), 0), true)
+// applyRemoteChanges shows other users' changes in the fields that this user has not edited.
+func (x *meetingFields) applyRemoteChanges(base, current admin.MeetingForm) {
+	x.title.ApplyRemoteChange(base.Title, current.Title)
+	x.kind.ApplyRemoteChange(base.Kind, current.Kind)
+	x.place.ApplyRemoteChange(base.Place, current.Place)
+	x.firstDay.ApplyRemoteChange(form.FormatDate(base.Starts), form.FormatDate(current.Starts))
+	x.startTime.ApplyRemoteChange(form.FormatTimeOfDay(base.Starts), form.FormatTimeOfDay(current.Starts))
+	x.lastDay.ApplyRemoteChange(lastDayText(base), lastDayText(current))
+	x.endTime.ApplyRemoteChange(form.FormatTimeOfDay(base.Ends), form.FormatTimeOfDay(current.Ends))
+	if formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)] == base.Address {
+		x.formOfAddress.Set(max(slices.Index(formsOfAddress, current.Address), 0), true)
 	}
 }
 

@@ -1,5 +1,5 @@
 // Package meetingform has the forms for a meeting's title, kind, place and time. Forms creates a meeting, empty or as a
-// copy of an earlier one. Details edits an open meeting and discards a draft.
+// copy of an earlier one. DetailsForms edits an open meeting and discards a draft.
 package meetingform
 
 import (
@@ -47,11 +47,11 @@ func New(host *pane.Host, services Services, onCreated func(id string, lastErr e
 	return &Forms{host: host, services: services, onCreated: onCreated}
 }
 
-// OpenNew opens the form for a new meeting.
-func (mf *Forms) OpenNew() {
+// OpenNewMeetingForm opens the form for a new meeting.
+func (mf *Forms) OpenNewMeetingForm() {
 	x := newMeetingFields(mf, "new", admin.MeetingForm{})
 	x.form.Save = func() error {
-		m, ok := x.read()
+		m, ok := x.readFormValues()
 		if !ok {
 			return nil
 		}

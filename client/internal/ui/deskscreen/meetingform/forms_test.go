@@ -17,21 +17,21 @@ import (
 )
 
 func TestInvalidFieldsShowErrors(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.UI.forms.OpenNew()
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.forms.OpenNewMeetingForm()
 		submitInvalidMeeting(b)
-		b.WantCalls()
+		b.AssertCalls()
 		for _, key := range []string{"desk.needed", "desk.date_bad", "desk.time_bad"} {
 			if !b.ShowsText(i18n.T(key)) {
 				t.Errorf("%s is not shown", key)
 			}
 		}
-		b.Field(0).SetText("Giao ban")
-		b.Field(3).SetText("30/11/2026")
-		b.Field(4).SetText("14:00")
-		b.Field(6).SetText("13:00")
-		b.Press(i18n.T("desk.create"))
-		b.WantCalls()
+		b.TextFieldAt(0).SetText("Giao ban")
+		b.TextFieldAt(3).SetText("30/11/2026")
+		b.TextFieldAt(4).SetText("14:00")
+		b.TextFieldAt(6).SetText("13:00")
+		b.PressButton(i18n.T("desk.create"))
+		b.AssertCalls()
 		if !b.ShowsText(i18n.T("desk.ends_before")) {
 			t.Error("no error for an end before the start")
 		}
@@ -55,7 +55,7 @@ func TestNextOccurrence(t *testing.T) {
 		{"still to come", "Họp Ban Chỉ đạo", at(2026, 12, 23), at(2026, 11, 25), "Họp Ban Chỉ đạo", at(2026, 12, 30)},
 		{"no time", "Phiên họp tháng 11", time.Time{}, at(2026, 11, 25), "Phiên họp tháng 11", time.Time{}},
 	} {
-		if title, starts := nextOccurrence(c.title, c.starts, c.now); title != c.want || !starts.Equal(c.wantedStarts) {
+		if title, starts := guessNextTitleAndStart(c.title, c.starts, c.now); title != c.want || !starts.Equal(c.wantedStarts) {
 			t.Errorf("%s: %q %v, want %q %v", c.name, title, starts, c.want, c.wantedStarts)
 		}
 	}
@@ -78,7 +78,7 @@ func TestParseTimeRange(t *testing.T) {
 		if field != c.field || (message == "") != (field == "") {
 			t.Errorf("%+v: %q, %q", c, field, message)
 		}
-		if got := i18n.TimeRange(from, to); field == "" && got != c.want {
+		if got := i18n.FormatTimeRange(from, to); field == "" && got != c.want {
 			t.Errorf("%+v: %q", c, got)
 		}
 	}
@@ -87,7 +87,7 @@ func TestParseTimeRange(t *testing.T) {
 func TestTimeRangeIsLocalised(t *testing.T) {
 	i18n.SetLanguage(i18n.English)
 	defer i18n.SetLanguage(i18n.Vietnamese)
-	if got := i18n.TimeRange(desktest.MeetingStart, desktest.MeetingStart.Add(time.Hour)); got != "08:00 - 09:00 · Monday, 23/11/2026" {
+	if got := i18n.FormatTimeRange(desktest.MeetingStart, desktest.MeetingStart.Add(time.Hour)); got != "08:00 - 09:00 · Monday, 23/11/2026" {
 		t.Error(got)
 	}
 }
@@ -111,8 +111,8 @@ func visibleSuggestions(b harness) []string {
 
 // Suggestions can be tapped, appear only for the focused field and are not Tab stops.
 func TestSuggestions(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.UI.forms.OpenNew()
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.forms.OpenNewMeetingForm()
 		if got := visibleSuggestions(b); got != nil {
 			t.Fatalf("suggestions while the title has the focus: %q", got)
 		}
@@ -124,18 +124,18 @@ func TestSuggestions(t *testing.T) {
 			t.Fatalf("offered: %q", got)
 		}
 		test.Tap(desktest.FindAll[*form.Suggestion](b.Canvas)[0])
-		if got := b.Field(1).Text(); got != "Phiên họp chuyên đề" || b.Canvas.Focused() != b.Field(1).Focusable() || visibleSuggestions(b) != nil {
+		if got := b.TextFieldAt(1).Text(); got != "Phiên họp chuyên đề" || b.Canvas.Focused() != b.TextFieldAt(1).Focusable() || visibleSuggestions(b) != nil {
 			t.Errorf("taken: %q, still offered %q", got, visibleSuggestions(b))
 		}
-		if test.Type(b.Canvas.Focused(), " 2"); b.Field(1).Text() != "Phiên họp chuyên đề 2" {
-			t.Errorf("typing after a suggestion gives %q", b.Field(1).Text())
+		if test.Type(b.Canvas.Focused(), " 2"); b.TextFieldAt(1).Text() != "Phiên họp chuyên đề 2" {
+			t.Errorf("typing after a suggestion gives %q", b.TextFieldAt(1).Text())
 		}
-		b.Field(1).SetText("")
+		b.TextFieldAt(1).SetText("")
 		if len(visibleSuggestions(b)) != form.MaxSuggestions {
 			t.Errorf("the empty field offers %q", visibleSuggestions(b))
 		}
 		next()
-		if b.Canvas.Focused() != b.Field(2).Focusable() || slices.ContainsFunc(visibleSuggestions(b), func(s string) bool { return strings.Contains(s, "Phiên họp") }) {
+		if b.Canvas.Focused() != b.TextFieldAt(2).Focusable() || slices.ContainsFunc(visibleSuggestions(b), func(s string) bool { return strings.Contains(s, "Phiên họp") }) {
 			t.Errorf("Tab does not skip the suggestions: %q", visibleSuggestions(b))
 		}
 	})
@@ -143,19 +143,19 @@ func TestSuggestions(t *testing.T) {
 
 // Fields suggest only the room's entries. An empty list gives no suggestions.
 func TestFieldsSuggestRoomLists(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		if !slices.Equal(b.Fake.Roster.Entries(roster.ListMeetings), lists.Meetings()) {
 			t.Error("a room without own lists does not use the built-in entries")
 		}
 		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListMeetings: {"Họp giao ban Đảng ủy"}, roster.ListPlaces: {}}
-		b.UI.forms.OpenNew()
-		b.Field(1).Focusable().FocusGained()
-		b.Field(1).SetText("họp")
+		b.UI.forms.OpenNewMeetingForm()
+		b.TextFieldAt(1).Focusable().FocusGained()
+		b.TextFieldAt(1).SetText("họp")
 		if !b.ShowsText("Họp giao ban Đảng ủy") || b.ShowsText("Họp Ban Chỉ đạo") {
 			t.Error("the kinds of meeting are not the room's")
 		}
-		b.Field(2).Focusable().FocusGained()
-		b.Field(2).SetText("phòng")
+		b.TextFieldAt(2).Focusable().FocusGained()
+		b.TextFieldAt(2).SetText("phòng")
 		if b.ShowsText("Phòng họp số 1") {
 			t.Error("an empty list gives suggestions")
 		}

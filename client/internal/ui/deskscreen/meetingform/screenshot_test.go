@@ -11,19 +11,19 @@ import (
 
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	suite.Screenshot(t, "new-meeting", desktest.DraftFake, desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.forms.OpenNew() })
-	suite.Screenshot(t, "suggestions", desktest.DraftFake, desktest.Portrait, i18n.Vietnamese, desktest.Light, func(b harness) {
-		b.UI.forms.OpenNew()
+	suite.Screenshot(t, "new-meeting", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.forms.OpenNewMeetingForm() })
+	suite.Screenshot(t, "suggestions", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) {
+		b.UI.forms.OpenNewMeetingForm()
 		c := b.Canvas
 		desktest.FindAll[*input.TextField](c)[1].Focusable().FocusGained()
 		desktest.FindAll[*input.TextField](c)[1].SetText("phien")
 	})
-	suite.Screenshot(t, "new-meeting-wrong-en", desktest.DraftFake, desktest.Portrait, i18n.English, desktest.Light, func(b harness) { b.UI.forms.OpenNew(); submitInvalidMeeting(b) })
-	suite.Screenshot(t, "discard-phone", desktest.DraftFake, desktest.Phone, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openDiscardForm() })
+	suite.Screenshot(t, "new-meeting-wrong-en", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.English, desktest.LightTheme, func(b harness) { b.UI.forms.OpenNewMeetingForm(); submitInvalidMeeting(b) })
+	suite.Screenshot(t, "discard-phone", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openDiscardForm() })
 }
 
 func TestPagesFitSmallPhone(t *testing.T) {
 	suite.AssertFitsPhone(t, map[string]func(harness){
-		"new meeting": func(b harness) { b.UI.forms.OpenNew() },
+		"new meeting": func(b harness) { b.UI.forms.OpenNewMeetingForm() },
 	})
 }

@@ -5,9 +5,9 @@ import (
 	"phonghop/client/internal/ui/kit/pane"
 )
 
-type harness = desktest.Harness[*Details]
+type harness = desktest.Harness[*DetailsForms]
 
-var suite = desktest.Suite[*Details](func(f *desktest.Fake) (*Details, *pane.Host) {
+var suite = desktest.Suite[*DetailsForms](func(f *desktest.Fake) (*DetailsForms, *pane.Host) {
 	m := desktest.NewSession(f)
 	return New(m.Host, Services{Device: f, MeetingAdmin: f, RoomAdmin: f}, nil).Details(m), m.Host
 })

@@ -33,8 +33,9 @@ func rolePresetLabels() []string {
 	return []string{i18n.T("role.member"), i18n.T("role.delegate"), i18n.T("role.guest"), i18n.T("role.chair"), i18n.T("role.secretary"), i18n.T("role.projector")}
 }
 
-// participantAs returns a participant with the preset at that index of rolePresetLabels.
-func participantAs(id meeting.PersonID, preset int) meeting.Participant {
+// participantWithRolePreset returns a participant with a predefined set of roles. preset is an index into
+// rolePresetLabels.
+func participantWithRolePreset(id meeting.PersonID, preset int) meeting.Participant {
 	p := meeting.Participant{Person: id}
 	switch preset {
 	case 0:
@@ -51,22 +52,22 @@ func participantAs(id meeting.PersonID, preset int) meeting.Participant {
 	return p
 }
 
-// participantAs returns a participant with the given preset. If the meeting has no Chairman yet, a member whose
-// position says so becomes the Chairman.
-func (pp *Pages) participantAs(id meeting.PersonID, preset int) meeting.Participant {
-	p := participantAs(id, preset)
+// newParticipantWithRolePreset returns a participant with a predefined set of roles. If the meeting has no committee
+// Chairman yet, a member with that job title is marked as the Chairman.
+func (pp *Pages) newParticipantWithRolePreset(id meeting.PersonID, preset int) meeting.Participant {
+	p := participantWithRolePreset(id, preset)
 	position := ""
 	if at := slices.IndexFunc(pp.meeting.View.NonParticipants, func(o device.PersonRow) bool { return o.ID == id }); at >= 0 {
 		position = pp.meeting.View.NonParticipants[at].Position
 	}
 	pp.meeting.Reload()
-	_, exists := pp.chairman()
+	_, exists := pp.findCommitteeChairman()
 	p.Chairman = !exists && p.Member && isChairmanPosition(position)
 	return p
 }
 
-// chairman returns the participant who is the Chairman of the committee.
-func (pp *Pages) chairman() (admin.ParticipantRow, bool) {
+// findCommitteeChairman returns the participant who is the Chairman of the committee.
+func (pp *Pages) findCommitteeChairman() (admin.ParticipantRow, bool) {
 	at := slices.IndexFunc(pp.meeting.View.People, func(p admin.ParticipantRow) bool { return p.Chairman })
 	if at < 0 {
 		return admin.ParticipantRow{}, false
@@ -90,7 +91,7 @@ func isChairmanPosition(position string) bool {
 // saveParticipant saves a participant. The committee has only one Chairman, so a new Chairman replaces the previous
 // one.
 func (pp *Pages) saveParticipant(want meeting.Participant) error {
-	if old, ok := pp.chairman(); ok && want.Chairman && old.Person != want.Person {
+	if old, ok := pp.findCommitteeChairman(); ok && want.Chairman && old.Person != want.Person {
 		old.Chairman = false
 		if err := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, old.Participant); err != nil {
 			return err
@@ -99,8 +100,8 @@ func (pp *Pages) saveParticipant(want meeting.Participant) error {
 	return pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, want)
 }
 
-// OpenList lists the participants of the meeting.
-func (pp *Pages) OpenList() {
+// OpenParticipantList lists the participants of the meeting.
+func (pp *Pages) OpenParticipantList() {
 	h := pp.host
 	h.Push(func() (any, bool) {
 		return []any{pp.meeting.View.People, pp.meeting.View.CanEdit, len(pp.meeting.View.NonParticipants)}, pp.meeting.View.Exists
@@ -132,7 +133,7 @@ func participantIcon(p admin.ParticipantRow) icons.Name {
 }
 
 func (pp *Pages) participantDetails(p admin.ParticipantRow) string {
-	out := i18n.JoinDots(p.Position, p.Unit)
+	out := i18n.JoinWithDots(p.Position, p.Unit)
 	if p.StandInFor != "" {
 		if principal, ok := pp.meeting.Participant(p.StandInFor); ok {
 			out = i18n.Join("\n", out, i18n.T("role.stand_in_for", p.Name, principal.Name))
@@ -181,8 +182,8 @@ func (pp *Pages) addPeople() {
 	add := widget.NewButton(i18n.T("desk.add_person"), widget.Filled, func() {
 		as := part.SelectedIndex()
 		for _, id := range p.SelectedIDs() {
-			if err := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, pp.participantAs(id, as)); err != nil {
-				failure.Show(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
+			if err := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, pp.newParticipantWithRolePreset(id, as)); err != nil {
+				failure.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject { return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil) })
 				page.Object.Refresh()
 				return
 			}
@@ -190,9 +191,9 @@ func (pp *Pages) addPeople() {
 			added = append(added, id)
 		}
 		if len(added) > 0 {
-			pp.meeting.RecordStep(meetingedit.Step{Description: i18n.N("desk.did_people", len(added)), Undo: func() error { return pp.removeParticipants(added) }, Redo: func() error {
+			pp.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.N("desk.did_people", len(added)), Undo: func() error { return pp.removeParticipants(added) }, Redo: func() error {
 				for _, id := range added {
-					if err := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, pp.participantAs(id, as)); err != nil {
+					if err := pp.services.MeetingAdmin.SetParticipant(pp.meeting.ID, pp.newParticipantWithRolePreset(id, as)); err != nil {
 						return err
 					}
 				}
@@ -200,7 +201,7 @@ func (pp *Pages) addPeople() {
 			}})
 		}
 		h.Back()
-		pp.meeting.ShowResult(nil)
+		pp.meeting.ShowCommandResult(nil)
 	})
 	add.SetEnabled(false)
 	p.OnChange = func(n int) {
@@ -236,7 +237,7 @@ func (pp *Pages) removeParticipant(p admin.ParticipantRow) error {
 	remove := func() error { return svc.RemoveParticipant(pp.meeting.ID, p.Person) }
 	err := remove()
 	if err == nil {
-		pp.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_person_remove", p.Name), Redo: remove, Undo: func() error {
+		pp.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_person_remove", p.Name), Redo: remove, Undo: func() error {
 			err := svc.SetParticipant(pp.meeting.ID, p.Participant)
 			for _, was := range named {
 				if i, ok := pp.meeting.FindItem(was.ID); ok && err == nil && !slices.Contains(i.Audience, p.Person) {

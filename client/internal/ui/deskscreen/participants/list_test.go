@@ -21,42 +21,42 @@ func TestIsChairmanPosition(t *testing.T) {
 }
 
 func TestParticipants(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.UI.OpenList()
-		b.Press(i18n.T("desk.add_person"))
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.OpenParticipantList()
+		b.PressButton(i18n.T("desk.add_person"))
 		b.TapIconButton(i18n.T("role.guest"))
 		b.TapCard("Phạm Thị Ngọc Ánh")
 		b.TapCard("Đỗ Văn Hưng")
-		b.Press(i18n.N("desk.add_count", 2))
+		b.PressButton(i18n.N("desk.add_count", 2))
 		b.TapCard("Trần Anh Tuấn")
 		b.TapIconButton(i18n.T("role.chair"))
-		b.Press(i18n.T("common.done"))
+		b.PressButton(i18n.T("common.done"))
 		b.TapCard("Nguyễn Quốc Bảo")
 		b.TapIconButton(i18n.T("role.guest"))
 		b.TapCard(i18n.T("desk.no_stand_in"))
 		b.TapCard("Trần Anh Tuấn")
-		b.Press(i18n.T("common.done"))
+		b.PressButton(i18n.T("common.done"))
 		b.TapCard("Nguyễn Quốc Bảo")
-		b.Press(i18n.T("desk.remove_participant"))
-		b.Press(i18n.T("common.remove"))
-		b.WantCalls("participant anh [guest] false ", "participant hung [guest] false ", "participant tuan [chair] true ", "participant bao [] false tuan", "remove participant bao")
+		b.PressButton(i18n.T("desk.remove_participant"))
+		b.PressButton(i18n.T("common.remove"))
+		b.AssertCalls("participant anh [guest] false ", "participant hung [guest] false ", "participant tuan [chair] true ", "participant bao [] false tuan", "remove participant bao")
 	})
 }
 
 func TestFocusSurvivesRemoteChanges(t *testing.T) {
 	uitest.RequireDesktop(t)
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.UI.OpenList()
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.OpenParticipantList()
 		b.FocusCard("Lê Thu Hà")
 		b.Fake.View.People = append(b.Fake.View.People[:0:0], b.Fake.View.People[1:]...)
 		b.Host.Refresh()
-		if b.FocusedTitle() != "Lê Thu Hà" {
-			t.Errorf("the focus is on %q", b.FocusedTitle())
+		if b.FocusedCardTitle() != "Lê Thu Hà" {
+			t.Errorf("the focus is on %q", b.FocusedCardTitle())
 		}
 		b.Fake.View.People = append(b.Fake.View.People[:1:1], b.Fake.View.People[2:]...)
 		b.Host.Refresh()
-		if b.FocusedTitle() != "Đỗ Thị Lan" { // the row that took her position
-			t.Errorf("the focus is on %q", b.FocusedTitle())
+		if b.FocusedCardTitle() != "Đỗ Thị Lan" { // the row that took her position
+			t.Errorf("the focus is on %q", b.FocusedCardTitle())
 		}
 	})
 }

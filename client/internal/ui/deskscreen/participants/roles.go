@@ -45,17 +45,17 @@ func mergeParticipant(current, from, to meeting.Participant, ifUnchanged bool) m
 
 // participantFields holds the fields for a participant's roles.
 type participantFields struct {
-	form    *form.Form
-	roles   *form.OptionGroup
-	member  *form.OptionGroup
-	standIn *standInField
-	edit    meetingedit.FormEdit[meeting.Participant]
+	form           *form.Form
+	roles          *form.OptionGroup
+	isMemberOption *form.OptionGroup
+	standIn        *standInField
+	edit           meetingedit.FormEdit[meeting.Participant]
 }
 
 // editParticipant opens the autosaving form for a participant's roles, with a button to remove them.
 func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 	h := pp.host
-	x := &participantFields{form: form.New(h, "part", pp.meeting.ID, string(p.Person)), roles: form.NewOptionGroup(true, roleLabels()), member: form.NewOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}), standIn: pp.newStandInField(p)}
+	x := &participantFields{form: form.New(h, "part", pp.meeting.ID, string(p.Person)), roles: form.NewOptionGroup(true, roleLabels()), isMemberOption: form.NewOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}), standIn: pp.newStandInField(p)}
 	x.edit = meetingedit.FormEdit[meeting.Participant]{Session: pp.meeting, BaseValue: p.Participant, Merge: mergeParticipant, Equal: sameParticipant,
 		Current: func() (meeting.Participant, bool) {
 			now, ok := pp.meeting.Participant(p.Person)
@@ -63,13 +63,13 @@ func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 		},
 		Set:      func(_, want meeting.Participant) error { return pp.saveParticipant(want) },
 		Describe: func() string { return i18n.T("desk.did_person", p.Name) }}
-	x.fill(p.Participant)
-	x.roles.OnChange, x.member.OnChange, x.standIn.onChange = x.form.ScheduleAutosave, x.form.ScheduleAutosave, x.form.ScheduleAutosave
-	x.form.ExtraState = func() any {
-		return []any{slices.Clone(x.roles.Selected), slices.Clone(x.member.Selected), x.standIn.representedMember}
+	x.setFormValues(p.Participant)
+	x.roles.OnChange, x.isMemberOption.OnChange, x.standIn.onChange = x.form.ScheduleAutosave, x.form.ScheduleAutosave, x.form.ScheduleAutosave
+	x.form.NonTextValues = func() any {
+		return []any{slices.Clone(x.roles.Selected), slices.Clone(x.isMemberOption.Selected), x.standIn.representedMember}
 	}
-	x.form.Autosave = func() error { return x.edit.Save(x.read()) }
-	x.form.OnModelChange = x.applyRemote
+	x.form.Autosave = func() error { return x.edit.Save(x.readFormValues()) }
+	x.form.OnModelChange = x.applyRemoteChanges
 	remove := widget.NewButton(i18n.T("desk.remove_participant"), widget.Danger, func() {
 		h.Confirm(widget.Confirmation{Title: i18n.T("desk.remove_participant_ask", p.Name), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
 			func() {
@@ -82,14 +82,14 @@ func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 				x.form.Close()
 			})
 	}).WithIcon(icons.Trash2)
-	objects := append([]fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinDots(p.Position, p.Unit), widget.StyleSecondary)}, pp.nameUpdatePanel(x.form, p)...)
+	objects := append([]fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.JoinWithDots(p.Position, p.Unit), widget.StyleSecondary)}, pp.buildUpdateFromRosterPanel(x.form, p)...)
 	x.form.Open(i18n.T("desk.person_role"), i18n.T("common.done"), append(objects,
-		x.roles.Object(i18n.T("desk.functions")), x.member.Object(i18n.T("desk.roll")), widget.Column(4, form.Label(i18n.T("desk.stand_in")), x.standIn.card), widget.NewText(i18n.T("desk.functions_help"), widget.StyleSecondary), widget.Flow(theme.Gap, remove))...)
+		x.roles.Object(i18n.T("desk.functions")), x.isMemberOption.Object(i18n.T("desk.roll")), widget.Column(4, form.Label(i18n.T("desk.stand_in")), x.standIn.card), widget.NewText(i18n.T("desk.functions_help"), widget.StyleSecondary), widget.Flow(theme.Gap, remove))...)
 }
 
-// nameUpdatePanel offers to copy a person's current name and position from the roster. A meeting keeps its own copy
-// until the user asks for the update.
-func (pp *Pages) nameUpdatePanel(f *form.Form, p admin.ParticipantRow) []fyne.CanvasObject {
+// buildUpdateFromRosterPanel offers to copy a person's current name and position from the roster. A meeting keeps its
+// own copy until the user asks for the update.
+func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p admin.ParticipantRow) []fyne.CanvasObject {
 	now, ok := pp.services.RoomAdmin.People().Person(p.Person)
 	if !ok || now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit {
 		return nil
@@ -103,26 +103,26 @@ func (pp *Pages) nameUpdatePanel(f *form.Form, p admin.ParticipantRow) []fyne.Ca
 		f.ShowRefusal(err)
 		if err == nil {
 			f.Close()
-			pp.meeting.ShowResult(nil)
+			pp.meeting.ShowCommandResult(nil)
 		}
 	}).WithIcon(icons.RefreshCw)
-	return []fyne.CanvasObject{widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("desk.name_now", i18n.JoinDots(now.Name, i18n.JoinDots(now.Position, now.Unit))), widget.StyleBody), widget.Flow(theme.Gap, take)))}
+	return []fyne.CanvasObject{widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("desk.name_now", i18n.JoinWithDots(now.Name, i18n.JoinWithDots(now.Position, now.Unit))), widget.StyleBody), widget.Flow(theme.Gap, take)))}
 }
 
-// fill sets the fields from p.
-func (x *participantFields) fill(p meeting.Participant) {
+// setFormValues sets the fields from p.
+func (x *participantFields) setFormValues(p meeting.Participant) {
 	for i, fn := range assignableRoles {
 		x.roles.Set(i, p.Has(fn))
 	}
-	x.member.Set(0, p.Member)
-	x.member.Set(1, p.Chairman)
+	x.isMemberOption.Set(0, p.Member)
+	x.isMemberOption.Set(1, p.Chairman)
 	x.standIn.representedMember = p.StandInFor
 	x.standIn.updateCard()
 }
 
-// read returns the participant with the values of the fields applied.
-func (x *participantFields) read() meeting.Participant {
-	chosen := meeting.Participant{Member: x.member.Selected[0] || x.member.Selected[1], Chairman: x.member.Selected[1], StandInFor: x.standIn.representedMember}
+// readFormValues returns the participant with the values of the fields applied.
+func (x *participantFields) readFormValues() meeting.Participant {
+	chosen := meeting.Participant{Member: x.isMemberOption.Selected[0] || x.isMemberOption.Selected[1], Chairman: x.isMemberOption.Selected[1], StandInFor: x.standIn.representedMember}
 	for i, fn := range assignableRoles {
 		if x.roles.Selected[i] {
 			chosen.Roles = append(chosen.Roles, fn)
@@ -134,10 +134,10 @@ func (x *participantFields) read() meeting.Participant {
 	return mergeParticipant(x.edit.BaseValue, x.edit.BaseValue, chosen, false)
 }
 
-// applyRemote shows changes made by other users.
-func (x *participantFields) applyRemote() {
+// applyRemoteChanges shows changes made by other users.
+func (x *participantFields) applyRemoteChanges() {
 	if now, ok := x.edit.Current(); ok {
-		x.fill(mergeParticipant(x.read(), x.edit.BaseValue, now, true))
+		x.setFormValues(mergeParticipant(x.readFormValues(), x.edit.BaseValue, now, true))
 		x.edit.BaseValue = now
 	}
 }
@@ -153,7 +153,7 @@ type standInField struct {
 
 func (pp *Pages) newStandInField(p admin.ParticipantRow) *standInField {
 	s := &standInField{pages: pp, person: p.Person, representedMember: p.StandInFor}
-	s.card = widget.NewCard(widget.CardData{}, s.pick)
+	s.card = widget.NewCard(widget.CardData{}, s.pickRepresentedMember)
 	s.updateCard()
 	return s
 }
@@ -161,13 +161,14 @@ func (pp *Pages) newStandInField(p admin.ParticipantRow) *standInField {
 func (s *standInField) updateCard() {
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("desk.no_stand_in"), ShowChevron: true}
 	if p, ok := s.pages.meeting.Participant(s.representedMember); ok {
-		data.Title, data.Subtitle = p.Name, i18n.JoinDots(p.Position, p.Unit)
+		data.Title, data.Subtitle = p.Name, i18n.JoinWithDots(p.Position, p.Unit)
 	}
 	s.card.Set(data)
 }
 
-// pick lists the possible principals: the people who are expected to reply to the invitation.
-func (s *standInField) pick() {
+// pickRepresentedMember lets the user choose the person whom the stand-in represents, from the people who must reply
+// to the invitation.
+func (s *standInField) pickRepresentedMember() {
 	h := s.pages.host
 	var members []device.PersonRow
 	for _, p := range s.pages.meeting.View.People {

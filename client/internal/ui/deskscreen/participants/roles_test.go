@@ -12,7 +12,7 @@ import (
 )
 
 func TestUpdateParticipantNameFromRoster(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		part := b.Fake.View.People[0]
 		for i := range b.Fake.Roster.People {
 			if p := &b.Fake.Roster.People[i]; p.ID == part.Person {
@@ -23,45 +23,45 @@ func TestUpdateParticipantNameFromRoster(t *testing.T) {
 		if b.ShowsText(i18n.T("desk.take_name")) {
 			t.Error("an update is offered although the name is unchanged")
 		}
-		b.Host.Stack.Escape()
+		b.Host.Stack.HandleEscape()
 		for i := range b.Fake.Roster.People {
 			if p := &b.Fake.Roster.People[i]; p.ID == part.Person {
 				p.Name = "Trần Minh Khôi Nguyên"
 			}
 		}
 		b.UI.editParticipant(part)
-		b.Press(i18n.T("desk.take_name"))
+		b.PressButton(i18n.T("desk.take_name"))
 		if got := b.Fake.View.People[0].Participant; got.Name != "Trần Minh Khôi Nguyên" || !slices.Equal(got.Roles, part.Roles) || got.Member != part.Member {
 			t.Errorf("the meeting has %+v", got)
 		}
 	})
 }
 
-// Roles autosave. Two secretaries give one person different roles, and each undoes only their own change.
+// Two secretaries give one person different roles at the same time. Undo reverts only the secretary's own change.
 func TestConcurrentRoleEdits(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editParticipant(b.Fake.View.People[1])
 		b.TapIconButton(i18n.T("role.secretary"))
 		b.Fake.View.People[1].Roles = []meeting.Role{meeting.Chair}
 		b.Host.Refresh()
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.WantCalls("participant tuan [chair secretary] true ")
-		b.Fake.Calls = nil
+		b.AssertCalls("participant tuan [chair secretary] true ")
+		b.Fake.RecordedCalls = nil
 		b.TapIconButton(i18n.T("desk.is_member"))
-		b.Press(i18n.T("common.done"))
-		b.WantCalls("participant tuan [chair secretary] false ")
-		b.Fake.Calls = nil
+		b.PressButton(i18n.T("common.done"))
+		b.AssertCalls("participant tuan [chair secretary] false ")
+		b.Fake.RecordedCalls = nil
 		b.UI.meeting.Undo()
-		b.WantCalls("participant tuan [chair] true ")
+		b.AssertCalls("participant tuan [chair] true ")
 	})
 }
 
 func TestRefusedRoleChangeKeepsFormOpen(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editParticipant(b.Fake.View.People[3])
 		b.Fake.Err = device.NewError("last_secretary")
 		b.TapIconButton(i18n.T("role.secretary"))
-		b.Press(i18n.T("common.done"))
+		b.PressButton(i18n.T("common.done"))
 		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.Refusal("last_secretary")) {
 			t.Error("the refusal is not shown")
 		}
@@ -70,12 +70,12 @@ func TestRefusedRoleChangeKeepsFormOpen(t *testing.T) {
 
 // The last secretary cannot be removed. The form shows the refusal.
 func TestRefusedParticipantRemovalKeepsForm(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.UI.OpenList()
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.OpenParticipantList()
 		b.TapCard("Đỗ Thị Lan")
 		b.Fake.Err = device.NewError("in_use")
-		b.Press(i18n.T("desk.remove_participant"))
-		b.Press(i18n.T("common.remove"))
+		b.PressButton(i18n.T("desk.remove_participant"))
+		b.PressButton(i18n.T("common.remove"))
 		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("in_use")) {
 			t.Error("the refusal is not shown")
 		}

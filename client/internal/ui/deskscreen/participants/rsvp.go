@@ -19,13 +19,13 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// AnswersText returns a one-line summary of the replies to the invitation.
-func AnswersText(v admin.AnswersView) string {
+// InvitationReplySummary returns a one-line summary of the replies to the invitation.
+func InvitationReplySummary(v admin.AnswersView) string {
 	return i18n.T("answer.counts", v.Coming, v.Absent, v.StandIns, v.Unanswered)
 }
 
-// replyOrder is the order of the reply groups: those that need the secretary's attention come first.
-var replyOrder = []meeting.RSVPReply{"", meeting.StandsIn, meeting.Absent, meeting.Coming}
+// replyDisplayOrder is the order of the reply groups: those that need the secretary's attention come first.
+var replyDisplayOrder = []meeting.RSVPReply{"", meeting.StandsIn, meeting.Absent, meeting.Coming}
 
 func replyLabelAndIcon(r meeting.RSVPReply) (label string, icon icons.Name) {
 	switch r {
@@ -39,32 +39,33 @@ func replyLabelAndIcon(r meeting.RSVPReply) (label string, icon icons.Name) {
 	return i18n.T("answer.none"), icons.Clock
 }
 
-// OpenAnswers lists who will attend and who will not, with reasons, and offers to remind those who have not replied.
-func (pp *Pages) OpenAnswers() {
+// OpenInvitationReplies lists who will attend and who will not, with reasons, and offers to remind those who have not
+// replied.
+func (pp *Pages) OpenInvitationReplies() {
 	h := pp.host
 	done := ""
 	h.Push(func() (any, bool) {
 		return []any{pp.meeting.View.Answers, pp.meeting.RefusalCode, done}, pp.meeting.View.Exists
 	}, func() fyne.CanvasObject {
 		v := pp.meeting.View.Answers
-		objects := []fyne.CanvasObject{widget.NewText(AnswersText(v), widget.StyleHeading)}
+		objects := []fyne.CanvasObject{widget.NewText(InvitationReplySummary(v), widget.StyleHeading)}
 		var notices []fyne.CanvasObject
 		switch {
 		case pp.meeting.RefusalCode != "":
-			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowResult(nil) }))
+			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowCommandResult(nil) }))
 		case done != "":
 			notices = append(notices, widget.NewBanner(widget.BannerNotice, done, "", nil))
 		case !v.RemindedAt.IsZero() && v.Unanswered > 0:
-			objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.ShortDate(v.RemindedAt.Local()), i18n.Clock(v.RemindedAt.Local())), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.FormatShortDate(v.RemindedAt.Local()), i18n.FormatTimeOfDay(v.RemindedAt.Local())), widget.StyleSecondary))
 		}
-		for _, r := range replyOrder {
-			objects = append(objects, pp.answerCards(v, r)...)
+		for _, r := range replyDisplayOrder {
+			objects = append(objects, pp.buildReplyCards(v, r)...)
 		}
 		var footer fyne.CanvasObject
 		if v.CanRecord && v.Unanswered > 0 {
 			footer = widget.Flow(theme.Gap,
 				widget.NewButton(i18n.T("answer.copy_names"), widget.Outlined, func() {
-					fyne.CurrentApp().Clipboard().SetContent(unansweredText(v))
+					fyne.CurrentApp().Clipboard().SetContent(peopleWithoutReplyText(v))
 					done = i18n.T("desk.copied")
 					h.Refresh()
 				}).WithIcon(icons.Copy),
@@ -73,15 +74,15 @@ func (pp *Pages) OpenAnswers() {
 					if err == nil {
 						done = i18n.T(pp.meeting.View.Status.ConfirmationKey("answer.remind_done"))
 					}
-					pp.meeting.ShowResult(err)
+					pp.meeting.ShowCommandResult(err)
 				}).WithIcon(icons.Bell))
 		}
 		return pane.FormLayout(i18n.T("answer.list"), h.Back, pane.Footer(footer, notices...), objects...)
 	})
 }
 
-// answerCards returns a heading and one card for each person who gave reply r.
-func (pp *Pages) answerCards(v admin.AnswersView, r meeting.RSVPReply) []fyne.CanvasObject {
+// buildReplyCards returns a heading and one card for each person who gave reply r.
+func (pp *Pages) buildReplyCards(v admin.AnswersView, r meeting.RSVPReply) []fyne.CanvasObject {
 	label, icon := replyLabelAndIcon(r)
 	var out []fyne.CanvasObject
 	for _, row := range v.Rows {
@@ -90,18 +91,18 @@ func (pp *Pages) answerCards(v admin.AnswersView, r meeting.RSVPReply) []fyne.Ca
 		}
 		var open func()
 		if v.CanRecord {
-			open = func() { pp.openAnswer(row.ID) }
+			open = func() { pp.openReplyOfPerson(row.ID) }
 		}
-		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: row.Name, Subtitle: answerDetails(row), Chips: answerChips(row), ShowChevron: v.CanRecord, Compact: true}, open))
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: row.Name, Subtitle: replyDetailsText(row), Chips: buildReplyChips(row), ShowChevron: v.CanRecord, Compact: true}, open))
 	}
 	if len(out) == 0 {
 		return nil
 	}
-	return append([]fyne.CanvasObject{form.Label(i18n.JoinDots(label, i18n.Number(len(out))))}, out...)
+	return append([]fyne.CanvasObject{form.Label(i18n.JoinWithDots(label, i18n.FormatNumber(len(out))))}, out...)
 }
 
-// answerDetails returns a person's position and unit and the details of their reply.
-func answerDetails(row admin.AnswerRow) string {
+// replyDetailsText returns a person's position and unit and the details of their reply.
+func replyDetailsText(row admin.AnswerRow) string {
 	a, said := row.Answer, ""
 	if a.Reply == meeting.StandsIn {
 		said = i18n.T("answer.said_stand_in", i18n.Join(", ", a.Name, a.Position))
@@ -112,10 +113,10 @@ func answerDetails(row admin.AnswerRow) string {
 	if row.RecordedBy != "" {
 		said = i18n.Join("\n", said, i18n.T("answer.noted_by", row.RecordedBy))
 	}
-	return i18n.Join("\n", i18n.JoinDots(row.Position, row.Unit), said)
+	return i18n.Join("\n", i18n.JoinWithDots(row.Position, row.Unit), said)
 }
 
-func answerChips(row admin.AnswerRow) (out []*widget.Chip) {
+func buildReplyChips(row admin.AnswerRow) (out []*widget.Chip) {
 	if row.IsMember {
 		out = append(out, widget.NewChip(i18n.T("role.member"), widget.ChipNeutral))
 	}
@@ -125,8 +126,9 @@ func answerChips(row admin.AnswerRow) (out []*widget.Chip) {
 	return out
 }
 
-// unansweredText lists the people who have not replied, one per line, so that they can be contacted by other means.
-func unansweredText(v admin.AnswersView) string {
+// peopleWithoutReplyText lists the people who have not replied, one per line, so that they can be contacted by other
+// means.
+func peopleWithoutReplyText(v admin.AnswersView) string {
 	var b strings.Builder
 	for _, row := range v.Rows {
 		if row.Answer.Reply == "" {
@@ -136,7 +138,7 @@ func unansweredText(v admin.AnswersView) string {
 	return b.String()
 }
 
-func (pp *Pages) answerRow(id meeting.PersonID) (admin.AnswerRow, bool) {
+func (pp *Pages) findReplyOfPerson(id meeting.PersonID) (admin.AnswerRow, bool) {
 	rows := pp.meeting.View.Answers.Rows
 	at := slices.IndexFunc(rows, func(r admin.AnswerRow) bool { return r.ID == id })
 	if at < 0 {
@@ -145,17 +147,17 @@ func (pp *Pages) answerRow(id meeting.PersonID) (admin.AnswerRow, bool) {
 	return rows[at], true
 }
 
-// openAnswer shows one person's reply and lets the secretary record a reply for them or create an account for their
-// stand-in.
-func (pp *Pages) openAnswer(id meeting.PersonID) {
+// openReplyOfPerson shows one person's reply and lets the secretary record a reply for them or create an account for
+// their stand-in.
+func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 	h := pp.host
-	h.Push(func() (any, bool) { row, ok := pp.answerRow(id); return []any{row, pp.meeting.RefusalCode}, ok }, func() fyne.CanvasObject {
-		row, _ := pp.answerRow(id)
+	h.Push(func() (any, bool) { row, ok := pp.findReplyOfPerson(id); return []any{row, pp.meeting.RefusalCode}, ok }, func() fyne.CanvasObject {
+		row, _ := pp.findReplyOfPerson(id)
 		label, icon := replyLabelAndIcon(row.Answer.Reply)
-		objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", answerDetails(row)), widget.StyleSecondary)}
+		objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", replyDetailsText(row)), widget.StyleSecondary)}
 		var notices []fyne.CanvasObject
 		if pp.meeting.RefusalCode != "" {
-			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowResult(nil) }))
+			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowCommandResult(nil) }))
 		}
 		objects = append(objects, widget.Flow(8, widget.NewChip(label, widget.ChipAccent).WithIcon(icon)))
 		if row.Answer.Reply == meeting.StandsIn {
@@ -167,17 +169,17 @@ func (pp *Pages) openAnswer(id meeting.PersonID) {
 				objects = append(objects, widget.NewText(i18n.T("answer.account_by_desk"), widget.StyleSecondary))
 			}
 		}
-		note := func(a meeting.GiveRSVP) { _ = pp.recordAnswer(row, a) } // recordAnswer shows the error
+		note := func(a meeting.GiveRSVP) { _ = pp.recordReplyForPerson(row, a) } // recordReplyForPerson shows the error
 		objects = append(objects, form.Label(i18n.T("answer.note_down")), widget.Flow(theme.Gap,
 			widget.NewButton(i18n.T("answer.coming"), widget.Outlined, func() { note(meeting.GiveRSVP{Reply: meeting.Coming}) }).WithIcon(icons.Check),
-			widget.NewButton(i18n.T("answer.absent"), widget.Outlined, func() { pp.openAnswerForm(row, meeting.Absent) }).WithIcon(icons.X),
-			widget.NewButton(i18n.T("answer.stand_in"), widget.Outlined, func() { pp.openAnswerForm(row, meeting.StandsIn) }).WithIcon(icons.Users)))
+			widget.NewButton(i18n.T("answer.absent"), widget.Outlined, func() { pp.openReplyForm(row, meeting.Absent) }).WithIcon(icons.X),
+			widget.NewButton(i18n.T("answer.stand_in"), widget.Outlined, func() { pp.openReplyForm(row, meeting.StandsIn) }).WithIcon(icons.Users)))
 		return pane.FormLayout(i18n.T("answer.list"), h.Back, pane.Footer(nil, notices...), objects...)
 	})
 }
 
-// recordAnswer records a reply on behalf of a person. Undo restores their earlier reply, if any.
-func (pp *Pages) recordAnswer(row admin.AnswerRow, reply meeting.GiveRSVP) error {
+// recordReplyForPerson records a reply on behalf of a person. Undo restores their earlier reply, if any.
+func (pp *Pages) recordReplyForPerson(row admin.AnswerRow, reply meeting.GiveRSVP) error {
 	reply.Person = row.ID
 	err := pp.services.Agenda.AnswerInvitation(pp.meeting.ID, reply)
 	if err == nil && row.Answer.Reply != "" {
@@ -185,14 +187,14 @@ func (pp *Pages) recordAnswer(row admin.AnswerRow, reply meeting.GiveRSVP) error
 		give := func(a meeting.GiveRSVP) func() error {
 			return func() error { return pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a) }
 		}
-		pp.meeting.RecordStep(meetingedit.Step{Description: i18n.T("desk.did_answer", row.Name), Undo: give(before), Redo: give(reply)})
+		pp.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_answer", row.Name), Undo: give(before), Redo: give(reply)})
 	}
-	pp.meeting.ShowResult(err)
+	pp.meeting.ShowCommandResult(err)
 	return err
 }
 
-// openAnswerForm asks for the details of a reply that is recorded on behalf of a person.
-func (pp *Pages) openAnswerForm(row admin.AnswerRow, r meeting.RSVPReply) {
+// openReplyForm asks for the details of a reply that is recorded on behalf of a person.
+func (pp *Pages) openReplyForm(row admin.AnswerRow, r meeting.RSVPReply) {
 	f := form.New(pp.host, "answer", pp.meeting.ID, string(row.ID), string(r))
 	var name, position *form.Input
 	objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading)}
@@ -202,16 +204,16 @@ func (pp *Pages) openAnswerForm(row admin.AnswerRow, r meeting.RSVPReply) {
 		objects = append(objects, name.Field, position.Field)
 	}
 	reason := f.AddInput(i18n.T("answer.reason_if_any"), "", row.Answer.Reason, false, meeting.MaxRSVPReason)
-	f.Suggest(reason, []string{i18n.T("answer.away"), i18n.T("answer.other_meeting"), i18n.T("answer.ill"), i18n.T("answer.private")})
+	f.AddSuggestions(reason, []string{i18n.T("answer.away"), i18n.T("answer.other_meeting"), i18n.T("answer.ill"), i18n.T("answer.private")})
 	f.Save = func() error {
 		a := meeting.GiveRSVP{Reply: r, Reason: reason.Value()}
 		if name != nil {
 			a.Name, a.Position = name.Value(), position.Value()
 		}
-		err := pp.recordAnswer(row, a)
+		err := pp.recordReplyForPerson(row, a)
 		if err == nil {
 			f.Close()
-			pp.meeting.ShowResult(nil)
+			pp.meeting.ShowCommandResult(nil)
 		}
 		return err
 	}
@@ -229,8 +231,8 @@ func (pp *Pages) openStandInForm(row admin.AnswerRow) {
 	pin := deskui.GeneratePIN()
 	f.Save = func() error {
 		p := roster.Person{Kind: roster.KindPerson, Name: name.Value(), Position: position.Value(), Unit: row.Unit, Order: row.Precedence}
-		p.ID = pp.services.RoomAdmin.AddPerson(p, pin, roster.Contact{}, f.RequestCallback(func() {
-			pp.meeting.ShowResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, row.ID, p))
+		p.ID = pp.services.RoomAdmin.AddPerson(p, pin, roster.Contact{}, f.BeginRequest(func() {
+			pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, row.ID, p))
 			deskui.ShowPIN(h, p.Name, pin)
 		}))
 		return nil

@@ -8,30 +8,31 @@ import (
 )
 
 func TestSecretaryRecordsAndUndoesReply(t *testing.T) {
-	suite.Run(t, desktest.RepliedView(), func(b harness) {
-		b.UI.OpenAnswers()
+	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
+		b.UI.OpenInvitationReplies()
 		b.TapCard("Lê Thu Hà")
-		b.Press(i18n.T("answer.coming"))
-		b.Press(i18n.T("answer.absent"))
-		b.Field(0).SetText("Trùng lịch")
-		b.Press(i18n.T("common.save"))
+		b.PressButton(i18n.T("answer.coming"))
+		b.PressButton(i18n.T("answer.absent"))
+		b.TextFieldAt(0).SetText("Trùng lịch")
+		b.PressButton(i18n.T("common.save"))
 		b.UI.meeting.Undo()
-		b.WantCalls("answer ha: coming|||", "answer ha: absent|Trùng lịch||", "answer ha: absent|Lý do sức khỏe||")
+		b.AssertCalls("answer ha: coming|||", "answer ha: absent|Trùng lịch||", "answer ha: absent|Lý do sức khỏe||")
 	})
 }
 
-// The stand-in's account needs two fields and replaces the principal in the meeting. Its PIN is shown once.
+// The secretary fills in two fields to create an account for a stand-in, who then represents the absent person. The new
+// PIN is shown once.
 func TestCreateStandInAccount(t *testing.T) {
-	suite.Run(t, desktest.RepliedView(), func(b harness) {
-		b.UI.OpenAnswers()
+	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
+		b.UI.OpenInvitationReplies()
 		b.TapCard("Trần Anh Tuấn")
-		b.Press(i18n.T("answer.make_account"))
-		if b.Field(0).Text() != "Phạm Thị Chi" || b.Field(1).Text() != "Phó Chánh Văn phòng" {
-			t.Errorf("the fields are not prefilled: %q, %q", b.Field(0).Text(), b.Field(1).Text())
+		b.PressButton(i18n.T("answer.make_account"))
+		if b.TextFieldAt(0).Text() != "Phạm Thị Chi" || b.TextFieldAt(1).Text() != "Phó Chánh Văn phòng" {
+			t.Errorf("the fields are not prefilled: %q, %q", b.TextFieldAt(0).Text(), b.TextFieldAt(1).Text())
 		}
-		b.Press(i18n.T("common.add"))
+		b.PressButton(i18n.T("common.add"))
 		b.Fake.PendingCallbacks[0](nil)
-		b.WantCalls("add person Phạm Thị Chi|Phó Chánh Văn phòng|Ủy ban nhân dân thành phố|0|false|person PIN 6 digits", "new (Phạm Thị Chi) stands in for tuan")
+		b.AssertCalls("add person Phạm Thị Chi|Phó Chánh Văn phòng|Ủy ban nhân dân thành phố|0|false|person PIN 6 digits", "new (Phạm Thị Chi) stands in for tuan")
 		if !b.ShowsText(i18n.T("signin.pin_of", "Phạm Thị Chi")) {
 			t.Error("the PIN is not shown")
 		}
@@ -39,10 +40,10 @@ func TestCreateStandInAccount(t *testing.T) {
 }
 
 func TestRepliesAreReadOnlyWithoutPermission(t *testing.T) {
-	v := desktest.RepliedView()
+	v := desktest.ViewWithInvitationReplies()
 	v.Answers.CanRecord = false
 	suite.Run(t, v, func(b harness) {
-		b.UI.OpenAnswers()
+		b.UI.OpenInvitationReplies()
 		for _, l := range desktest.ButtonLabels(b.Canvas) {
 			if l == i18n.N("answer.remind", 1) || l == i18n.T("answer.copy_names") {
 				t.Errorf("offered: %q", l)

@@ -13,8 +13,8 @@ import (
 // alphabet is the Vietnamese alphabet plus the letters of foreign names. toneMarkOrder lists the tone marks in
 // dictionary order.
 const (
-	alphabet      = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
-	toneMarkOrder = "\u0300\u0309\u0303\u0301\u0323" // the Vietnamese tone marks: huyền, hỏi, ngã, sắc, nặng
+	vietnameseAlphabet = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
+	toneMarkOrder      = "\u0300\u0309\u0303\u0301\u0323" // the Vietnamese tone marks: huyền, hỏi, ngã, sắc, nặng
 )
 
 // collationKey returns the keys that sort s in Vietnamese order: first by letters, then by tone marks.
@@ -31,7 +31,7 @@ func collationKey(s string) (letters, toneMarks string) {
 	composed := norm.NFC.String(l.String())
 	l.Reset()
 	for _, r := range composed {
-		if i := slices.Index([]rune(alphabet), r); i >= 0 {
+		if i := slices.Index([]rune(vietnameseAlphabet), r); i >= 0 {
 			l.WriteByte(byte('A' + i))
 			continue
 		}

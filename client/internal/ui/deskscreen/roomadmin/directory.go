@@ -16,12 +16,12 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// minSearchLen is the number of characters of a name that starts a search.
+// minSearchLen is how many characters of a name the user must type before the search starts.
 const minSearchLen = 2
 
-// directorySearch suggests people from the installation's other rooms while a new person's name is typed. A tapped
-// person is added with the details from their own room and keeps their PIN.
-type directorySearch struct {
+// otherRoomPeopleSearch suggests people from the installation's other rooms while a new person's name is typed. A
+// tapped person is added with the details from their own room and keeps their PIN.
+type otherRoomPeopleSearch struct {
 	pages          *Pages
 	fields         *personFields
 	results        []protocol.DirectoryPerson
@@ -29,8 +29,8 @@ type directorySearch struct {
 	requestPending bool // a request is in flight
 }
 
-func (rp *Pages) suggestDirectoryPeople(x *personFields) {
-	d := &directorySearch{pages: rp, fields: x}
+func (rp *Pages) suggestPeopleFromOtherRooms(x *personFields) {
+	d := &otherRoomPeopleSearch{pages: rp, fields: x}
 	x.name.Suggestions, x.name.UpdateSuggestions = pane.NewComponent(), d.update
 	x.name.Field.OnChanged = func(string) {
 		d.update()
@@ -39,15 +39,15 @@ func (rp *Pages) suggestDirectoryPeople(x *personFields) {
 }
 
 // update searches for the current text, one request at a time, and shows the results.
-func (d *directorySearch) update() {
+func (d *otherRoomPeopleSearch) update() {
 	rp, typed := d.pages, strings.TrimSpace(d.fields.name.Field.Text())
 	writing := d.fields.form.FocusedInput == d.fields.name && len([]rune(typed)) >= minSearchLen
-	if writing && !rp.singleRoom && !d.requestPending && typed != d.lastQuery {
+	if writing && !rp.serverHasOneRoom && !d.requestPending && typed != d.lastQuery {
 		d.requestPending, d.lastQuery = true, typed
 		rp.services.RoomAdmin.FindPeople(typed, func(found []protocol.DirectoryPerson, err error) {
 			rp.host.Lifecycle.Post(func() {
 				d.requestPending, d.results = false, found
-				rp.singleRoom = device.ErrorCode(err) == protocol.CodeNotFound
+				rp.serverHasOneRoom = device.ErrorCode(err) == protocol.CodeNotFound
 				d.update()
 			})
 		})
@@ -60,26 +60,26 @@ func (d *directorySearch) update() {
 		})
 		offered = offered[:min(len(offered), form.MaxSuggestions)]
 	}
-	if d.fields.name.Suggestions.Show(offered, func() fyne.CanvasObject { return d.cards(offered) }) {
+	if d.fields.name.Suggestions.RebuildIfChanged(offered, func() fyne.CanvasObject { return d.buildPersonCards(offered) }) {
 		d.fields.form.Refresh()
 	}
 }
 
-func (d *directorySearch) cards(people []protocol.DirectoryPerson) fyne.CanvasObject {
+func (d *otherRoomPeopleSearch) buildPersonCards(people []protocol.DirectoryPerson) fyne.CanvasObject {
 	if len(people) == 0 {
 		return nil
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.other_rooms"), widget.StyleSecondary)}
 	for _, p := range people {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Person.Name, Subtitle: i18n.JoinDots(p.Person.Position, p.Room)}
-		objects = append(objects, widget.NewCard(data, func() { d.add(p.Person) }))
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Person.Name, Subtitle: i18n.JoinWithDots(p.Person.Position, p.Room)}
+		objects = append(objects, widget.NewCard(data, func() { d.addPersonToRoster(p.Person) }))
 	}
 	return widget.Column(8, objects...)
 }
 
-// add adds a person from another room, with the order and rights entered in the form.
-func (d *directorySearch) add(p roster.Person) {
-	here := d.fields.read(p.ID)
+// addPersonToRoster adds a person from another room, with the order and rights entered in the form.
+func (d *otherRoomPeopleSearch) addPersonToRoster(p roster.Person) {
+	here := d.fields.readPerson(p.ID)
 	p.Order, p.Admin = here.Order, here.Admin
-	d.pages.services.RoomAdmin.AddPerson(p, "", roster.Contact{}, d.fields.form.RequestCallback(nil))
+	d.pages.services.RoomAdmin.AddPerson(p, "", roster.Contact{}, d.fields.form.BeginRequest(nil))
 }

@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// directoryPeople returns people of two other rooms. One of them is also in this room.
-func directoryPeople() []protocol.DirectoryPerson {
+// samplePeopleOfOtherRooms returns people of two other rooms. One of them is also in this room.
+func samplePeopleOfOtherRooms() []protocol.DirectoryPerson {
 	return []protocol.DirectoryPerson{
 		{Person: roster.Person{ID: "lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Position: "Chủ tịch UBND xã", Order: 10}, Room: "UBND xã Hải Lâm"},
 		{Person: roster.Person{ID: "hung", Kind: roster.KindPerson, Name: "Đỗ Văn Hưng"}, Room: "UBND tỉnh"},
@@ -30,19 +30,19 @@ func typeNewPersonName(b harness, name string) {
 
 // A person from another room is added with one tap and keeps their PIN.
 func TestPeopleOfOtherRoomsAreOffered(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Fake.Directory = directoryPeople()
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.Fake.PeopleOfOtherRooms = samplePeopleOfOtherRooms()
 		typeNewPersonName(b, "N")
 		if len(b.Fake.SearchQueries) != 0 {
 			t.Errorf("searched for a single letter: %q", b.Fake.SearchQueries)
 		}
-		b.Field(0).SetText("Ng")
+		b.TextFieldAt(0).SetText("Ng")
 		if !b.ShowsText("Nguyễn Văn Lâm") || !b.ShowsText("Nguyễn Thị Nga") || b.ShowsText("Đỗ Văn Hưng") {
 			t.Fatal("want suggestions only for people who are not on the roster")
 		}
-		b.Field(3).SetText("70")
+		b.TextFieldAt(3).SetText("70")
 		b.TapCard("Nguyễn Văn Lâm")
-		b.WantCalls("add person Nguyễn Văn Lâm|Chủ tịch UBND xã||70|false|person PIN 0 digits")
+		b.AssertCalls("add person Nguyễn Văn Lâm|Chủ tịch UBND xã||70|false|person PIN 0 digits")
 		b.Fake.PendingCallbacks[0](nil)
 		if b.Host.Stack.Depth() != 0 {
 			t.Error("the form is still open")
@@ -51,9 +51,9 @@ func TestPeopleOfOtherRoomsAreOffered(t *testing.T) {
 }
 
 func TestSingleRoomSearchesDirectoryOnce(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		typeNewPersonName(b, "Ng")
-		b.Field(0).SetText("Nguyễn")
+		b.TextFieldAt(0).SetText("Nguyễn")
 		if !slices.Equal(b.Fake.SearchQueries, []string{"Ng"}) || b.ShowsText(i18n.T("desk.other_rooms")) {
 			t.Errorf("searches = %q", b.Fake.SearchQueries)
 		}

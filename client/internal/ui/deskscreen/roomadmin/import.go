@@ -19,17 +19,17 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// openPastePeople opens the page for pasting a table of people, with a live preview.
-func (rp *Pages) openPastePeople() {
+// openPeopleImportPage opens the page for pasting a table of people, with a live preview.
+func (rp *Pages) openPeopleImportPage() {
 	entry := fynewidget.NewMultiLineEntry()
 	entry.SetMinRowsVisible(6)
 	entry.Wrapping = fyne.TextWrapOff
 	list, footer := pane.NewComponent(), pane.NewComponent()
-	page := pane.Page{Focus: entry}
+	page := pane.Page{InitialFocus: entry}
 	refresh := func() bool {
 		rows := parseTable(entry.Text, rp.roster().People)
-		built := list.Show(rows, func() fyne.CanvasObject { return buildImportPreview(rows) })
-		built = footer.Show(rows, func() fyne.CanvasObject {
+		built := list.RebuildIfChanged(rows, func() fyne.CanvasObject { return buildImportPreview(rows) })
+		built = footer.RebuildIfChanged(rows, func() fyne.CanvasObject {
 			fit := validRows(rows)
 			label := i18n.N("desk.paste_add", len(fit)-countContactUpdates(fit))
 			if n := countContactUpdates(fit); n > 0 && n == len(fit) {
@@ -74,7 +74,7 @@ func countContactUpdates(rows []importRow) (n int) {
 func buildImportPreview(rows []importRow) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	for _, r := range rows[:min(len(rows), deskui.MaxListRows)] {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.person.Name, Subtitle: i18n.Join("\n", i18n.JoinDots(r.person.Position, r.person.Unit, i18n.Number(r.person.Order)), i18n.JoinDots(r.contact.Mail, r.contact.Phone)), Compact: true}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: r.person.Name, Subtitle: i18n.Join("\n", i18n.JoinWithDots(r.person.Position, r.person.Unit, i18n.FormatNumber(r.person.Order)), i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)), Compact: true}
 		if r.person.ID != "" {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("desk.paste_contact_new"), widget.ChipAccent))
 		}
@@ -85,23 +85,24 @@ func buildImportPreview(rows []importRow) fyne.CanvasObject {
 		objects = append(objects, widget.NewCard(data, nil))
 	}
 	if len(rows) > deskui.MaxListRows {
-		objects = append(objects, widget.NewText(i18n.T("desk.paste_more", i18n.Number(len(rows)-deskui.MaxListRows)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("desk.paste_more", i18n.FormatNumber(len(rows)-deskui.MaxListRows)), widget.StyleSecondary))
 	}
 	return widget.Column(8, objects...)
 }
 
-// importEntry is a person being imported, with a generated PIN. The PIN is not used for people already on the roster.
-type importEntry struct {
+// importedPerson is a person being imported, with a generated PIN. The PIN is not used for people already on the
+// roster.
+type importedPerson struct {
 	importRow
 	pin             string
 	alreadyOnRoster bool
 }
 
-// rosterImport adds people one at a time and shows their PINs until they are handed out, because PINs cannot be read
-// later.
+// rosterImport adds people to the roster one at a time and lists their new PINs. The PINs cannot be retrieved after the
+// page is closed.
 type rosterImport struct {
 	pages         *Pages
-	people        []importEntry
+	people        []importedPerson
 	importedCount int
 	lastErr       error // error of importing people[importedCount]
 	pinsCopied    bool
@@ -111,15 +112,15 @@ type rosterImport struct {
 func (rp *Pages) importPeople(rows []importRow) {
 	x := &rosterImport{pages: rp}
 	for _, r := range rows {
-		x.people = append(x.people, importEntry{importRow: r, pin: deskui.GeneratePIN(), alreadyOnRoster: r.person.ID != ""})
+		x.people = append(x.people, importedPerson{importRow: r, pin: deskui.GeneratePIN(), alreadyOnRoster: r.person.ID != ""})
 	}
 	part := pane.NewFillComponent()
 	refresh := func() bool {
-		part.Show([]any{x.importedCount, device.ErrorCode(x.lastErr), x.pinsCopied}, x.build)
+		part.RebuildIfChanged([]any{x.importedCount, device.ErrorCode(x.lastErr), x.pinsCopied}, x.build)
 		return true
 	}
 	refresh()
-	rp.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: x.leave, Refresh: refresh})
+	rp.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: x.closePage, Refresh: refresh})
 	x.importNext()
 }
 
@@ -145,21 +146,21 @@ func (x *rosterImport) importNext() {
 	switch {
 	case !p.alreadyOnRoster: // a retry reuses the ID, because the response may have been lost
 		p.person.ID = rp.services.RoomAdmin.AddPerson(p.person, p.pin, p.contact, onResult)
-	case rp.contacts == nil:
+	case rp.contactsByPerson == nil:
 		rp.fetchContacts(func(err error) {
 			if x.lastErr = err; err == nil {
 				x.importNext()
 			}
 		})
 	default: // keep the details that the table leaves empty
-		had := rp.contacts[p.person.ID]
+		had := rp.contactsByPerson[p.person.ID]
 		rp.setContact(p.person.ID, roster.Contact{Mail: cmp.Or(p.contact.Mail, had.Mail), Phone: cmp.Or(p.contact.Phone, had.Phone)}, onResult)
 	}
 }
 
 // addedPeople returns the new people added so far.
-func (x *rosterImport) addedPeople() []importEntry {
-	return slices.DeleteFunc(slices.Clone(x.people[:x.importedCount]), func(p importEntry) bool { return p.alreadyOnRoster })
+func (x *rosterImport) addedPeople() []importedPerson {
+	return slices.DeleteFunc(slices.Clone(x.people[:x.importedCount]), func(p importedPerson) bool { return p.alreadyOnRoster })
 }
 
 // isBusy reports whether the import is still running.
@@ -181,21 +182,22 @@ func (x *rosterImport) build() fyne.CanvasObject {
 	}
 	objects = append(objects, widget.NewText(i18n.T("desk.pin_once"), widget.StyleSecondary))
 	for _, p := range x.addedPeople() {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: i18n.JoinDots(p.person.Name, deskui.FormatPIN(p.pin)), Subtitle: i18n.JoinDots(p.person.Position, p.person.Unit), Compact: true}, nil))
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.KeyRound}, Title: i18n.JoinWithDots(p.person.Name, deskui.FormatPIN(p.pin)), Subtitle: i18n.JoinWithDots(p.person.Position, p.person.Unit), Compact: true}, nil))
 	}
 	list := widget.NewButton(i18n.T("desk.copy_list"), widget.Outlined, func() {
-		fyne.CurrentApp().Clipboard().SetContent(x.text())
+		fyne.CurrentApp().Clipboard().SetContent(x.namesAndPINsAsText())
 		x.pinsCopied = true
 		x.pages.host.Refresh()
 	}).WithIcon(icons.Copy)
 	list.SetEnabled(len(x.addedPeople()) > 0)
-	done := widget.NewButton(i18n.T("common.done"), widget.Filled, x.leave)
+	done := widget.NewButton(i18n.T("common.done"), widget.Filled, x.closePage)
 	done.SetEnabled(!x.isBusy())
-	return pane.FormLayout(i18n.T("desk.paste_pins"), x.leave, widget.Flow(theme.Gap, list, done), objects...)
+	return pane.FormLayout(i18n.T("desk.paste_pins"), x.closePage, widget.Flow(theme.Gap, list, done), objects...)
 }
 
-// text returns the list as tab-separated text. The space in each PIN stops spreadsheets from dropping leading zeros.
-func (x *rosterImport) text() string {
+// namesAndPINsAsText returns the list as tab-separated text. The space in each PIN stops spreadsheets from dropping
+// leading zeros.
+func (x *rosterImport) namesAndPINsAsText() string {
 	var b strings.Builder
 	for _, p := range x.addedPeople() {
 		b.WriteString(strings.Join([]string{p.person.Name, p.person.Position, p.person.Unit, deskui.FormatPIN(p.pin)}, "\t") + "\n")
@@ -203,8 +205,8 @@ func (x *rosterImport) text() string {
 	return b.String()
 }
 
-// leave closes the page, asking first if it shows PINs that were not copied.
-func (x *rosterImport) leave() {
+// closePage closes the page, asking first if it shows PINs that were not copied.
+func (x *rosterImport) closePage() {
 	switch {
 	case x.isBusy():
 	case x.pinsCopied || len(x.addedPeople()) == 0:

@@ -23,9 +23,9 @@ const sampleTable = "STT\tHọ và tên\tChức vụ\tĐơn vị\n1\tVũ Thị M
 const tableWithContacts = "Họ và tên\tChức vụ\tĐơn vị\tThư điện tử\tĐiện thoại\nVũ Thị Mai\tTrưởng phòng\tSở Y tế\tmai.vu@hailam.gov.vn\t912 345 678\n" +
 	"Lê Thu Hà\tGiám đốc\tSở Tài chính\tha.le@hailam.gov.vn\t\nĐỗ Văn Hưng\tGiám đốc\tSở Xây dựng\nĐặng Văn Ước\tChuyên viên\t\tuoc@\n"
 
-func fillTable(b harness) { pasteEntry(b).SetText(sampleTable) }
+func pasteSampleTable(b harness) { findPasteField(b).SetText(sampleTable) }
 
-func pasteEntry(b harness) *fynewidget.Entry {
+func findPasteField(b harness) *fynewidget.Entry {
 	for _, e := range desktest.FindAll[*fynewidget.Entry](b.Canvas) {
 		if e.MultiLine {
 			return e
@@ -97,51 +97,51 @@ func FuzzParseTable(f *testing.F) {
 
 // People are added one at a time. A refusal pauses the import, which can be resumed. The PINs are shown once and can
 // be copied.
-func TestPastePeople(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+func TestImportPeopleFromPastedTable(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenRoster()
-		b.Press(i18n.T("desk.paste_people"))
-		fillTable(b)
+		b.PressButton(i18n.T("desk.paste_people"))
+		pasteSampleTable(b)
 		if !b.ShowsText(i18n.T("desk.paste_known")) {
 			t.Error("the known person is not marked")
 		}
-		b.Press(i18n.N("desk.paste_add", 2))
-		b.WantCalls("add person Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|false|person PIN 6 digits")
-		b.Host.Stack.Escape() // ignored while a request is pending
+		b.PressButton(i18n.N("desk.paste_add", 2))
+		b.AssertCalls("add person Vũ Thị Mai|Trưởng phòng|Sở Y tế|1|false|person PIN 6 digits")
+		b.Host.Stack.HandleEscape() // ignored while a request is pending
 		b.Fake.PendingCallbacks[0](nil)
 		b.Fake.PendingCallbacks[1](device.NewError("network"))
 		if !b.ShowsText(i18n.Refusal("network")) {
 			t.Fatal("the refusal is not shown")
 		}
-		b.Press(i18n.T("desk.paste_go_on"))
+		b.PressButton(i18n.T("desk.paste_go_on"))
 		b.Fake.PendingCallbacks[2](nil)
-		if len(b.Fake.Calls) != 3 || b.Fake.Calls[1] != b.Fake.Calls[2] {
-			t.Errorf("calls = %q", b.Fake.Calls)
+		if len(b.Fake.RecordedCalls) != 3 || b.Fake.RecordedCalls[1] != b.Fake.RecordedCalls[2] {
+			t.Errorf("calls = %q", b.Fake.RecordedCalls)
 		}
-		b.Press(i18n.T("common.done"))
-		b.Press(i18n.T("common.no")) // the PINs were not copied yet
-		b.Press(i18n.T("desk.copy_list"))
+		b.PressButton(i18n.T("common.done"))
+		b.PressButton(i18n.T("common.no")) // the PINs were not copied yet
+		b.PressButton(i18n.T("desk.copy_list"))
 		list := fyne.CurrentApp().Clipboard().Content()
 		lines := strings.Split(strings.TrimSpace(list), "\n")
 		if len(lines) != 2 || !strings.HasPrefix(lines[0], "Vũ Thị Mai\tTrưởng phòng\tSở Y tế\t") || len(lines[1]) < len("Đặng Văn Ước\tChuyên viên chính\t\t123 456") {
 			t.Errorf("copied: %q", list)
 		}
-		b.Press(i18n.T("common.done"))
+		b.PressButton(i18n.T("common.done"))
 		if b.Host.Stack.Depth() != 1 {
 			t.Errorf("%d pages", b.Host.Stack.Depth())
 		}
 	})
 }
 
-// People already on the roster get the table's contact details and keep those that it omits.
+// People already on the roster get the contact details from the table. Details that the table omits stay unchanged.
 func TestImportUpdatesContacts(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Fake.ContactList = map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha@cu.vn", Phone: "0912345678"}}
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.Fake.ContactsByPerson = map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha@cu.vn", Phone: "0912345678"}}
 		b.UI.OpenRoster()
-		b.Press(i18n.T("desk.paste_people"))
-		pasteEntry(b).SetText("Họ và tên\tChức vụ\tĐơn vị\tEmail\nLê Thu Hà\tGiám đốc\tSở Tài chính\tha@hailam.vn\n")
-		b.Press(i18n.N("desk.paste_reach", 1))
-		b.WantCalls("contact ha ha@hailam.vn|0912345678")
+		b.PressButton(i18n.T("desk.paste_people"))
+		findPasteField(b).SetText("Họ và tên\tChức vụ\tĐơn vị\tEmail\nLê Thu Hà\tGiám đốc\tSở Tài chính\tha@hailam.vn\n")
+		b.PressButton(i18n.N("desk.paste_reach", 1))
+		b.AssertCalls("contact ha ha@hailam.vn|0912345678")
 		b.Fake.PendingCallbacks[0](nil)
 		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.N("desk.paste_reached", 1)) {
 			t.Errorf("%d pages, or the result is not shown", b.Host.Stack.Depth())

@@ -26,29 +26,29 @@ type importRow struct {
 }
 
 // columnIndexes holds the column of each field in a table, or -1 if it is absent.
-type columnIndexes struct{ name, position, unit, order, mail, phone int }
+type columnIndexes struct{ name, position, unit, sortOrder, mail, phone int }
 
-// columnByHeading maps header texts, folded by text.Fold, to their columns.
-var columnByHeading = map[string]func(*columnIndexes) *int{
-	"ho va ten": nameColumn, "ho ten": nameColumn, "ten": nameColumn, "name": nameColumn, "full name": nameColumn,
-	"chuc vu": positionColumn, "chuc danh": positionColumn, "position": positionColumn,
-	"don vi": unitColumn, "co quan": unitColumn, "co quan, don vi": unitColumn, "don vi cong tac": unitColumn, "phong ban": unitColumn, "unit": unitColumn,
-	"thu tu": orderColumn, "stt": orderColumn, "tt": orderColumn, "order": orderColumn, "no": orderColumn,
-	"thu dien tu": mailColumn, "dia chi thu dien tu": mailColumn, "email": mailColumn, "e-mail": mailColumn, "mail": mailColumn, "mail address": mailColumn,
-	"dien thoai": phoneColumn, "so dien thoai": phoneColumn, "di dong": phoneColumn, "sdt": phoneColumn, "phone": phoneColumn, "telephone": phoneColumn,
+// columnIndexAccessorsByHeading maps header texts, folded by text.Fold, to their columns.
+var columnIndexAccessorsByHeading = map[string]func(*columnIndexes) *int{
+	"ho va ten": nameColumnIndex, "ho ten": nameColumnIndex, "ten": nameColumnIndex, "name": nameColumnIndex, "full name": nameColumnIndex,
+	"chuc vu": jobTitleColumnIndex, "chuc danh": jobTitleColumnIndex, "position": jobTitleColumnIndex,
+	"don vi": unitColumnIndex, "co quan": unitColumnIndex, "co quan, don vi": unitColumnIndex, "don vi cong tac": unitColumnIndex, "phong ban": unitColumnIndex, "unit": unitColumnIndex,
+	"thu tu": sortOrderColumnIndex, "stt": sortOrderColumnIndex, "tt": sortOrderColumnIndex, "order": sortOrderColumnIndex, "no": sortOrderColumnIndex,
+	"thu dien tu": emailColumnIndex, "dia chi thu dien tu": emailColumnIndex, "email": emailColumnIndex, "e-mail": emailColumnIndex, "mail": emailColumnIndex, "mail address": emailColumnIndex,
+	"dien thoai": phoneColumnIndex, "so dien thoai": phoneColumnIndex, "di dong": phoneColumnIndex, "sdt": phoneColumnIndex, "phone": phoneColumnIndex, "telephone": phoneColumnIndex,
 }
 
-func nameColumn(c *columnIndexes) *int { return &c.name }
+func nameColumnIndex(c *columnIndexes) *int { return &c.name }
 
-func positionColumn(c *columnIndexes) *int { return &c.position }
+func jobTitleColumnIndex(c *columnIndexes) *int { return &c.position }
 
-func unitColumn(c *columnIndexes) *int { return &c.unit }
+func unitColumnIndex(c *columnIndexes) *int { return &c.unit }
 
-func orderColumn(c *columnIndexes) *int { return &c.order }
+func sortOrderColumnIndex(c *columnIndexes) *int { return &c.sortOrder }
 
-func mailColumn(c *columnIndexes) *int { return &c.mail }
+func emailColumnIndex(c *columnIndexes) *int { return &c.mail }
 
-func phoneColumn(c *columnIndexes) *int { return &c.phone }
+func phoneColumnIndex(c *columnIndexes) *int { return &c.phone }
 
 // parseTable parses people from tab-separated text copied from a spreadsheet. The first line may be a header. Without
 // one, the columns are name, position, unit, order, e-mail and phone; if the first cell is a number, order comes first
@@ -83,7 +83,7 @@ func parseTable(pasted string, existing []device.PersonRow) []importRow {
 				x.person.Order = min(last+10*(len(out)+1), roster.MaxOrder)
 			}
 			if x.errorKey == "" {
-				x.matchExisting(existing, out)
+				x.matchExistingPerson(existing, out)
 			}
 			out = append(out, x)
 		}
@@ -118,7 +118,7 @@ func cellAt(row []string, n int) string {
 func parseHeader(row []string) (columnIndexes, bool) {
 	at := columnIndexes{-1, -1, -1, -1, -1, -1}
 	for n := range row {
-		if of := columnByHeading[strings.Trim(text.Fold(cellAt(row, n)), ".:")]; of != nil && *of(&at) < 0 {
+		if of := columnIndexAccessorsByHeading[strings.Trim(text.Fold(cellAt(row, n)), ".:")]; of != nil && *of(&at) < 0 {
 			*of(&at) = n
 		}
 	}
@@ -139,7 +139,7 @@ func parseRow(row []string, columns columnIndexes, hasHeader bool) (importRow, b
 		return line
 	}
 	x.person.Name, x.person.Position, x.person.Unit = take(columns.name, roster.MaxName), take(columns.position, roster.MaxPosition), take(columns.unit, roster.MaxUnit)
-	if n, err := strconv.Atoi(cellAt(row, columns.order)); err == nil && n > 0 && n <= roster.MaxOrder {
+	if n, err := strconv.Atoi(cellAt(row, columns.sortOrder)); err == nil && n > 0 && n <= roster.MaxOrder {
 		x.person.Order = n
 	}
 	var err error
@@ -152,9 +152,9 @@ func parseRow(row []string, columns columnIndexes, hasHeader bool) (importRow, b
 	return x, x.person.Name != ""
 }
 
-// matchExisting checks whether a person with the same name, position and unit is on the roster or earlier in the
+// matchExistingPerson checks whether a person with the same name, position and unit is on the roster or earlier in the
 // table. Such a person is not added again, but a person on the roster gets the row's contact details.
-func (x *importRow) matchExisting(existing []device.PersonRow, earlierRows []importRow) {
+func (x *importRow) matchExistingPerson(existing []device.PersonRow, earlierRows []importRow) {
 	key := func(parts ...string) string { return text.Fold(strings.Join(parts, "\t")) }
 	me := key(x.person.Name, x.person.Position, x.person.Unit)
 	n := slices.IndexFunc(existing, func(q device.PersonRow) bool { return key(q.Name, q.Position, q.Unit) == me })

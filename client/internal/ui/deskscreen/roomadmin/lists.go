@@ -18,54 +18,56 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-func listTitle(list roster.ListName) string { return i18n.T("lists." + string(list)) }
+func suggestionListTitle(list roster.ListName) string { return i18n.T("lists." + string(list)) }
 
-func listSummary(v admin.PeopleView, list roster.ListName) string {
+func suggestionListSummary(v admin.PeopleView, list roster.ListName) string {
 	origin := i18n.T("lists.default")
-	if isCustomised(v, list) {
+	if isListCustomised(v, list) {
 		origin = i18n.T("lists.own")
 	}
-	return i18n.JoinDots(i18n.N("lists.count", len(v.Entries(list))), origin)
+	return i18n.JoinWithDots(i18n.N("lists.count", len(v.Entries(list))), origin)
 }
 
-// isCustomised reports whether the room has replaced the built-in entries of a list.
-func isCustomised(v admin.PeopleView, list roster.ListName) bool {
+// isListCustomised reports whether the room has replaced the built-in entries of a list.
+func isListCustomised(v admin.PeopleView, list roster.ListName) bool {
 	_, ok := v.SuggestionLists[list]
 	return ok
 }
 
-// OpenLists shows the room's suggestion lists.
-func (rp *Pages) OpenLists() {
+// OpenSuggestionLists shows the room's suggestion lists.
+func (rp *Pages) OpenSuggestionLists() {
 	rp.host.Push(func() (any, bool) { v := rp.roster(); return []any{v.SuggestionLists, v.CanEdit}, true }, func() fyne.CanvasObject {
 		v := rp.roster()
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("lists.help"), widget.StyleSecondary)}
 		for _, list := range roster.ListNames() {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: listTitle(list), Subtitle: listSummary(v, list), ShowChevron: true},
-				func() { rp.openList(list) }))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.List}, Title: suggestionListTitle(list), Subtitle: suggestionListSummary(v, list), ShowChevron: true},
+				func() { rp.openSuggestionList(list) }))
 		}
 		return pane.FormLayout(i18n.T("lists.title"), rp.host.Back, nil, objects...)
 	})
 }
 
-// openList shows the entries of a list. An entry opens for editing and can be moved by its grip or with Alt and the
-// arrow keys.
-func (rp *Pages) openList(list roster.ListName) {
+// openSuggestionList shows the entries of a list. An entry opens for editing and can be moved by its grip or with Alt
+// and the arrow keys.
+func (rp *Pages) openSuggestionList(list roster.ListName) {
 	rows := sortable.NewList(rp.host.Lifecycle, nil)
 	rows.OnTap = func(entry string) { rp.editEntry(list, entry) }
-	rows.OnMove = func(entry string, to sortable.Target) { rp.moveEntry(list, entry, to.BeforeID, rp.history.showRefusal) }
-	rp.pushModel(func() (any, bool) {
+	rows.OnMove = func(entry string, to sortable.DropTarget) {
+		rp.moveEntry(list, entry, to.BeforeID, rp.history.showRefusal)
+	}
+	rp.pushPageWithModel(func() (any, bool) {
 		v := rp.roster()
-		entries, own := v.Entries(list), isCustomised(v, list)
+		entries, own := v.Entries(list), isListCustomised(v, list)
 		cards := make([]sortable.Row, len(entries))
 		for n, e := range entries {
-			cards[n] = sortable.Row{ID: e, Card: widget.CardData{Badge: widget.Badge{Text: i18n.Number(n + 1)}, Title: e, ShowChevron: v.CanEdit, Compact: true}}
+			cards[n] = sortable.Row{ID: e, Card: widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(n + 1)}, Title: e, ShowChevron: v.CanEdit, Compact: true}}
 		}
 		rows.SetRows(cards, v.CanEdit && len(entries) > 1, true)
-		return []any{len(entries), own, v.CanEdit, rp.history.state()}, true
+		return []any{len(entries), own, v.CanEdit, rp.history.buttonsModel()}, true
 	}, func() fyne.CanvasObject {
 		v := rp.roster()
-		entries, own := v.Entries(list), isCustomised(v, list)
-		objects := []fyne.CanvasObject{widget.NewText(listSummary(v, list), widget.StyleSecondary)}
+		entries, own := v.Entries(list), isListCustomised(v, list)
+		objects := []fyne.CanvasObject{widget.NewText(suggestionListSummary(v, list), widget.StyleSecondary)}
 		if v.CanEdit {
 			buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("lists.add"), widget.Filled, func() { rp.addEntries(list) }).WithIcon(icons.Plus)}
 			if own {
@@ -76,22 +78,23 @@ func (rp *Pages) openList(list roster.ListName) {
 		if len(entries) == 0 {
 			objects = append(objects, widget.EmptyState(icons.List, i18n.T("lists.none"), "", nil))
 		}
-		return pane.FormLayout(listTitle(list), rp.host.Back, nil, append(objects, rows)...)
+		return pane.FormLayout(suggestionListTitle(list), rp.host.Back, nil, append(objects, rows)...)
 	})
 }
 
 // resetList restores the default entries after a confirmation. It can be undone.
 func (rp *Pages) resetList(list roster.ListName) {
-	rp.host.Confirm(widget.Confirmation{Title: i18n.T("lists.back_ask", listTitle(list)), HelpText: i18n.T("lists.back_help"), YesLabel: i18n.T("lists.back"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
+	rp.host.Confirm(widget.Confirmation{Title: i18n.T("lists.back_ask", suggestionListTitle(list)), HelpText: i18n.T("lists.back_help"), YesLabel: i18n.T("lists.back"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
 		before := slices.Clone(rp.roster().Entries(list))
 		reset := func(done func(error)) { rp.services.RoomAdmin.ResetList(list, done) }
-		rp.runStep(&undoStep{description: i18n.T("lists.did_back", listTitle(list)), redo: reset,
+		rp.runUndoableStep(&undoStep{description: i18n.T("lists.did_back", suggestionListTitle(list)), redo: reset,
 			undo: func(done func(error)) { rp.services.RoomAdmin.SetList(list, before, done) }}, rp.history.showRefusal)
 	})
 }
 
-// runStep runs a step and records it once the server confirms. onResult receives the error on the main goroutine.
-func (rp *Pages) runStep(step *undoStep, onResult func(error)) {
+// runUndoableStep performs a change and adds it to the undo history once the server confirms it. onResult receives the
+// error on the main goroutine.
+func (rp *Pages) runUndoableStep(step *undoStep, onResult func(error)) {
 	step.redo(rp.host.Lifecycle.Callback(func(err error) {
 		if err == nil {
 			rp.history.record(step)
@@ -109,7 +112,7 @@ func (rp *Pages) changeList(list roster.ListName, description string, apply, rev
 			rp.services.RoomAdmin.SetList(list, change(slices.Clone(rp.roster().Entries(list))), done)
 		}
 	}
-	rp.runStep(&undoStep{description: description, redo: set(apply), undo: set(revert)}, onResult)
+	rp.runUndoableStep(&undoStep{description: description, redo: set(apply), undo: set(revert)}, onResult)
 }
 
 // addEntries opens the form that adds entries to a list, one per line. Semicolons also separate entries, for
@@ -119,7 +122,7 @@ func (rp *Pages) addEntries(list roster.ListName) {
 	area := input.NewTextArea(i18n.T("lists.add"), i18n.T("lists.add_hint"), 6)
 	area.OnSubmitted = func(string) { f.Submit() }
 	area.OnCancelled = f.Leave
-	f.TextArea, f.ExtraState = area, func() any { return area.Text() }
+	f.TextArea, f.NonTextValues = area, func() any { return area.Text() }
 	f.Save = func() error {
 		known := rp.roster().Entries(list)
 		var added []string
@@ -132,14 +135,14 @@ func (rp *Pages) addEntries(list roster.ListName) {
 		rp.changeList(list, i18n.N("lists.did_add", len(added)), func(entries []string) []string { return append(entries, added...) },
 			func(entries []string) []string {
 				return slices.DeleteFunc(entries, func(e string) bool { return slices.Contains(added, e) })
-			}, rp.closeOnSuccess(f))
+			}, rp.closeFormOnSuccess(f))
 		return nil
 	}
-	f.Open(listTitle(list), i18n.T("common.add"), area, widget.NewText(i18n.T("lists.add_help", roster.MaxEntries), widget.StyleSecondary))
+	f.Open(suggestionListTitle(list), i18n.T("common.add"), area, widget.NewText(i18n.T("lists.add_help", roster.MaxEntries), widget.StyleSecondary))
 }
 
-// closeOnSuccess returns a callback that closes the form on success and shows a refusal otherwise.
-func (rp *Pages) closeOnSuccess(f *form.Form) func(err error) {
+// closeFormOnSuccess returns a callback that closes the form on success and shows a refusal otherwise.
+func (rp *Pages) closeFormOnSuccess(f *form.Form) func(err error) {
 	return func(err error) {
 		f.SetBusy(false)
 		if err != nil {
@@ -180,8 +183,8 @@ func (rp *Pages) editEntry(list roster.ListName, entry string) {
 		}
 		return ""
 	}
-	f.AutosaveAsync = func(done func(error)) bool { return e.send(line.ValueOr(e.base), done) }
-	f.Open(listTitle(list), i18n.T("common.done"), line.Field, rp.entryButtons(list, f, func() string { return have }))
+	f.AutosaveAsync = func(done func(error)) bool { return e.sendChanges(line.ValueOr(e.base), done) }
+	f.Open(suggestionListTitle(list), i18n.T("common.done"), line.Field, rp.entryButtons(list, f, func() string { return have }))
 }
 
 // entryButtons returns the buttons that move or remove an entry. They take effect immediately.
@@ -211,7 +214,7 @@ func (rp *Pages) entryButtons(list roster.ListName, f *form.Form, savedText func
 		}
 		rp.changeList(list, i18n.T("lists.did_remove", entry), func(entries []string) []string {
 			return slices.DeleteFunc(entries, func(e string) bool { return e == entry })
-		}, func(entries []string) []string { return slices.Insert(entries, min(at, len(entries)), entry) }, rp.closeOnSuccess(f))
+		}, func(entries []string) []string { return slices.Insert(entries, min(at, len(entries)), entry) }, rp.closeFormOnSuccess(f))
 	}
 	return widget.Flow(theme.Gap, widget.NewButton(i18n.T("lists.up"), widget.Outlined, move(func(at, _ int) int { return at - 1 })).WithIcon(icons.ArrowUp),
 		widget.NewButton(i18n.T("lists.down"), widget.Outlined, move(func(at, _ int) int { return at + 1 })).WithIcon(icons.ArrowDown),

@@ -16,68 +16,68 @@ import (
 
 // Entries are added, renamed, reordered and removed, and the list is reset. Each step is undone separately.
 func TestEditSuggestionList(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B", "Hội trường"}}
 		steps := 0
 		took := func() {
 			t.Helper()
 			if steps >= len(b.Fake.PendingCallbacks) {
-				t.Fatalf("no request is pending after %q", b.Fake.Calls)
+				t.Fatalf("no request is pending after %q", b.Fake.RecordedCalls)
 			}
 			b.Fake.PendingCallbacks[steps](nil)
 			steps++
 		}
-		b.UI.OpenLists()
+		b.UI.OpenSuggestionLists()
 		b.TapCard(i18n.T("lists.places"))
-		b.Press(i18n.T("lists.add"))
-		b.Field(0).SetText("Phòng C\n\nPhòng họp Đảng ủy; Nhà văn hóa;Phòng A")
-		b.Press(i18n.T("common.add"))
+		b.PressButton(i18n.T("lists.add"))
+		b.TextFieldAt(0).SetText("Phòng C\n\nPhòng họp Đảng ủy; Nhà văn hóa;Phòng A")
+		b.PressButton(i18n.T("common.add"))
 		took()
 		b.TapCard("Hội trường")
-		b.Field(0).SetText("Hội trường Thống Nhất")
-		b.Press(i18n.T("common.done"))
+		b.TextFieldAt(0).SetText("Hội trường Thống Nhất")
+		b.PressButton(i18n.T("common.done"))
 		took()
 		b.TapCard("Phòng B")
-		b.Press(i18n.T("lists.up"))
+		b.PressButton(i18n.T("lists.up"))
 		took()
-		b.Press(i18n.T("common.done"))
+		b.PressButton(i18n.T("common.done"))
 		b.TapCard("Hội trường Thống Nhất")
-		b.Press(i18n.T("lists.first"))
+		b.PressButton(i18n.T("lists.first"))
 		took()
-		b.Press(i18n.T("common.remove"))
+		b.PressButton(i18n.T("common.remove"))
 		took()
-		b.Press(i18n.T("lists.back"))
-		b.Press(i18n.T("lists.back"))
+		b.PressButton(i18n.T("lists.back"))
+		b.PressButton(i18n.T("lists.back"))
 		took()
 		there := []string{"list places Phòng A|Phòng B|Hội trường|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa",
 			"list places Phòng A|Phòng B|Hội trường Thống Nhất|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa",
 			"list places Phòng B|Phòng A|Hội trường Thống Nhất|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa",
 			"list places Hội trường Thống Nhất|Phòng B|Phòng A|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa",
 			"list places Phòng B|Phòng A|Phòng C|Phòng họp Đảng ủy|Nhà văn hóa", "reset places"}
-		b.WantCalls(there...)
-		b.Fake.Calls = nil
+		b.AssertCalls(there...)
+		b.Fake.RecordedCalls = nil
 		for range there {
 			b.Host.Stack.Top().Undo()
 			b.Host.Stack.Top().Undo() // ignored while a request is pending
 			took()
 		}
 		b.Host.Stack.Top().Undo()
-		b.WantCalls(there[4], there[3], there[2], there[1], there[0], "list places Phòng A|Phòng B|Hội trường")
-		b.Fake.Calls = nil
+		b.AssertCalls(there[4], there[3], there[2], there[1], there[0], "list places Phòng A|Phòng B|Hội trường")
+		b.Fake.RecordedCalls = nil
 		b.TapIconButton(i18n.T("common.redo"))
 		took()
-		b.WantCalls(there[0])
+		b.AssertCalls(there[0])
 	})
 }
 
 // Alt and the arrow keys move an entry.
 func TestMoveEntryWithKeyboard(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B", "Hội trường"}}
-		b.UI.openList(roster.ListPlaces)
+		b.UI.openSuggestionList(roster.ListPlaces)
 		list := desktest.FindAll[*sortable.List](b.Canvas)[0]
 		desktest.RowCard(list, "Phòng A").TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyDown, Modifier: fyne.KeyModifierAlt})
-		b.WantCalls("list places Phòng B|Phòng A|Hội trường")
+		b.AssertCalls("list places Phòng B|Phòng A|Hội trường")
 		b.Fake.PendingCallbacks[0](device.NewError("forbidden"))
 		if !b.ShowsText(i18n.Refusal("forbidden")) {
 			t.Error("the refusal is not shown")
@@ -87,39 +87,39 @@ func TestMoveEntryWithKeyboard(t *testing.T) {
 
 // Another user's changes to the list are preserved, and duplicate entries are rejected.
 func TestConcurrentListEdits(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B"}}
-		b.UI.openList(roster.ListPlaces)
+		b.UI.openSuggestionList(roster.ListPlaces)
 		b.TapCard("Phòng B")
-		b.Field(0).SetText("Phòng A")
+		b.TextFieldAt(0).SetText("Phòng A")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.WantCalls()
+		b.AssertCalls()
 		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng 0", "Phòng A", "Phòng B"}}
 		b.Host.Refresh()
-		b.Field(0).SetText("Phòng BB")
+		b.TextFieldAt(0).SetText("Phòng BB")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.WantCalls("list places Phòng 0|Phòng A|Phòng BB")
-		b.Field(0).SetText("Phòng BBB") // before the response
+		b.AssertCalls("list places Phòng 0|Phòng A|Phòng BB")
+		b.TextFieldAt(0).SetText("Phòng BBB") // before the response
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
 		b.Fake.PendingCallbacks[0](nil)
-		b.WantCalls("list places Phòng 0|Phòng A|Phòng BB", "list places Phòng 0|Phòng A|Phòng BBB")
+		b.AssertCalls("list places Phòng 0|Phòng A|Phòng BB", "list places Phòng 0|Phòng A|Phòng BBB")
 		b.Fake.PendingCallbacks[1](nil)
-		b.Host.Stack.Escape()
+		b.Host.Stack.HandleEscape()
 		b.Host.Stack.Top().Undo()
 		b.Fake.PendingCallbacks[2](nil)
-		b.WantCalls("list places Phòng 0|Phòng A|Phòng BB", "list places Phòng 0|Phòng A|Phòng BBB", "list places Phòng 0|Phòng A|Phòng B")
+		b.AssertCalls("list places Phòng 0|Phòng A|Phòng BB", "list places Phòng 0|Phòng A|Phòng BBB", "list places Phòng 0|Phòng A|Phòng B")
 	})
 }
 
 // After a refusal the form stays open with its input.
-func TestListRefused(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.UI.openList(roster.ListUnits)
-		b.Press(i18n.T("lists.add"))
-		b.Field(0).SetText("Sở Công Thương")
-		b.Press(i18n.T("common.add"))
+func TestRefusedListChangeKeepsFormOpen(t *testing.T) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.UI.openSuggestionList(roster.ListUnits)
+		b.PressButton(i18n.T("lists.add"))
+		b.TextFieldAt(0).SetText("Sở Công Thương")
+		b.PressButton(i18n.T("common.add"))
 		b.Fake.PendingCallbacks[0](device.NewError("too_many"))
-		if b.Field(0).Text() != "Sở Công Thương" || !b.ShowsText(i18n.Refusal("too_many")) {
+		if b.TextFieldAt(0).Text() != "Sở Công Thương" || !b.ShowsText(i18n.Refusal("too_many")) {
 			t.Error("the input was lost, or the refusal is not shown")
 		}
 	})
@@ -128,7 +128,7 @@ func TestListRefused(t *testing.T) {
 // showReorderedList shows a list after an entry was moved.
 func showReorderedList(b harness) {
 	r := b.Fake
-	b.UI.openList(roster.ListPlaces)
+	b.UI.openSuggestionList(roster.ListPlaces)
 	entries := b.Fake.Roster.Entries(roster.ListPlaces)
 	b.UI.moveEntry(roster.ListPlaces, entries[2], entries[0], b.UI.history.showRefusal)
 	r.PendingCallbacks[len(r.PendingCallbacks)-1](nil)

@@ -27,13 +27,13 @@ type lostDevicePage struct {
 
 func (rp *Pages) openLostDevice(person meeting.PersonID) {
 	l := &lostDevicePage{pages: rp, person: person, component: pane.NewFillComponent()}
-	l.fetch()
+	l.fetchDevices()
 	l.refresh()
 	rp.host.Stack.Push(pane.Page{Object: l.component.Object(), Refresh: l.refresh})
 }
 
-// fetch loads the devices on which the person is signed in.
-func (l *lostDevicePage) fetch() {
+// fetchDevices loads the devices on which the person is signed in.
+func (l *lostDevicePage) fetchDevices() {
 	l.requestPending, l.lastErr = true, nil
 	l.pages.services.RoomAdmin.Devices(l.person, func(found []protocol.SignedInDevice, err error) {
 		l.pages.host.Lifecycle.Post(func() {
@@ -50,21 +50,21 @@ func (l *lostDevicePage) fetch() {
 func (l *lostDevicePage) refresh() bool {
 	p, exists := l.pages.roster().Person(l.person)
 	if exists {
-		l.component.Show([]any{p.Name, l.responseCount, l.requestPending, device.ErrorCode(l.lastErr), i18n.Current()}, func() fyne.CanvasObject {
+		l.component.RebuildIfChanged([]any{p.Name, l.responseCount, l.requestPending, device.ErrorCode(l.lastErr), i18n.CurrentLanguage()}, func() fyne.CanvasObject {
 			objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.T("lost.help"), widget.StyleSecondary)}
-			return pane.FormLayout(i18n.T("lost.title"), l.pages.host.Back, nil, append(objects, l.rows(p.Name)...)...)
+			return pane.FormLayout(i18n.T("lost.title"), l.pages.host.Back, nil, append(objects, l.buildDeviceCards(p.Name)...)...)
 		})
 	}
 	return exists
 }
 
-func (l *lostDevicePage) rows(name string) (out []fyne.CanvasObject) {
+func (l *lostDevicePage) buildDeviceCards(name string) (out []fyne.CanvasObject) {
 	for _, d := range l.devices {
-		out = append(out, l.row(name, d))
+		out = append(out, l.buildDeviceCard(name, d))
 	}
 	switch {
 	case l.lastErr != nil:
-		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(l.lastErr), i18n.T("common.retry"), func() { l.fetch(); l.refresh() }))
+		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(l.lastErr), i18n.T("common.retry"), func() { l.fetchDevices(); l.refresh() }))
 	case l.requestPending:
 		out = append(out, widget.NewText(i18n.T("common.loading"), widget.StyleSecondary))
 	case len(l.devices) == 0:
@@ -73,14 +73,14 @@ func (l *lostDevicePage) rows(name string) (out []fyne.CanvasObject) {
 	return out
 }
 
-// row builds the card of one device. The current device and devices already reported cannot be tapped.
-func (l *lostDevicePage) row(name string, d protocol.SignedInDevice) fyne.CanvasObject {
+// buildDeviceCard builds the card of one device. The current device and devices already reported cannot be tapped.
+func (l *lostDevicePage) buildDeviceCard(name string, d protocol.SignedInDevice) fyne.CanvasObject {
 	title := d.Device.Name
 	if title == "" {
 		title = i18n.T("lost.unnamed")
 	}
 	since := d.Since.In(workday.Zone)
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: title, Subtitle: i18n.T("lost.since", i18n.Clock(since), i18n.Date(since))}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: title, Subtitle: i18n.T("lost.since", i18n.FormatTimeOfDay(since), i18n.FormatDate(since))}
 	switch {
 	case d.Current:
 		data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("lost.here"))
@@ -104,7 +104,7 @@ func (l *lostDevicePage) reportLost(signIn string) {
 	l.pages.services.RoomAdmin.ReportDeviceLost(l.person, signIn, func(err error) {
 		l.pages.host.Lifecycle.Post(func() {
 			if err == nil || device.ErrorCode(err) == protocol.CodeNotFound { // not found: the device has signed out meanwhile
-				l.fetch()
+				l.fetchDevices()
 			} else {
 				l.requestPending, l.lastErr = false, err
 			}

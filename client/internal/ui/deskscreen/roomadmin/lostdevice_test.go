@@ -14,7 +14,7 @@ import (
 // Reporting needs a confirmation that explains the consequences. The current device and devices already reported
 // cannot be reported.
 func TestLostDeviceIsReported(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		showDevices(b)
 		for _, title := range []string{"vp-may-03", "Máy tính bảng 3"} {
 			b.TapCard(title)
@@ -26,10 +26,10 @@ func TestLostDeviceIsReported(t *testing.T) {
 		if !b.ShowsText(i18n.T("lost.ask_help", "Lê Thu Hà")) {
 			t.Error("the confirmation does not explain the consequences")
 		}
-		b.Press(i18n.T("lost.report"))
+		b.PressButton(i18n.T("lost.report"))
 		b.Fake.PersonDevices[1].Wipe = protocol.WipeAll
 		b.Fake.PendingCallbacks[0](nil)
-		b.WantCalls("devices of ha", "lost ha c", "devices of ha")
+		b.AssertCalls("devices of ha", "lost ha c", "devices of ha")
 		b.TapCard("Máy tính bảng 12")
 		if b.ShowsText(i18n.T("lost.ask", "Máy tính bảng 12")) {
 			t.Error("it can be reported again")
@@ -38,9 +38,9 @@ func TestLostDeviceIsReported(t *testing.T) {
 }
 
 func TestAdmissionCodeIsShown(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.openPerson("ha")
-		b.Press(i18n.T("desk.admit"))
+		b.PressButton(i18n.T("desk.admit"))
 		b.Fake.PendingCallbacks[len(b.Fake.PendingCallbacks)-1](nil)
 		synctest.Wait()
 		if !b.ShowsText(deskui.FormatPIN("480263917")) {

@@ -47,10 +47,10 @@ type Pages struct {
 	host     *pane.Host
 	services Services
 	history  undoHistory
-	// contacts holds the contact details of the roster. It is nil until they are loaded.
-	contacts map[meeting.PersonID]roster.Contact
-	// singleRoom is set if there are no other rooms from which to suggest people.
-	singleRoom bool
+	// contactsByPerson holds the contact details of the roster. It is nil until they are loaded.
+	contactsByPerson map[meeting.PersonID]roster.Contact
+	// serverHasOneRoom is set if there are no other rooms from which to suggest people.
+	serverHasOneRoom bool
 }
 
 // New creates the pages.

@@ -42,7 +42,7 @@ func (rp *Pages) openPINReset() {
 		}
 		give.SetEnabled(n > 0)
 	}
-	all := widget.NewButton(i18n.T("pins.all"), widget.Outlined, func() { p.ToggleAll(i18n.T("desk.roster_empty")) })
+	all := widget.NewButton(i18n.T("pins.all"), widget.Outlined, func() { p.ToggleSelectAll(i18n.T("desk.roster_empty")) })
 	p.Header = widget.Column(8, widget.NewText(i18n.T("pins.help"), widget.StyleSecondary), widget.Flow(theme.Gap, all))
 	rp.host.Stack.Push(p.Page(i18n.T("pins.title"), rp.host.Back, give, i18n.T("desk.roster_empty")))
 }
@@ -101,7 +101,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 		return pane.FormLayout(i18n.T("pins.title"), leave, footer, objects...)
 	}
 	refresh := func() bool {
-		part.Show([]any{at.Done, len(at.Failed), at.ErrorCode, at.Finished, len(at.HandoutPDF), saved, device.ErrorCode(failed), i18n.Current()}, build)
+		part.RebuildIfChanged([]any{at.Done, len(at.Failed), at.ErrorCode, at.Finished, len(at.HandoutPDF), saved, device.ErrorCode(failed), i18n.CurrentLanguage()}, build)
 		return true
 	}
 	refresh()

@@ -13,9 +13,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// The reset needs a confirmation, and so does leaving before the handouts are saved.
+// The user must confirm the PIN reset, and must confirm leaving the page before the PIN printouts are saved.
 func TestBulkPINReset(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.Fake.MeetingList.Me.ID = "lan"
 		var kept []byte
 		b.Host.Save = func(name string, data []byte, done func(error)) {
@@ -23,36 +23,36 @@ func TestBulkPINReset(t *testing.T) {
 			done(nil)
 		}
 		b.UI.OpenRoster()
-		b.Press(i18n.T("pins.title"))
+		b.PressButton(i18n.T("pins.title"))
 		if len(matchingLabels(b, "Đỗ Thị Lan")) > 0 {
 			t.Error("the user's own PIN can be reset")
 		}
 		b.TapCard("Lê Thu Hà")
-		b.Press(i18n.N("pins.give_to", 1))
-		b.WantCalls()
-		b.Press(i18n.T("common.cancel"))
-		b.Press(i18n.T("pins.all"))
-		b.Press(i18n.N("pins.give_to", 4))
-		b.Press(i18n.T("pins.give"))
-		b.WantCalls("pins [minh ha hung screen] 6 digits")
+		b.PressButton(i18n.N("pins.give_to", 1))
+		b.AssertCalls()
+		b.PressButton(i18n.T("common.cancel"))
+		b.PressButton(i18n.T("pins.all"))
+		b.PressButton(i18n.N("pins.give_to", 4))
+		b.PressButton(i18n.T("pins.give"))
+		b.AssertCalls("pins [minh ha hung screen] 6 digits")
 		b.Fake.OnPINProgress(admin.PINBatch{Done: 2, Total: 4})
 		if !b.ShowsText(i18n.T("pins.done", 2, 4)) {
 			t.Error("the progress is not shown")
 		}
-		b.Host.Stack.Escape()
-		b.Press(i18n.T("desk.stay"))
+		b.Host.Stack.HandleEscape()
+		b.PressButton(i18n.T("desk.stay"))
 		b.Fake.OnPINProgress(admin.PINBatch{Done: 3, Total: 4, Failed: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true})
 		if !b.ShowsText("Đỗ Văn Hưng") {
 			t.Error("the person whose PIN failed is not named")
 		}
-		b.Press(i18n.T("common.retry"))
+		b.PressButton(i18n.T("common.retry"))
 		b.Fake.OnPINProgress(admin.PINBatch{Done: 3, Total: 4, Failed: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true, HandoutPDF: []byte("%PDF")})
-		b.Press(i18n.T("pins.save"))
+		b.PressButton(i18n.T("pins.save"))
 		if string(kept) != "%PDF" || !b.ShowsText(i18n.T("pins.saved")) {
 			t.Errorf("saved %q", kept)
 		}
 		depth := b.Host.Stack.Depth()
-		b.Host.Stack.Escape() // saved, so no confirmation
+		b.Host.Stack.HandleEscape() // saved, so no confirmation
 		if b.Host.Stack.Depth() != depth-1 {
 			t.Error("leaving needs a confirmation although the handouts are saved")
 		}
@@ -69,31 +69,31 @@ func matchingLabels(b harness, title string) (out []string) {
 }
 
 func TestPINIsNotStoredInDraft(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.openPINForm(b.Fake.Roster.People[0])
-		b.Field(0).SetText("918273")
-		if len(b.Fake.Texts) != 0 {
-			t.Errorf("stored drafts: %v", b.Fake.Texts)
+		b.TextFieldAt(0).SetText("918273")
+		if len(b.Fake.TextsByName) != 0 {
+			t.Errorf("stored drafts: %v", b.Fake.TextsByName)
 		}
 	})
 }
 
 // Resetting a forgotten PIN takes one tap.
 func TestResetPIN(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenRoster()
 		b.TapCard("Lê Thu Hà")
-		b.Press(i18n.T("desk.new_pin"))
+		b.PressButton(i18n.T("desk.new_pin"))
 		var pin string
-		if _, err := fmt.Sscanf(b.Fake.Calls[0], `pin ha "" %s`, &pin); err != nil || len(pin) != input.MinPIN {
-			t.Fatalf("calls = %q", b.Fake.Calls)
+		if _, err := fmt.Sscanf(b.Fake.RecordedCalls[0], `pin ha "" %s`, &pin); err != nil || len(pin) != input.MinPINLength {
+			t.Fatalf("calls = %q", b.Fake.RecordedCalls)
 		}
 		b.Fake.PendingCallbacks[0](nil)
 		if !b.ShowsText(deskui.FormatPIN(pin)) {
 			t.Error("the PIN is not shown")
 		}
-		b.Press(i18n.T("common.done"))
-		b.Press(i18n.T("desk.new_pin"))
+		b.PressButton(i18n.T("common.done"))
+		b.PressButton(i18n.T("desk.new_pin"))
 		b.Fake.PendingCallbacks[1](device.NewError("forbidden"))
 		if !b.ShowsText(i18n.Refusal("forbidden")) {
 			t.Error("the refusal is not shown")

@@ -28,8 +28,8 @@ func (rp *Pages) fetchContacts(done func(error)) {
 	rp.services.RoomAdmin.Contacts(func(found map[meeting.PersonID]roster.Contact, err error) {
 		rp.host.Lifecycle.Post(func() {
 			if err == nil {
-				rp.contacts = map[meeting.PersonID]roster.Contact{} // non-nil even if nobody has contact details
-				maps.Copy(rp.contacts, found)
+				rp.contactsByPerson = map[meeting.PersonID]roster.Contact{} // non-nil even if nobody has contact details
+				maps.Copy(rp.contactsByPerson, found)
 			}
 			done(err)
 			rp.host.Refresh()
@@ -57,8 +57,8 @@ func (rp *Pages) saveProfile(want profile, done func(error)) {
 // setContact saves a person's contact details on the server.
 func (rp *Pages) setContact(id meeting.PersonID, contact roster.Contact, done func(error)) {
 	rp.services.RoomAdmin.SetContact(id, contact, rp.host.Lifecycle.Callback(func(err error) {
-		if err == nil && rp.contacts != nil {
-			rp.contacts[id] = contact
+		if err == nil && rp.contactsByPerson != nil {
+			rp.contactsByPerson[id] = contact
 		}
 		done(err)
 	}))
@@ -66,7 +66,7 @@ func (rp *Pages) setContact(id meeting.PersonID, contact roster.Contact, done fu
 
 func (rp *Pages) profile(id meeting.PersonID) (profile, bool) {
 	p, ok := rp.roster().Person(id)
-	return profile{personOf(p), rp.contacts[id]}, ok
+	return profile{rosterPersonFromRow(p), rp.contactsByPerson[id]}, ok
 }
 
 // contact returns the normalised contact details from the fields.
@@ -75,11 +75,11 @@ func (x *personFields) contact() roster.Contact {
 	return c
 }
 
-// validValues returns the values of the valid fields, and the values from base for the others.
-func (x *personFields) validValues(base profile) profile {
-	p := x.read(base.person.ID)
+// readValidValues returns the values of the valid fields, and the values from base for the others.
+func (x *personFields) readValidValues(base profile) profile {
+	p := x.readPerson(base.person.ID)
 	p.Name, p.Position, p.Unit = x.name.ValueOr(base.person.Name), x.position.ValueOr(base.person.Position), x.unit.ValueOr(base.person.Unit)
-	if x.order.ErrorText() != "" {
+	if x.sortOrder.ErrorText() != "" {
 		p.Order = base.person.Order
 	}
 	out := profile{person: p, contact: base.contact}
@@ -90,17 +90,17 @@ func (x *personFields) validValues(base profile) profile {
 	return out
 }
 
-// applyRemote shows other users' changes in the fields that this user has not edited.
-func (x *personFields) applyRemote(base, current profile, contactsLoaded bool) {
-	edited := x.read(base.person.ID)
-	x.name.ApplyRemote(base.person.Name, current.person.Name)
-	x.position.ApplyRemote(base.person.Position, current.person.Position)
-	x.unit.ApplyRemote(base.person.Unit, current.person.Unit)
-	x.order.ApplyRemote(orderText(base.person.Order), orderText(current.person.Order))
-	x.mail.ApplyRemote(base.contact.Mail, current.contact.Mail)
-	x.phone.ApplyRemote(base.contact.Phone, current.contact.Phone)
+// applyRemoteChanges shows other users' changes in the fields that this user has not edited.
+func (x *personFields) applyRemoteChanges(base, current profile, contactsLoaded bool) {
+	edited := x.readPerson(base.person.ID)
+	x.name.ApplyRemoteChange(base.person.Name, current.person.Name)
+	x.position.ApplyRemoteChange(base.person.Position, current.person.Position)
+	x.unit.ApplyRemoteChange(base.person.Unit, current.person.Unit)
+	x.sortOrder.ApplyRemoteChange(formatSortOrder(base.person.Order), formatSortOrder(current.person.Order))
+	x.mail.ApplyRemoteChange(base.contact.Mail, current.contact.Mail)
+	x.phone.ApplyRemoteChange(base.contact.Phone, current.contact.Phone)
 	shown := mergePerson(edited, base.person, current.person, true)
-	x.kind.Set(map[bool]int{true: 1}[shown.Kind == roster.KindProjector], true)
+	x.accountKind.Set(map[bool]int{true: 1}[shown.Kind == roster.KindProjector], true)
 	x.adminRight.Set(0, shown.Admin)
 	if x.updateVisibility(contactsLoaded) {
 		x.form.Refresh()
@@ -110,14 +110,14 @@ func (x *personFields) applyRemote(base, current profile, contactsLoaded bool) {
 // editPerson opens the autosaving form of a person on the roster.
 func (rp *Pages) editPerson(p device.PersonRow) {
 	x := newPersonFields(rp, p)
-	e := &formEdit[profile]{pages: rp, base: profile{personOf(p), rp.contacts[p.ID]}, merge: mergeProfile,
+	e := &formEdit[profile]{pages: rp, base: profile{rosterPersonFromRow(p), rp.contactsByPerson[p.ID]}, merge: mergeProfile,
 		current:  func() (profile, bool) { return rp.profile(p.ID) },
 		set:      rp.saveProfile,
 		describe: func() string { return i18n.T("desk.did_room_person", x.name.Value()) }}
-	x.form.AutosaveAsync = func(done func(error)) bool { return e.send(x.validValues(e.base), done) }
+	x.form.AutosaveAsync = func(done func(error)) bool { return e.sendChanges(x.readValidValues(e.base), done) }
 	x.form.OnModelChange = func() {
 		if now, ok := e.current(); ok {
-			x.applyRemote(e.base, now, rp.contacts != nil)
+			x.applyRemoteChanges(e.base, now, rp.contactsByPerson != nil)
 			e.base = now
 		}
 	}

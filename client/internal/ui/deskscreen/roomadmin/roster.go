@@ -36,8 +36,8 @@ func (rp *Pages) OpenRoster() {
 		if order.Selected() == 1 {
 			v.People = sortByGivenName(v.People)
 		}
-		built := list.Show([]any{v, find.Text()}, func() fyne.CanvasObject { return rp.buildRosterList(v, find.Text()) })
-		whole := part.Show([]any{v.RoomName, v.CanEdit, link, rp.history.state()}, func() fyne.CanvasObject {
+		built := list.RebuildIfChanged([]any{v, find.Text()}, func() fyne.CanvasObject { return rp.buildRosterList(v, find.Text()) })
+		whole := part.RebuildIfChanged([]any{v.RoomName, v.CanEdit, link, rp.history.buttonsModel()}, func() fyne.CanvasObject {
 			return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, pane.Footer(nil, deskui.ConnectionBanners(link)...), rp.buildRosterHeader(v), find, order, list.Object())
 		})
 		if built && !whole {
@@ -54,7 +54,7 @@ func (rp *Pages) buildRosterHeader(v admin.PeopleView) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(v.RoomName, widget.StyleHeading)}
 	if v.CanEdit {
 		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.add_person"), widget.Filled, rp.addToRoster).WithIcon(icons.Plus),
-			widget.NewButton(i18n.T("desk.paste_people"), widget.Outlined, rp.openPastePeople).WithIcon(icons.Copy),
+			widget.NewButton(i18n.T("desk.paste_people"), widget.Outlined, rp.openPeopleImportPage).WithIcon(icons.Copy),
 			widget.NewButton(i18n.T("pins.title"), widget.Outlined, rp.openPINReset).WithIcon(icons.KeyRound),
 			widget.NewButton(i18n.T("desk.name_room"), widget.Outlined, rp.editRoomName).WithIcon(icons.Pencil),
 			widget.NewButton(i18n.T("sign_ins.title"), widget.Outlined, func() { signinlog.Open(rp.host, rp.services.RoomAdmin) }).WithIcon(icons.LogIn)}
@@ -67,7 +67,7 @@ func (rp *Pages) buildRosterList(v admin.PeopleView, query string) fyne.CanvasOb
 	found := deskui.SearchPeople(v.People, query)
 	var objects []fyne.CanvasObject
 	for _, p := range found[:min(len(found), deskui.MaxListRows)] {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.JoinDots(p.Position, p.Unit), ShowChevron: v.CanEdit}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.JoinWithDots(p.Position, p.Unit), ShowChevron: v.CanEdit}
 		if p.IsProjector {
 			data.Badge.Icon = icons.Monitor
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("role.projector"), widget.ChipNeutral))
@@ -87,7 +87,7 @@ func (rp *Pages) buildRosterList(v admin.PeopleView, query string) fyne.CanvasOb
 	case len(found) == 0:
 		objects = append(objects, widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary))
 	case len(found) > deskui.MaxListRows:
-		objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.Number(len(found)-deskui.MaxListRows)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("desk.more_people", i18n.FormatNumber(len(found)-deskui.MaxListRows)), widget.StyleSecondary))
 	}
 	return widget.Column(8, objects...)
 }
@@ -96,11 +96,11 @@ func (rp *Pages) buildRosterList(v admin.PeopleView, query string) fyne.CanvasOb
 func (rp *Pages) openPerson(id meeting.PersonID) {
 	failure := pane.NewComponent()
 	rp.fetchContacts(func(error) {})
-	rp.pushModel(func() (any, bool) { p, ok := rp.roster().Person(id); return []any{p, rp.contacts[id]}, ok }, func() fyne.CanvasObject {
+	rp.pushPageWithModel(func() (any, bool) { p, ok := rp.roster().Person(id); return []any{p, rp.contactsByPerson[id]}, ok }, func() fyne.CanvasObject {
 		p, _ := rp.roster().Person(id)
 		onResult := func(then func()) func(error) {
 			return rp.host.Lifecycle.Callback(func(err error) {
-				failure.Show(device.ErrorCode(err), func() fyne.CanvasObject {
+				failure.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
 					if err == nil {
 						return nil
 					}
@@ -119,9 +119,9 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 			rp.services.RoomAdmin.SetPIN(id, "", pin, onResult(func() { deskui.ShowPIN(rp.host, p.Name, pin) }))
 		}
 		admit := func() {
-			rp.services.RoomAdmin.Admit(id, func(a protocol.Admission, err error) { onResult(func() { rp.showAdmission(p.Name, a.Code) })(err) })
+			rp.services.RoomAdmin.Admit(id, func(a protocol.Admission, err error) { onResult(func() { rp.showAdmissionCode(p.Name, a.Code) })(err) })
 		}
-		return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", i18n.JoinDots(p.Position, p.Unit), i18n.JoinDots(rp.contacts[id].Mail, rp.contacts[id].Phone)), widget.StyleSecondary),
+		return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", i18n.JoinWithDots(p.Position, p.Unit), i18n.JoinWithDots(rp.contactsByPerson[id].Mail, rp.contactsByPerson[id].Phone)), widget.StyleSecondary),
 			failure.Object(),
 			widget.NewButton(i18n.T("common.edit"), widget.Outlined, func() { rp.editPerson(p) }).WithIcon(icons.Pencil),
 			widget.NewButton(i18n.T("desk.new_pin"), widget.Outlined, reset).WithIcon(icons.KeyRound), widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary),
@@ -138,8 +138,8 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 type personFields struct {
 	form                          *form.Form
 	name, position, unit          *form.Input
-	order                         *form.Input
-	kind, adminRight              *form.OptionGroup
+	sortOrder                     *form.Input
+	accountKind, adminRight       *form.OptionGroup
 	mail, phone                   *form.Input
 	contactSection, rightsSection *fyne.Container
 }
@@ -147,67 +147,67 @@ type personFields struct {
 func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 	f := form.New(rp.host, "person", string(p.ID))
 	x := &personFields{form: f,
-		name:     f.AddInput(i18n.T("desk.person_name"), "", p.Name, true, roster.MaxName),
-		position: f.AddInput(i18n.T("desk.person_position"), i18n.T("desk.person_position_hint"), p.Position, false, roster.MaxPosition),
-		unit:     f.AddInput(i18n.T("desk.person_unit"), i18n.T("desk.item_unit_hint"), p.Unit, false, roster.MaxUnit),
-		order:    f.AddInput(i18n.T("desk.person_order"), i18n.T("desk.person_order_hint"), orderText(p.Precedence), false, 8),
+		name:      f.AddInput(i18n.T("desk.person_name"), "", p.Name, true, roster.MaxName),
+		position:  f.AddInput(i18n.T("desk.person_position"), i18n.T("desk.person_position_hint"), p.Position, false, roster.MaxPosition),
+		unit:      f.AddInput(i18n.T("desk.person_unit"), i18n.T("desk.item_unit_hint"), p.Unit, false, roster.MaxUnit),
+		sortOrder: f.AddInput(i18n.T("desk.person_order"), i18n.T("desk.person_order_hint"), formatSortOrder(p.Precedence), false, 8),
 	}
-	x.order.Validate = func(text string) string {
+	x.sortOrder.Validate = func(text string) string {
 		if n, err := strconv.Atoi(text); err != nil || n < 0 || n > roster.MaxOrder {
 			return i18n.T("desk.order_bad")
 		}
 		return ""
 	}
 	people := rp.roster().People
-	f.Suggest(x.position, deskui.RankByUsage(people, deskui.PositionOf, rp.roster().Entries(roster.ListPositions)))
-	f.Suggest(x.unit, deskui.RankByUsage(people, deskui.UnitOf, rp.roster().Entries(roster.ListUnits)))
-	x.kind = form.NewOptionGroup(false, []string{i18n.T("desk.kind_person"), i18n.T("role.projector")}, map[bool]int{true: 1}[p.IsProjector])
+	f.AddSuggestions(x.position, deskui.FieldValuesByFrequency(people, deskui.PositionOf, rp.roster().Entries(roster.ListPositions)))
+	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(people, deskui.UnitOf, rp.roster().Entries(roster.ListUnits)))
+	x.accountKind = form.NewOptionGroup(false, []string{i18n.T("desk.kind_person"), i18n.T("role.projector")}, map[bool]int{true: 1}[p.IsProjector])
 	x.adminRight = form.NewOptionGroup(true, []string{i18n.T("desk.room_secretary")}, map[bool]int{true: 0, false: -1}[p.IsAdmin])
 	x.rightsSection = widget.Column(theme.Gap, x.adminRight.Object(i18n.T("desk.rights")), widget.NewText(i18n.T("desk.room_secretary_help"), widget.StyleSecondary))
-	x.mail, x.phone = deskui.AddContactInputs(f, rp.contacts[p.ID])
+	x.mail, x.phone = deskui.AddContactInputs(f, rp.contactsByPerson[p.ID])
 	x.contactSection = widget.Column(theme.Gap, x.mail.Field, x.phone.Field)
-	x.updateVisibility(p.ID == "" || rp.contacts != nil)
-	x.kind.OnChange = func() {
-		x.updateVisibility(p.ID == "" || rp.contacts != nil)
+	x.updateVisibility(p.ID == "" || rp.contactsByPerson != nil)
+	x.accountKind.OnChange = func() {
+		x.updateVisibility(p.ID == "" || rp.contactsByPerson != nil)
 		f.Refresh()
 		f.ScheduleAutosave()
 	}
 	x.adminRight.OnChange = f.ScheduleAutosave
-	f.ExtraState = func() any { return []any{x.kind.SelectedIndex(), x.adminRight.SelectedIndex()} }
+	f.NonTextValues = func() any { return []any{x.accountKind.SelectedIndex(), x.adminRight.SelectedIndex()} }
 	return x
 }
 
 // updateVisibility hides the rights and contact fields for a projector account, and the contact fields while they are
 // not loaded. It reports whether anything changed.
 func (x *personFields) updateVisibility(contactsLoaded bool) (changed bool) {
-	screen := x.kind.SelectedIndex() == 1
+	screen := x.accountKind.SelectedIndex() == 1
 	changed = x.rightsSection.Hidden != screen || x.contactSection.Hidden != (screen || !contactsLoaded)
 	x.rightsSection.Hidden, x.contactSection.Hidden = screen, screen || !contactsLoaded
 	return changed
 }
 
 func (x *personFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.name.Object(), x.position.Object(), x.unit.Object(), x.order.Field, x.contactSection, x.kind.Object(i18n.T("desk.account")), x.rightsSection}
+	return []fyne.CanvasObject{x.name.Object(), x.position.Object(), x.unit.Object(), x.sortOrder.Field, x.contactSection, x.accountKind.Object(i18n.T("desk.account")), x.rightsSection}
 }
 
-func (x *personFields) read(id meeting.PersonID) roster.Person {
-	order, _ := strconv.Atoi(x.order.Value())
+func (x *personFields) readPerson(id meeting.PersonID) roster.Person {
+	order, _ := strconv.Atoi(x.sortOrder.Value())
 	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: x.name.Value(), Position: x.position.Value(), Unit: x.unit.Value(), Order: order, Admin: x.adminRight.SelectedIndex() >= 0}
-	if x.kind.SelectedIndex() == 1 {
+	if x.accountKind.SelectedIndex() == 1 {
 		p.Kind, p.Admin = roster.KindProjector, false
 	}
 	return p
 }
 
-func orderText(order int) string {
+func formatSortOrder(order int) string {
 	if order <= 0 {
 		return ""
 	}
 	return strconv.Itoa(order)
 }
 
-// personOf converts a list row to a roster.Person.
-func personOf(p device.PersonRow) roster.Person {
+// rosterPersonFromRow converts a list row to a roster.Person.
+func rosterPersonFromRow(p device.PersonRow) roster.Person {
 	out := roster.Person{ID: p.ID, Kind: roster.KindPerson, Name: p.Name, Position: p.Position, Unit: p.Unit, Order: p.Precedence, Admin: p.IsAdmin}
 	if p.IsProjector {
 		out.Kind, out.Admin = roster.KindProjector, false
@@ -217,11 +217,11 @@ func personOf(p device.PersonRow) roster.Person {
 
 func (rp *Pages) addToRoster() {
 	x := newPersonFields(rp, device.PersonRow{})
-	rp.suggestDirectoryPeople(x)
+	rp.suggestPeopleFromOtherRooms(x)
 	pin := x.form.AddPINInput(deskui.GeneratePIN())
 	x.form.Save = func() error {
-		p, code := x.read(""), pin.Value()
-		rp.services.RoomAdmin.AddPerson(p, code, x.contact(), x.form.RequestCallback(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
+		p, code := x.readPerson(""), pin.Value()
+		rp.services.RoomAdmin.AddPerson(p, code, x.contact(), x.form.BeginRequest(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
 		return nil
 	}
 	x.form.Open(i18n.T("desk.add_person"), i18n.T("common.add"), append(x.objects(), pin.Field)...)
@@ -232,13 +232,13 @@ func (rp *Pages) openPINForm(p device.PersonRow) {
 	pin := f.AddPINInput(deskui.GeneratePIN())
 	f.Save = func() error {
 		code := pin.Value()
-		rp.services.RoomAdmin.SetPIN(p.ID, "", code, f.RequestCallback(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
+		rp.services.RoomAdmin.SetPIN(p.ID, "", code, f.BeginRequest(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
 		return nil
 	}
 	f.Open(i18n.T("desk.new_pin"), i18n.T("common.save"), widget.NewText(p.Name, widget.StyleHeading), pin.Field, widget.NewText(i18n.T("desk.new_pin_help"), widget.StyleSecondary))
 }
 
-func (rp *Pages) showAdmission(name, code string) {
+func (rp *Pages) showAdmissionCode(name, code string) {
 	deskui.ShowSecret(rp.host, i18n.T("desk.admit"), i18n.T("desk.admit_of", name), code, i18n.T("desk.admit_steps"))
 }
 
@@ -253,10 +253,10 @@ func (rp *Pages) editRoomName() {
 			form.MergeField(&now, from, to, ifUnchanged)
 			return now
 		}}
-	f.AutosaveAsync = func(done func(error)) bool { return e.send(line.ValueOr(e.base), done) }
+	f.AutosaveAsync = func(done func(error)) bool { return e.sendChanges(line.ValueOr(e.base), done) }
 	f.OnModelChange = func() {
 		now, _ := e.current()
-		line.ApplyRemote(e.base, now)
+		line.ApplyRemoteChange(e.base, now)
 		e.base = now
 	}
 	f.Open(i18n.T("desk.name_room"), i18n.T("common.done"), line.Field)

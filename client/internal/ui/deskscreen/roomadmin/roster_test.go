@@ -17,54 +17,54 @@ import (
 
 // Contact details are shown in the form, autosaved and can be undone.
 func TestPersonFormEditsContactDetails(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
-		b.Fake.ContactList = map[meeting.PersonID]roster.Contact{"hung": {Mail: "hung@hailam.vn", Phone: "0912345678"}}
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
+		b.Fake.ContactsByPerson = map[meeting.PersonID]roster.Contact{"hung": {Mail: "hung@hailam.vn", Phone: "0912345678"}}
 		b.UI.OpenRoster()
 		b.TapCard("Đỗ Văn Hưng")
 		if !b.ShowsText("hung@hailam.vn") {
 			t.Error("the person's page does not show the contact details")
 		}
-		b.Press(i18n.T("common.edit"))
-		b.Field(5).SetText("0987 654 321")
-		b.Press(i18n.T("common.done"))
+		b.PressButton(i18n.T("common.edit"))
+		b.TextFieldAt(5).SetText("0987 654 321")
+		b.PressButton(i18n.T("common.done"))
 		b.Fake.PendingCallbacks[0](nil)
 		b.Host.Stack.Top().Undo()
 		b.Fake.PendingCallbacks[1](nil)
-		b.WantCalls("contact hung hung@hailam.vn|0987654321", "contact hung hung@hailam.vn|0912345678")
+		b.AssertCalls("contact hung hung@hailam.vn|0987654321", "contact hung hung@hailam.vn|0912345678")
 	})
 }
 
 func TestUnloadedContactIsNotOverwritten(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.Fake.Err = device.NewError("network")
 		b.UI.OpenRoster()
 		b.TapCard("Đỗ Văn Hưng")
-		b.Press(i18n.T("common.edit"))
+		b.PressButton(i18n.T("common.edit"))
 		if n := len(desktest.FindAll[*input.TextField](b.Canvas)); n != 4 {
 			t.Errorf("%d fields", n)
 		}
-		b.Field(1).SetText("Phó Giám đốc")
-		b.Press(i18n.T("common.done"))
+		b.TextFieldAt(1).SetText("Phó Giám đốc")
+		b.PressButton(i18n.T("common.done"))
 		b.Fake.PendingCallbacks[0](nil)
-		b.WantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false")
+		b.AssertCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false")
 	})
 }
 
-// Input typed during a request is sent after it, the form closes once everything is saved, and it is all undone as one
-// step.
+// Text typed during a save request is sent after that request. The form closes when everything is saved. One undo
+// reverts all of the changes.
 func TestRosterFormAutosaves(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenRoster()
 		b.TapCard("Đỗ Văn Hưng")
-		b.Press(i18n.T("common.edit"))
-		b.Field(1).SetText("Phó Giám đốc")
+		b.PressButton(i18n.T("common.edit"))
+		b.TextFieldAt(1).SetText("Phó Giám đốc")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.Field(1).SetText("Quyền Giám đốc")
+		b.TextFieldAt(1).SetText("Quyền Giám đốc")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
-		b.WantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false")
-		b.Press(i18n.T("common.done"))
+		b.AssertCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false")
+		b.PressButton(i18n.T("common.done"))
 		b.Fake.PendingCallbacks[0](nil)
-		b.WantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false", "set person hung Đỗ Văn Hưng|Quyền Giám đốc|60|false")
+		b.AssertCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false", "set person hung Đỗ Văn Hưng|Quyền Giám đốc|60|false")
 		if b.Host.Stack.Depth() != 3 {
 			t.Fatal("the form closed before it was saved")
 		}
@@ -72,7 +72,7 @@ func TestRosterFormAutosaves(t *testing.T) {
 		if b.Host.Stack.Depth() != 2 {
 			t.Fatal("the form is still open")
 		}
-		b.Press(i18n.T("common.undo")) // the button in the footer notice
+		b.PressButton(i18n.T("common.undo")) // the button in the footer notice
 		b.Fake.PendingCallbacks[2](nil)
 		if p, _ := b.Fake.Roster.Person("hung"); p.Position != "Giám đốc" {
 			t.Errorf("undo restored %q", p.Position)
@@ -82,56 +82,56 @@ func TestRosterFormAutosaves(t *testing.T) {
 
 // This test also checks that a lost connection does not discard input without confirmation.
 func TestConcurrentRosterEdits(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.openPerson("hung")
 		p, _ := b.Fake.Roster.Person("hung")
 		b.UI.editPerson(p)
-		b.Field(1).SetText("Phó Giám đốc")
+		b.TextFieldAt(1).SetText("Phó Giám đốc")
 		for n, q := range b.Fake.Roster.People {
 			if q.ID == "hung" {
 				b.Fake.Roster.People[n].Precedence = 7
 			}
 		}
 		b.Host.Refresh()
-		if got := b.Field(3).Text(); got != "7" {
+		if got := b.TextFieldAt(3).Text(); got != "7" {
 			t.Errorf("the remote change is not shown: %q", got)
 		}
-		b.Press(i18n.T("common.done"))
+		b.PressButton(i18n.T("common.done"))
 		b.Fake.PendingCallbacks[0](device.NewError("network"))
 		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("network")) {
 			t.Fatal("the failed save is not shown")
 		}
-		b.Host.Stack.Escape()
+		b.Host.Stack.HandleEscape()
 		b.Fake.PendingCallbacks[1](device.NewError("network"))
 		if b.Canvas.Overlays().Top() == nil {
 			t.Error("unsaved input was discarded without confirmation")
 		}
-		b.WantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|7|false", "set person hung Đỗ Văn Hưng|Phó Giám đốc|7|false")
+		b.AssertCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|7|false", "set person hung Đỗ Văn Hưng|Phó Giám đốc|7|false")
 	})
 }
 
 func TestRoster(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenRoster()
-		b.Press(i18n.T("desk.add_person"))
-		b.Field(0).SetText("Vũ Thị Mai")
-		b.Field(1).SetText("Giám đốc")
-		b.Field(3).SetText("70")
-		b.Field(6).SetText("12345")
-		b.Press(i18n.T("common.add"))
-		b.WantCalls() // the PIN is too short
-		b.Field(6).SetText("482913")
-		b.Press(i18n.T("common.add"))
-		b.WantCalls("add person Vũ Thị Mai|Giám đốc||70|false|person PIN 6 digits")
-		b.Press(i18n.T("common.add")) // the request is pending, so nothing is sent twice
-		if len(b.Fake.Calls) != 1 {
+		b.PressButton(i18n.T("desk.add_person"))
+		b.TextFieldAt(0).SetText("Vũ Thị Mai")
+		b.TextFieldAt(1).SetText("Giám đốc")
+		b.TextFieldAt(3).SetText("70")
+		b.TextFieldAt(6).SetText("12345")
+		b.PressButton(i18n.T("common.add"))
+		b.AssertCalls() // the PIN is too short
+		b.TextFieldAt(6).SetText("482913")
+		b.PressButton(i18n.T("common.add"))
+		b.AssertCalls("add person Vũ Thị Mai|Giám đốc||70|false|person PIN 6 digits")
+		b.PressButton(i18n.T("common.add")) // the request is pending, so nothing is sent twice
+		if len(b.Fake.RecordedCalls) != 1 {
 			t.Fatal("sent twice")
 		}
 		b.Fake.PendingCallbacks[0](device.NewError("weak_pin"))
-		if b.Field(0).Text() != "Vũ Thị Mai" || !b.ShowsText(i18n.Refusal("weak_pin")) {
+		if b.TextFieldAt(0).Text() != "Vũ Thị Mai" || !b.ShowsText(i18n.Refusal("weak_pin")) {
 			t.Fatal("the refusal is not shown, or the input was lost")
 		}
-		b.Press(i18n.T("common.add"))
+		b.PressButton(i18n.T("common.add"))
 		b.Fake.PendingCallbacks[1](nil)
 		if !b.ShowsText("482 913") {
 			t.Error("the new PIN is not shown")
@@ -140,42 +140,42 @@ func TestRoster(t *testing.T) {
 }
 
 func TestEditRosterPerson(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenRoster()
-		b.Field(0).SetText("do van hung")
+		b.TextFieldAt(0).SetText("do van hung")
 		if n := len(desktest.FindAll[*widget.Card](b.Canvas)); n != 1 {
 			t.Fatalf("%d people found", n)
 		}
 		b.TapCard("Đỗ Văn Hưng")
-		b.Press(i18n.T("common.edit"))
-		b.Field(1).SetText("Phó Giám đốc")
-		b.Press(i18n.T("common.done"))
+		b.PressButton(i18n.T("common.edit"))
+		b.TextFieldAt(1).SetText("Phó Giám đốc")
+		b.PressButton(i18n.T("common.done"))
 		b.Fake.PendingCallbacks[0](nil)
-		b.Press(i18n.T("desk.choose_pin"))
-		b.Field(0).SetText("730 281")
-		b.Press(i18n.T("common.save"))
-		b.Field(0).SetText("730281")
-		b.Press(i18n.T("common.save"))
+		b.PressButton(i18n.T("desk.choose_pin"))
+		b.TextFieldAt(0).SetText("730 281")
+		b.PressButton(i18n.T("common.save"))
+		b.TextFieldAt(0).SetText("730281")
+		b.PressButton(i18n.T("common.save"))
 		b.Fake.PendingCallbacks[1](nil)
-		b.Press(i18n.T("common.done"))
-		b.Press(i18n.T("desk.remove_person"))
-		b.Press(i18n.T("common.remove"))
+		b.PressButton(i18n.T("common.done"))
+		b.PressButton(i18n.T("desk.remove_person"))
+		b.PressButton(i18n.T("common.remove"))
 		b.Fake.PendingCallbacks[2](device.NewError("last_secretary"))
 		if !b.ShowsText(i18n.Refusal("last_secretary")) {
 			t.Error("the refusal is not shown")
 		}
-		b.WantCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false", `pin hung "" 730281`, "remove person hung")
+		b.AssertCalls("set person hung Đỗ Văn Hưng|Phó Giám đốc|60|false", `pin hung "" 730281`, "remove person hung")
 	})
 }
 
 func TestWeakPINErrorIsVisibleAtField(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenRoster()
-		b.Press(i18n.T("desk.add_person"))
-		b.Field(0).SetText("Vũ Thị Mai")
-		b.Press(i18n.T("common.add"))
+		b.PressButton(i18n.T("desk.add_person"))
+		b.TextFieldAt(0).SetText("Vũ Thị Mai")
+		b.PressButton(i18n.T("common.add"))
 		b.Fake.PendingCallbacks[0](device.NewError("weak_pin"))
-		f := b.Field(4)
+		f := b.TextFieldAt(4)
 		at := fyne.CurrentApp().Driver().AbsolutePositionForObject(f)
 		if at.Y < 64 || at.Y+f.Size().Height > 800-72 {
 			t.Errorf("the field is from %.0f to %.0f", at.Y, at.Y+f.Size().Height)
@@ -187,9 +187,9 @@ func TestWeakPINErrorIsVisibleAtField(t *testing.T) {
 }
 
 func TestProjectorCannotBeRoomAdmin(t *testing.T) {
-	suite.Run(t, desktest.DraftView(), func(b harness) {
+	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenRoster()
-		b.Press(i18n.T("desk.add_person"))
+		b.PressButton(i18n.T("desk.add_person"))
 		if !b.ShowsText(i18n.T("desk.room_secretary_help")) {
 			t.Fatal("a person is not offered admin rights")
 		}

@@ -22,26 +22,26 @@ type undoStep struct {
 
 // undoHistory is the undo history of room changes since the screen was opened, oldest first.
 type undoHistory struct {
-	host                   *pane.Host
-	doneSteps, undoneSteps []*undoStep
-	requestPending         bool   // an undo or redo is in flight; further ones are ignored
-	notice                 string // shown in the footer of room pages
-	lastErr                error  // error of the last failed action
-	noticeSeq              int    // stops an old timer from clearing a newer notice
+	host                 *pane.Host
+	undoStack, redoStack []*undoStep
+	requestPending       bool   // an undo or redo is in flight; further ones are ignored
+	notice               string // shown in the footer of room pages
+	lastErr              error  // error of the last failed action
+	noticeSeq            int    // stops an old timer from clearing a newer notice
 }
 
 // record adds a step to the history and shows its description.
 func (r *undoHistory) record(s *undoStep) *undoStep {
-	r.doneSteps = append(r.doneSteps, s)
-	r.doneSteps = r.doneSteps[max(0, len(r.doneSteps)-pane.MaxUndoSteps):]
-	r.undoneSteps = nil
+	r.undoStack = append(r.undoStack, s)
+	r.undoStack = r.undoStack[max(0, len(r.undoStack)-pane.MaxUndoSteps):]
+	r.redoStack = nil
 	r.setNotice(s.description, nil)
 	return s
 }
 
-// isLast reports whether s is the next step to undo.
-func (r *undoHistory) isLast(s *undoStep) bool {
-	return s != nil && len(r.doneSteps) > 0 && r.doneSteps[len(r.doneSteps)-1] == s
+// isNextToUndo reports whether s is the next step to undo.
+func (r *undoHistory) isNextToUndo(s *undoStep) bool {
+	return s != nil && len(r.undoStack) > 0 && r.undoStack[len(r.undoStack)-1] == s
 }
 
 func (r *undoHistory) setNotice(message string, err error) {
@@ -59,40 +59,40 @@ func (r *undoHistory) setNotice(message string, err error) {
 }
 
 func (r *undoHistory) undo() {
-	n := len(r.doneSteps)
+	n := len(r.undoStack)
 	if n == 0 || r.requestPending {
 		return
 	}
-	s := r.doneSteps[n-1]
-	r.run(s.undo, func(err error) {
+	s := r.undoStack[n-1]
+	r.runRequest(s.undo, func(err error) {
 		if err != nil {
 			r.setNotice(i18n.T("desk.undo_not", s.description), err)
 			return
 		}
-		r.doneSteps = r.doneSteps[:n-1]
-		r.undoneSteps = append(r.undoneSteps, s)
+		r.undoStack = r.undoStack[:n-1]
+		r.redoStack = append(r.redoStack, s)
 		r.setNotice(i18n.T("desk.undone", s.description), nil)
 	})
 }
 
 func (r *undoHistory) redo() {
-	n := len(r.undoneSteps)
+	n := len(r.redoStack)
 	if n == 0 || r.requestPending {
 		return
 	}
-	s := r.undoneSteps[n-1]
-	r.run(s.redo, func(err error) {
+	s := r.redoStack[n-1]
+	r.runRequest(s.redo, func(err error) {
 		if err != nil {
 			r.setNotice("", err)
 			return
 		}
-		r.undoneSteps = r.undoneSteps[:n-1]
-		r.doneSteps = append(r.doneSteps, s)
+		r.redoStack = r.redoStack[:n-1]
+		r.undoStack = append(r.undoStack, s)
 		r.setNotice(s.description, nil)
 	})
 }
 
-func (r *undoHistory) run(do func(done func(error)), then func(error)) {
+func (r *undoHistory) runRequest(do func(done func(error)), then func(error)) {
 	r.requestPending = true
 	do(r.host.Lifecycle.Callback(func(err error) {
 		r.requestPending = false
@@ -108,10 +108,12 @@ func (r *undoHistory) showRefusal(err error) {
 	}
 }
 
-// model returns the data that buildFooter depends on; state does the same for buttons.
-func (r *undoHistory) model() any { return []any{r.notice, device.ErrorCode(r.lastErr), r.state()} }
+// footerModel returns the data that buildFooter displays.
+func (r *undoHistory) footerModel() any {
+	return []any{r.notice, device.ErrorCode(r.lastErr), r.buttonsModel()}
+}
 
-func (r *undoHistory) state() any { return []any{len(r.doneSteps) > 0, len(r.undoneSteps) > 0} }
+func (r *undoHistory) buttonsModel() any { return []any{len(r.undoStack) > 0, len(r.redoStack) > 0} }
 
 // buildFooter builds the footer of a room page, or returns nil if there is nothing to show.
 func (r *undoHistory) buildFooter() fyne.CanvasObject {
@@ -123,10 +125,10 @@ func (r *undoHistory) buildFooter() fyne.CanvasObject {
 
 // buttons returns the undo and redo buttons that currently apply.
 func (r *undoHistory) buttons() (out []fyne.CanvasObject) {
-	if len(r.doneSteps) > 0 {
+	if len(r.undoStack) > 0 {
 		out = append(out, widget.NewIconButton(icons.Undo2, i18n.T("common.undo"), r.undo))
 	}
-	if len(r.undoneSteps) > 0 {
+	if len(r.redoStack) > 0 {
 		out = append(out, widget.NewIconButton(icons.Redo2, i18n.T("common.redo"), r.redo))
 	}
 	return out
@@ -141,21 +143,21 @@ func (r *undoHistory) banners() (out []fyne.CanvasObject) {
 		return out
 	}
 	action, do := "", func() {}
-	if n := len(r.doneSteps); n > 0 && r.notice == r.doneSteps[n-1].description {
+	if n := len(r.undoStack); n > 0 && r.notice == r.undoStack[n-1].description {
 		action, do = i18n.T("common.undo"), r.undo
-	} else if n := len(r.undoneSteps); n > 0 && r.notice == i18n.T("desk.undone", r.undoneSteps[n-1].description) {
+	} else if n := len(r.redoStack); n > 0 && r.notice == i18n.T("desk.undone", r.redoStack[n-1].description) {
 		action, do = i18n.T("common.redo"), r.redo
 	}
 	return append(out, widget.NewBanner(widget.BannerNotice, r.notice, action, do))
 }
 
-// pushModel is like pane.Host.Push, but adds the footer of the room's undo history.
-func (rp *Pages) pushModel(model func() (any, bool), build func() fyne.CanvasObject) {
+// pushPageWithModel is like pane.Host.Push, but adds the footer of the room's undo history.
+func (rp *Pages) pushPageWithModel(model func() (any, bool), build func() fyne.CanvasObject) {
 	part := pane.NewFillComponent()
 	rp.pushPage(part.Object(), func() bool {
 		m, exists := model()
 		if exists {
-			part.Show(m, build)
+			part.RebuildIfChanged(m, build)
 		}
 		return exists
 	})
@@ -167,7 +169,7 @@ func (rp *Pages) pushPage(page fyne.CanvasObject, refresh func() bool) {
 	whole := widget.Frame(nil, page, footer.Object())
 	all := func() bool {
 		exists := refresh()
-		if footer.Show(rp.history.model(), rp.history.buildFooter) {
+		if footer.RebuildIfChanged(rp.history.footerModel(), rp.history.buildFooter) {
 			whole.Refresh()
 		}
 		return exists
@@ -191,8 +193,8 @@ type formEdit[F comparable] struct {
 	step   *undoStep
 }
 
-// send sends the changes and reports whether there were any. done is called on the main goroutine.
-func (e *formEdit[F]) send(edited F, done func(error)) bool {
+// sendChanges sends the changes and reports whether there were any. done is called on the main goroutine.
+func (e *formEdit[F]) sendChanges(edited F, done func(error)) bool {
 	now, ok := e.current()
 	want := e.merge(now, e.base, edited, false)
 	if !ok || want == now {
@@ -202,26 +204,26 @@ func (e *formEdit[F]) send(edited F, done func(error)) bool {
 	base := e.base
 	e.set(want, e.pages.host.Lifecycle.Callback(func(err error) {
 		if err == nil {
-			e.recordStep(now, want, base, edited)
+			e.recordUndoStep(now, want, base, edited)
 		}
 		done(err)
 	}))
 	return true
 }
 
-// recordStep adds a saved change to this form's undo step, or starts a new step.
-func (e *formEdit[F]) recordStep(now, want, base, edited F) {
+// recordUndoStep adds a saved change to this form's undo step, or starts a new step.
+func (e *formEdit[F]) recordUndoStep(now, want, base, edited F) {
 	e.base = edited
-	if e.pages.history.isLast(e.step) {
-		e.change.Extend(now, base, edited, e.merge)
+	if e.pages.history.isNextToUndo(e.step) {
+		e.change.AddEdit(now, base, edited, e.merge)
 		return
 	}
 	c := &form.Change[F]{Before: now, After: want}
 	e.change = c
-	e.step = e.pages.history.record(&undoStep{description: e.describe(), undo: func(done func(error)) { e.apply(c.After, c.Before, done) }, redo: func(done func(error)) { e.apply(c.Before, c.After, done) }})
+	e.step = e.pages.history.record(&undoStep{description: e.describe(), undo: func(done func(error)) { e.applyChange(c.After, c.Before, done) }, redo: func(done func(error)) { e.applyChange(c.Before, c.After, done) }})
 }
 
-func (e *formEdit[F]) apply(from, to F, done func(error)) {
+func (e *formEdit[F]) applyChange(from, to F, done func(error)) {
 	now, ok := e.current()
 	want := e.merge(now, from, to, true)
 	switch {

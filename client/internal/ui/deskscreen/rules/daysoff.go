@@ -22,8 +22,8 @@ import (
 // maxDaysTextLen is the maximum length of a list of days, in characters.
 const maxDaysTextLen = 1000
 
-// yearCards returns one card per year with its days off. A card opens the holiday decree of that year.
-func (rp *Pages) yearCards(v admin.RulesView) []fyne.CanvasObject {
+// buildDaysOffCardsByYear returns one card per year with its days off. A card opens the holiday decree of that year.
+func (rp *Pages) buildDaysOffCardsByYear(v admin.RulesView) []fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.title"), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, y := range v.Years {
 		mark, source := icons.Calendar, y.Source
@@ -78,14 +78,14 @@ func (rp *Pages) editDaysOff(y admin.YearRow) {
 	}
 	tell("")
 	f.Save = func() error {
-		rp.service.SetDaysOff(y.Year, read(), f.RequestCallback(nil))
+		rp.service.SetDaysOff(y.Year, read(), f.BeginRequest(nil))
 		return nil
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.help"), widget.StyleSecondary), source.Field, off.Field, worked.Field, widget.NewPanel(counted)}
 	if y.DaysOffEntered {
 		objects = append(objects, widget.NewButton(i18n.T("days_off.remove"), widget.Danger, func() {
 			rp.host.Confirm(widget.Confirmation{Title: i18n.T("days_off.remove_ask", strconv.Itoa(y.Year)), HelpText: i18n.T("days_off.remove_help"), YesLabel: i18n.T("common.remove"), NoLabel: i18n.T("common.cancel"), Destructive: true},
-				func() { rp.service.RemoveDaysOff(y.Year, f.RequestCallback(nil)) })
+				func() { rp.service.RemoveDaysOff(y.Year, f.BeginRequest(nil)) })
 		}).WithIcon(icons.Trash2))
 	}
 	f.Open(i18n.T("days_off.year", strconv.Itoa(y.Year)), i18n.T("common.save"), objects...)
@@ -163,6 +163,6 @@ func parseDayInYear(year int, parts []string) (time.Time, bool) {
 	if parts[2] != "" && parts[2] != strconv.Itoa(year) {
 		return time.Time{}, false
 	}
-	_, ok := form.ValidDate(year, time.Month(m), d)
+	_, ok := form.NewValidDate(year, time.Month(m), d)
 	return time.Date(year, time.Month(m), d, 0, 0, 0, 0, time.UTC), ok
 }

@@ -29,9 +29,9 @@ func TestDaysOffFormatRoundTrip(t *testing.T) {
 }
 
 func TestEnterHolidayDecree(t *testing.T) {
-	r := desktest.NewFake(desktest.DraftView())
+	r := desktest.NewFake(desktest.DraftMeetingView())
 	r.RoomRules = sampleRules()
-	b := suite.Show(t, r, desktest.Light, desktest.Wide)
+	b := suite.Show(t, r, desktest.LightTheme, desktest.WideWindowSize)
 	b.UI.Open()
 	b.UI.editDaysOff(r.RoomRules.Years[2])
 	fields := desktest.FindAll[*input.TextField](b.Canvas)
@@ -43,19 +43,19 @@ func TestEnterHolidayDecree(t *testing.T) {
 			}
 		}
 	}
-	before := len(r.Calls)
+	before := len(r.RecordedCalls)
 	save() // without its source
 	fields[0].SetText("Thông báo số 3/TB-BNV")
 	fields[1].SetText("Tết")
 	save()
-	if len(r.Calls) != before {
-		t.Fatalf("calls = %q", r.Calls[before:])
+	if len(r.RecordedCalls) != before {
+		t.Fatalf("calls = %q", r.RecordedCalls[before:])
 	}
 	fields[1].SetText("1/1, 12/2 - 14/2")
 	fields[2].SetText("24/2")
 	save()
 	want := "days off 2029 Thông báo số 3/TB-BNV [2029-01-01 2029-02-12 2029-02-13 2029-02-14] [2029-02-24]"
-	if n := len(r.Calls); n == 0 || r.Calls[n-1] != want {
-		t.Errorf("calls = %q", r.Calls)
+	if n := len(r.RecordedCalls); n == 0 || r.RecordedCalls[n-1] != want {
+		t.Errorf("calls = %q", r.RecordedCalls)
 	}
 }

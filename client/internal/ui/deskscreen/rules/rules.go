@@ -66,7 +66,7 @@ func (rp *Pages) Open() {
 			}
 			objects = append(objects, widget.NewCard(ruleCard(r, v.CanEdit), open))
 		}
-		objects = append(objects, rp.yearCards(v)...)
+		objects = append(objects, rp.buildDaysOffCardsByYear(v)...)
 		objects = append(objects, widget.Divider(), widget.NewText(i18n.T("rules.built"), widget.StyleStrong.Colored(theme.Secondary)))
 		for _, r := range v.BuiltIn {
 			objects = append(objects, widget.NewCard(ruleCard(r, false), nil))
@@ -76,23 +76,23 @@ func (rp *Pages) Open() {
 }
 
 func ruleCard(r admin.RuleRow, tappable bool) widget.CardData {
-	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: upperFirst(phraseText(r.Name)), Subtitle: i18n.Join("\n", phraseText(r.Source), upperFirst(phraseText(r.Threshold)), ruleExamplesText(r)), ShowChevron: tappable}
+	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: upperFirst(translatePhrase(r.Name)), Subtitle: i18n.Join("\n", translatePhrase(r.Source), upperFirst(translatePhrase(r.Threshold)), ruleExamplesText(r)), ShowChevron: tappable}
 }
 
 // ruleExamplesText returns numeric examples of what a rule requires.
 func ruleExamplesText(r admin.RuleRow) string {
 	out := ""
 	for _, e := range r.Examples {
-		out = i18n.Join("; ", out, phraseText(e))
+		out = i18n.Join("; ", out, translatePhrase(e))
 	}
 	return upperFirst(out)
 }
 
-// phraseText renders a phrase in the current language.
-func phraseText(p poll.Phrase) string { return p.Render(i18n.T) }
+// translatePhrase renders a phrase in the current language.
+func translatePhrase(p poll.Phrase) string { return p.Render(i18n.T) }
 
-// defaultRule returns the initial values of a new rule. They follow the former law and must be confirmed against the
-// committee's own regulations.
+// defaultRule returns the initial values of a new voting rule. They come from a law that is no longer in force, so the
+// user must check them against the committee's regulations.
 func defaultRule() roster.Rule {
 	return roster.Rule{Base: roster.OfMembers, Need: roster.Share{Num: 1, Den: 2, More: true}, Tie: roster.TieChairman, Quorum: roster.Share{Num: 2, Den: 3}}
 }
@@ -112,7 +112,7 @@ func (rp *Pages) openRule(id roster.RuleID) {
 	rp.host.Push(func() (any, bool) { r, ok := rp.findRule(id); return r, ok }, func() fyne.CanvasObject {
 		r, _ := rp.findRule(id)
 		onResult := rp.host.Lifecycle.Callback(func(err error) {
-			failure.Show(device.ErrorCode(err), func() fyne.CanvasObject {
+			failure.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
 				if err == nil {
 					return nil
 				}
@@ -121,8 +121,8 @@ func (rp *Pages) openRule(id roster.RuleID) {
 			rp.host.Stack.Object().Refresh()
 			rp.host.Refresh()
 		})
-		lines := []fyne.CanvasObject{widget.NewText(r.Rule.Name, widget.StyleHeading), widget.NewText(phraseText(r.Source), widget.StyleBody),
-			widget.NewText(upperFirst(phraseText(r.Threshold)), widget.StyleStrong), widget.NewText(ruleExamplesText(r), widget.StyleBody), widget.NewText(i18n.T("rules.tie")+": "+i18n.T("rules.tie."+tieKey(r.Rule.Tie)), widget.StyleBody)}
+		lines := []fyne.CanvasObject{widget.NewText(r.Rule.Name, widget.StyleHeading), widget.NewText(translatePhrase(r.Source), widget.StyleBody),
+			widget.NewText(upperFirst(translatePhrase(r.Threshold)), widget.StyleStrong), widget.NewText(ruleExamplesText(r), widget.StyleBody), widget.NewText(i18n.T("rules.tie")+": "+i18n.T("rules.tie."+tieRuleTranslationKey(r.Rule.Tie)), widget.StyleBody)}
 		if r.Rule.StandIns {
 			lines = append(lines, widget.NewText(i18n.T("rules.stand_ins"), widget.StyleBody))
 		}
@@ -136,34 +136,34 @@ func (rp *Pages) openRule(id roster.RuleID) {
 	})
 }
 
-// The choices offered in the rule form. Other shares are entered as a fraction.
+// These are the choices offered in the rule form. The user can also type any other fraction.
 var (
-	commonShares = []roster.Share{{Num: 1, Den: 2, More: true}, {Num: 2, Den: 3}, {Num: 3, Den: 4}}
-	ruleBases    = []string{roster.OfMembers, roster.OfPresent, roster.OfCast}
-	tieRules     = []string{roster.TieChairman, roster.TieLost, roster.TieOpen}
-	noShare      = roster.Share{}
+	commonVoteFractions = []roster.Share{{Num: 1, Den: 2, More: true}, {Num: 2, Den: 3}, {Num: 3, Den: 4}}
+	voteCountingBases   = []string{roster.OfMembers, roster.OfPresent, roster.OfCast}
+	tieRules            = []string{roster.TieChairman, roster.TieLost, roster.TieOpen}
+	zeroFraction        = roster.Share{}
 )
 
-func tieKey(tie string) string {
+func tieRuleTranslationKey(tie string) string {
 	if tie == roster.TieOpen {
 		return "open"
 	}
 	return tie
 }
 
-// shareField lets the user select a common share or enter a fraction.
-type shareField struct {
+// voteFractionField lets the user select a common fraction of the votes, such as 2/3, or type another one.
+type voteFractionField struct {
 	form                   *form.Form
 	label                  string
 	presets                []roster.Share
 	choice                 *form.OptionGroup
 	numerator, denominator *form.Input
-	strictness             *form.OptionGroup
+	moreThanOrAtLeast      *form.OptionGroup
 	customSection          *fyne.Container
 }
 
-func addShareField(f *form.Form, label string, presets []roster.Share, names []string, value roster.Share, onChanged func()) *shareField {
-	x := &shareField{form: f, label: label, presets: presets}
+func addVoteFractionField(f *form.Form, label string, presets []roster.Share, names []string, value roster.Share, onChanged func()) *voteFractionField {
+	x := &voteFractionField{form: f, label: label, presets: presets}
 	at := slices.Index(presets, value)
 	num, den := "", ""
 	if at < 0 {
@@ -171,11 +171,11 @@ func addShareField(f *form.Form, label string, presets []roster.Share, names []s
 	}
 	x.choice = form.NewOptionGroup(false, append(names, i18n.T("rules.other_share")), at)
 	x.numerator, x.denominator = f.AddInput(i18n.T("rules.num"), "1", num, false, 4), f.AddInput(i18n.T("rules.den"), "2", den, false, 4)
-	x.strictness = form.NewOptionGroup(false, []string{i18n.T("rules.more"), i18n.T("rules.least")}, map[bool]int{true: 0, false: 1}[value.More])
-	x.customSection = widget.Column(theme.Gap, form.NewFieldPair(x.numerator.Field, x.denominator.Field), x.strictness.Object(i18n.T("rules.strict")))
+	x.moreThanOrAtLeast = form.NewOptionGroup(false, []string{i18n.T("rules.more"), i18n.T("rules.least")}, map[bool]int{true: 0, false: 1}[value.More])
+	x.customSection = widget.Column(theme.Gap, form.NewFieldPair(x.numerator.Field, x.denominator.Field), x.moreThanOrAtLeast.Object(i18n.T("rules.strict")))
 	x.customSection.Hidden = at < len(presets)
 	x.numerator.Field.OnChanged, x.denominator.Field.OnChanged = func(string) { onChanged() }, func(string) { onChanged() }
-	x.strictness.OnChange = onChanged
+	x.moreThanOrAtLeast.OnChange = onChanged
 	x.choice.OnChange = func() {
 		x.customSection.Hidden = x.choice.SelectedIndex() < len(presets)
 		onChanged()
@@ -183,18 +183,18 @@ func addShareField(f *form.Form, label string, presets []roster.Share, names []s
 	return x
 }
 
-func (x *shareField) object() fyne.CanvasObject {
+func (x *voteFractionField) object() fyne.CanvasObject {
 	return widget.Column(theme.Gap, x.choice.Object(x.label), x.customSection)
 }
 
-// read returns the share. ok is false unless the fraction is in (0, 1].
-func (x *shareField) read() (s roster.Share, ok bool) {
+// readFraction returns the share. ok is false unless the fraction is in (0, 1].
+func (x *voteFractionField) readFraction() (s roster.Share, ok bool) {
 	if at := x.choice.SelectedIndex(); at >= 0 && at < len(x.presets) {
 		return x.presets[at], true
 	}
 	num, problem := strconv.Atoi(x.numerator.Value())
 	den, bad := strconv.Atoi(x.denominator.Value())
-	s = roster.Share{Num: num, Den: den, More: x.strictness.SelectedIndex() == 0}
+	s = roster.Share{Num: num, Den: den, More: x.moreThanOrAtLeast.SelectedIndex() == 0}
 	return s, problem == nil && bad == nil && num > 0 && num <= den && den <= 1000 && (!s.More || num < den)
 }
 
@@ -203,7 +203,7 @@ type ruleFields struct {
 	form                               *form.Form
 	name, legalSource, date            *form.Input
 	countingBase, tieRule, standInRule *form.OptionGroup
-	requiredShare, quorum              *shareField
+	fractionToPass, quorum             *voteFractionField
 	example                            *widget.Text
 }
 
@@ -214,21 +214,21 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 		legalSource: f.AddInput(i18n.T("rules.source"), i18n.T("rules.source_hint"), r.Source, true, roster.MaxRuleSource),
 		date:        f.AddInput(i18n.T("rules.date"), i18n.T("desk.date_hint"), formatRuleDate(r.Date), false, 20),
 	}
-	f.AcceptDate(x.date)
+	f.MakeDateInput(x.date)
 	labels := func(prefix string, keys []string) (out []string) {
 		for _, k := range keys {
 			out = append(out, i18n.T(prefix+k))
 		}
 		return out
 	}
-	x.countingBase = form.NewOptionGroup(false, []string{i18n.T("rules.base.members"), i18n.T("rules.base.present"), i18n.T("rules.base.cast")}, slices.Index(ruleBases, r.Base))
-	x.requiredShare = addShareField(f, i18n.T("rules.need"), commonShares, labels("rules.share.", []string{"half", "thirds", "quarters"}), r.Need, x.updateExample)
-	x.quorum = addShareField(f, i18n.T("rules.quorum"), append([]roster.Share{noShare}, commonShares...), labels("rules.share.", []string{"none", "half", "thirds", "quarters"}), r.Quorum, x.updateExample)
+	x.countingBase = form.NewOptionGroup(false, []string{i18n.T("rules.base.members"), i18n.T("rules.base.present"), i18n.T("rules.base.cast")}, slices.Index(voteCountingBases, r.Base))
+	x.fractionToPass = addVoteFractionField(f, i18n.T("rules.need"), commonVoteFractions, labels("rules.share.", []string{"half", "thirds", "quarters"}), r.Need, x.updateExample)
+	x.quorum = addVoteFractionField(f, i18n.T("rules.quorum"), append([]roster.Share{zeroFraction}, commonVoteFractions...), labels("rules.share.", []string{"none", "half", "thirds", "quarters"}), r.Quorum, x.updateExample)
 	x.tieRule = form.NewOptionGroup(false, []string{i18n.T("rules.tie.chairman"), i18n.T("rules.tie.lost"), i18n.T("rules.tie.open")}, slices.Index(tieRules, r.Tie))
 	x.standInRule = form.NewOptionGroup(true, []string{i18n.T("rules.stand_ins")}, map[bool]int{true: 0, false: -1}[r.StandIns])
 	x.countingBase.OnChange = x.updateExample
-	f.ExtraState = func() any {
-		return []any{x.countingBase.SelectedIndex(), x.tieRule.SelectedIndex(), x.standInRule.SelectedIndex(), x.requiredShare.choice.SelectedIndex(), x.requiredShare.strictness.SelectedIndex(), x.quorum.choice.SelectedIndex(), x.quorum.strictness.SelectedIndex()}
+	f.NonTextValues = func() any {
+		return []any{x.countingBase.SelectedIndex(), x.tieRule.SelectedIndex(), x.standInRule.SelectedIndex(), x.fractionToPass.choice.SelectedIndex(), x.fractionToPass.moreThanOrAtLeast.SelectedIndex(), x.quorum.choice.SelectedIndex(), x.quorum.moreThanOrAtLeast.SelectedIndex()}
 	}
 	x.updateExample()
 	return x
@@ -236,10 +236,10 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 
 // updateExample shows a numeric example of the rule while it is edited.
 func (x *ruleFields) updateExample() {
-	if x.requiredShare == nil || x.quorum == nil {
+	if x.fractionToPass == nil || x.quorum == nil {
 		return
 	}
-	r, _, message := x.read(roster.Rule{})
+	r, _, message := x.readRule(roster.Rule{})
 	text := message
 	if message == "" {
 		text = i18n.T("rules.example", ruleExamplesText(admin.RuleRowOf(r)))
@@ -249,23 +249,23 @@ func (x *ruleFields) updateExample() {
 }
 
 func (x *ruleFields) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{x.name.Field, x.legalSource.Field, x.date.Field, x.countingBase.Object(i18n.T("rules.base")), x.requiredShare.object(), x.quorum.object(),
+	return []fyne.CanvasObject{x.name.Field, x.legalSource.Field, x.date.Field, x.countingBase.Object(i18n.T("rules.base")), x.fractionToPass.object(), x.quorum.object(),
 		widget.NewPanel(x.example), x.tieRule.Object(i18n.T("rules.tie")), x.standInRule.Object(i18n.T("rules.stand_ins_title")), widget.NewText(i18n.T("rules.stand_ins_help"), widget.StyleSecondary)}
 }
 
-// read returns the form's values, or the invalid field and its error message.
-func (x *ruleFields) read(old roster.Rule) (r roster.Rule, invalidField *form.Input, message string) {
+// readRule returns the form's values, or the invalid field and its error message.
+func (x *ruleFields) readRule(old roster.Rule) (r roster.Rule, invalidField *form.Input, message string) {
 	r = old
 	r.Name, r.Source, r.Date = x.name.Value(), x.legalSource.Value(), ""
 	if day, ok := form.ParseDate(x.date.Value(), x.form.Now()); ok {
-		r.Date = day.At(0).Format(time.DateOnly)
+		r.Date = day.AtMinuteOfDay(0).Format(time.DateOnly)
 	}
-	r.Base, r.Tie, r.StandIns = ruleBases[max(0, x.countingBase.SelectedIndex())], tieRules[max(0, x.tieRule.SelectedIndex())], x.standInRule.SelectedIndex() >= 0
+	r.Base, r.Tie, r.StandIns = voteCountingBases[max(0, x.countingBase.SelectedIndex())], tieRules[max(0, x.tieRule.SelectedIndex())], x.standInRule.SelectedIndex() >= 0
 	var ok bool
-	if r.Need, ok = x.requiredShare.read(); !ok {
-		return r, x.requiredShare.numerator, i18n.T("rules.share_bad")
+	if r.Need, ok = x.fractionToPass.readFraction(); !ok {
+		return r, x.fractionToPass.numerator, i18n.T("rules.share_bad")
 	}
-	if r.Quorum, ok = x.quorum.read(); !ok {
+	if r.Quorum, ok = x.quorum.readFraction(); !ok {
 		return r, x.quorum.numerator, i18n.T("rules.share_bad")
 	}
 	return r, nil, ""
@@ -275,12 +275,12 @@ func (x *ruleFields) read(old roster.Rule) (r roster.Rule, invalidField *form.In
 func (rp *Pages) editRule(r roster.Rule) {
 	x := newRuleFields(rp, r)
 	x.form.Save = func() error {
-		next, problem, message := x.read(r)
+		next, problem, message := x.readRule(r)
 		if problem != nil {
 			x.form.ShowFieldError(problem, message)
 			return nil
 		}
-		rp.service.SetRule(next, x.form.RequestCallback(nil))
+		rp.service.SetRule(next, x.form.BeginRequest(nil))
 		return nil
 	}
 	title := "rules.add"

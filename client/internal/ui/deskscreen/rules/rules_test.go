@@ -27,8 +27,8 @@ func sampleRules() admin.RulesView {
 }
 
 func TestRuleExampleUpdatesWhileEditing(t *testing.T) {
-	r := desktest.NewFake(desktest.DraftView())
-	b := suite.Show(t, r, desktest.Light, desktest.Wide)
+	r := desktest.NewFake(desktest.DraftMeetingView())
+	b := suite.Show(t, r, desktest.LightTheme, desktest.WideWindowSize)
 	x := newRuleFields(b.UI, defaultRule())
 	wantExample := func(want string) {
 		t.Helper()
@@ -37,27 +37,27 @@ func TestRuleExampleUpdatesWhileEditing(t *testing.T) {
 		}
 	}
 	wantExample("Ví dụ: 19 thành viên: cần ít nhất 10; 20 thành viên: cần ít nhất 11; 19 thành viên: phiên họp cần ít nhất 13 người có mặt")
-	x.requiredShare.choice.Tap(1)
+	x.fractionToPass.choice.Tap(1)
 	x.countingBase.Tap(1)
 	x.quorum.choice.Tap(0)
 	wantExample("Ví dụ: 19 thành viên có mặt: cần ít nhất 13; 20 thành viên có mặt: cần ít nhất 14")
-	x.requiredShare.choice.Tap(3)
-	x.requiredShare.numerator.Field.SetText("5")
-	x.requiredShare.denominator.Field.SetText("4")
+	x.fractionToPass.choice.Tap(3)
+	x.fractionToPass.numerator.Field.SetText("5")
+	x.fractionToPass.denominator.Field.SetText("4")
 	wantExample(i18n.T("rules.share_bad"))
-	x.requiredShare.denominator.Field.SetText("7")
-	x.requiredShare.strictness.Tap(1)
+	x.fractionToPass.denominator.Field.SetText("7")
+	x.fractionToPass.moreThanOrAtLeast.Tap(1)
 	wantExample("Ví dụ: 19 thành viên có mặt: cần ít nhất 14; 20 thành viên có mặt: cần ít nhất 15")
 }
 
 func TestAddAndEditRule(t *testing.T) {
-	r := desktest.NewFake(desktest.DraftView())
+	r := desktest.NewFake(desktest.DraftMeetingView())
 	r.RoomRules = sampleRules()
-	b := suite.Show(t, r, desktest.Light, desktest.Wide)
+	b := suite.Show(t, r, desktest.LightTheme, desktest.WideWindowSize)
 	b.UI.Open()
 	b.UI.editRule(defaultRule())
 	x := newRuleFields(b.UI, r.RoomRules.Custom[0].Rule)
-	got, problem, _ := x.read(r.RoomRules.Custom[0].Rule)
+	got, problem, _ := x.readRule(r.RoomRules.Custom[0].Rule)
 	if problem != nil || got != r.RoomRules.Custom[0].Rule {
 		t.Errorf("the unchanged form reads as %+v", got)
 	}
@@ -66,29 +66,29 @@ func TestAddAndEditRule(t *testing.T) {
 	x.tieRule.Tap(1)
 	x.standInRule.Tap(0)
 	x.form.Save = func() error {
-		next, _, _ := x.read(r.RoomRules.Custom[0].Rule)
-		b.Fake.SetRule(next, x.form.RequestCallback(nil))
+		next, _, _ := x.readRule(r.RoomRules.Custom[0].Rule)
+		b.Fake.SetRule(next, x.form.BeginRequest(nil))
 		return nil
 	}
 	x.form.Open("", "save", x.objects()...)
 	x.form.Submit()
 	want := `rule "r-1" 2 Quy chế mới|Quyết định số 12/2026/QĐ-UBND|2026-10-01|members {1 2 true} {2 3 false} "lost" false`
-	if n := len(r.Calls); n == 0 || r.Calls[n-1] != want {
-		t.Errorf("calls = %q", r.Calls)
+	if n := len(r.RecordedCalls); n == 0 || r.RecordedCalls[n-1] != want {
+		t.Errorf("calls = %q", r.RecordedCalls)
 	}
 }
 
-func TestRuleRequiresSource(t *testing.T) {
-	r := desktest.NewFake(desktest.DraftView())
-	b := suite.Show(t, r, desktest.Light, desktest.Wide)
-	before := len(r.Calls)
+func TestRuleRequiresLegalSource(t *testing.T) {
+	r := desktest.NewFake(desktest.DraftMeetingView())
+	b := suite.Show(t, r, desktest.LightTheme, desktest.WideWindowSize)
+	before := len(r.RecordedCalls)
 	b.UI.editRule(defaultRule())
 	for _, x := range desktest.FindAll[*widget.Button](b.Canvas) {
 		if x.Label() == i18n.T("common.save") {
 			x.Tapped(nil)
 		}
 	}
-	if len(r.Calls) != before {
+	if len(r.RecordedCalls) != before {
 		t.Error("a rule without a name was sent")
 	}
 }

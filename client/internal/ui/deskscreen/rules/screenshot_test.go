@@ -11,13 +11,13 @@ import (
 
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
-	suite.Screenshot(t, "rules", fakeWithRules, desktest.Portrait, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.Open() })
-	suite.Screenshot(t, "rules-phone-en-dark", fakeWithRules, desktest.Phone, i18n.English, desktest.Dark, func(b harness) { b.UI.Open() })
-	suite.Screenshot(t, "days-off", fakeWithRules, desktest.Portrait, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.editDaysOff(sampleRules().Years[0]) })
-	suite.Screenshot(t, "days-off-200", fakeWithRules, desktest.Portrait, i18n.Vietnamese, desktest.LargeText, func(b harness) { b.UI.editDaysOff(sampleRules().Years[1]) })
-	suite.Screenshot(t, "rule", fakeWithRules, desktest.Wide, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.openRule("r-1") })
-	suite.Screenshot(t, "rule-form", fakeWithRules, desktest.Portrait, i18n.Vietnamese, desktest.Light, func(b harness) { b.UI.editRule(sampleRules().Custom[0].Rule) })
-	suite.Screenshot(t, "rule-form-phone-200-en", fakeWithRules, desktest.Phone, i18n.English, desktest.LargeText, func(b harness) { b.UI.editRule(roster.Rule{Base: roster.OfCast, Need: roster.Share{Num: 3, Den: 5}}) })
+	suite.Screenshot(t, "rules", fakeWithRules, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.Open() })
+	suite.Screenshot(t, "rules-phone-en-dark", fakeWithRules, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, func(b harness) { b.UI.Open() })
+	suite.Screenshot(t, "days-off", fakeWithRules, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.editDaysOff(sampleRules().Years[0]) })
+	suite.Screenshot(t, "days-off-200", fakeWithRules, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { b.UI.editDaysOff(sampleRules().Years[1]) })
+	suite.Screenshot(t, "rule", fakeWithRules, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openRule("r-1") })
+	suite.Screenshot(t, "rule-form", fakeWithRules, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.editRule(sampleRules().Custom[0].Rule) })
+	suite.Screenshot(t, "rule-form-phone-200-en", fakeWithRules, desktest.PhoneWindowSize, i18n.English, desktest.LargeTextTheme, func(b harness) { b.UI.editRule(roster.Rule{Base: roster.OfCast, Need: roster.Share{Num: 3, Den: 5}}) })
 }
 
 func TestPagesFitSmallPhone(t *testing.T) {

@@ -13,7 +13,7 @@ var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 })
 
 func fakeWithRules() *desktest.Fake {
-	f := desktest.DraftFake()
+	f := desktest.FakeWithDraftMeeting()
 	f.RoomRules = sampleRules()
 	return f
 }

@@ -24,8 +24,8 @@ const (
 	problemVersionMismatch  = "machine.other_version"
 )
 
-// problemAdvice maps each device problem to the i18n key of its remedy.
-var problemAdvice = map[string]string{problemMissingDocuments: "machine.behind_do", problemStorageFull: "machine.full_do", problemVersionMismatch: "machine.other_version_do"}
+// adviceKeysByProblem maps each device problem to the i18n key of its remedy.
+var adviceKeysByProblem = map[string]string{problemMissingDocuments: "machine.behind_do", problemStorageFull: "machine.full_do", problemVersionMismatch: "machine.other_version_do"}
 
 // deviceProblems returns the problems of a device: documents missing while it is online, full storage, or an app
 // version that differs from the server's. A browser always runs the server's version.
@@ -38,7 +38,7 @@ func deviceProblems(serverVersion string, d protocol.DeviceState) (out []string)
 	} else if d.Online && d.Ready < d.Documents {
 		out = append(out, problemMissingDocuments)
 	}
-	if !d.Browser && d.Program != "" && versionOf(d.Program) != versionOf(serverVersion) {
+	if !d.Browser && d.Program != "" && parseProgramVersion(d.Program) != parseProgramVersion(serverVersion) {
 		out = append(out, problemVersionMismatch)
 	}
 	return out
@@ -50,13 +50,13 @@ func hasProblems(serverVersion string, d protocol.DeviceState) bool {
 
 // devicesPage lists the devices of the room.
 type devicesPage struct {
-	screen      *Screen
-	searchField *input.TextField
-	filter      *input.Choice
-	rows        *sortable.List
-	component   *pane.Component
-	footer      *pane.Component
-	maxListed   int // maximum rows listed, because measuring all texts is slow
+	screen           *Screen
+	searchField      *input.TextField
+	filter           *input.Choice
+	rows             *sortable.List
+	component        *pane.Component
+	footer           *pane.Component
+	maxListedDevices int // maximum rows listed, because measuring all texts is slow
 }
 
 // devicesPageSize is the number of devices listed initially and added by the "show more" button.
@@ -71,10 +71,10 @@ const (
 
 func (s *Screen) openDevices() {
 	h := s.host
-	p := &devicesPage{screen: s, maxListed: devicesPageSize, component: pane.NewFillComponent(), footer: pane.NewComponent(), rows: sortable.NewList(h.Lifecycle, nil)}
+	p := &devicesPage{screen: s, maxListedDevices: devicesPageSize, component: pane.NewFillComponent(), footer: pane.NewComponent(), rows: sortable.NewList(h.Lifecycle, nil)}
 	p.searchField = input.NewTextField("", i18n.T("machine.find"))
 	p.searchField.OnCancelled = h.Back
-	reload := func() { p.maxListed = devicesPageSize; p.refresh() }
+	reload := func() { p.maxListedDevices = devicesPageSize; p.refresh() }
 	p.searchField.OnChanged = func(string) { reload() }
 	p.filter = input.NewChoice([]string{i18n.T("machine.all"), i18n.T("machine.online"), i18n.T("machine.wanting")}, filterAll, func(int) { reload() })
 	p.rows.OnTap = s.openDevice
@@ -84,29 +84,29 @@ func (s *Screen) openDevices() {
 
 func (p *devicesPage) refresh() bool {
 	s := p.screen
-	names := s.namesByID()
+	names := s.personNamesByID()
 	found := p.filteredDevices(names)
-	rows := make([]sortable.Row, min(len(found), p.maxListed))
+	rows := make([]sortable.Row, min(len(found), p.maxListedDevices))
 	for i, d := range found[:len(rows)] {
 		rows[i] = sortable.Row{ID: d.ID, Card: s.deviceCard(d, names[meeting.PersonID(d.Person)])}
 	}
 	p.rows.SetRows(rows, false, true)
-	p.footer.Show([]any{len(found), len(rows), s.devices.state()}, func() fyne.CanvasObject {
-		rest := s.devices.placeholder(func() { s.fetchDevices(); s.host.Refresh() })
+	p.footer.RebuildIfChanged([]any{len(found), len(rows), s.devices.modelForRedraw()}, func() fyne.CanvasObject {
+		rest := s.devices.buildLoadingOrErrorView(func() { s.fetchDevices(); s.host.Refresh() })
 		if len(rest) == 0 && len(found) == 0 {
 			rest = append(rest, widget.NewText(i18n.T("machine.none"), widget.StyleSecondary))
 		}
 		if len(rows) < len(found) {
-			rest = append(rest, widget.NewButton(i18n.T("sign_ins.more"), widget.Outlined, func() { p.maxListed += devicesPageSize; p.refresh() }))
+			rest = append(rest, widget.NewButton(i18n.T("sign_ins.more"), widget.Outlined, func() { p.maxListedDevices += devicesPageSize; p.refresh() }))
 		} else if more := s.devices.value.More; more > 0 {
-			rest = append(rest, widget.NewText(i18n.T("machine.more", i18n.Number(more)), widget.StyleSecondary))
+			rest = append(rest, widget.NewText(i18n.T("machine.more", i18n.FormatNumber(more)), widget.StyleSecondary))
 		}
 		if len(rest) == 0 {
 			return nil
 		}
 		return widget.Column(8, rest...)
 	})
-	if !p.component.Show(i18n.Current(), func() fyne.CanvasObject {
+	if !p.component.RebuildIfChanged(i18n.CurrentLanguage(), func() fyne.CanvasObject {
 		return pane.FormLayout(i18n.T("machine.devices"), s.host.Back, nil, p.searchField, p.filter, p.rows, p.footer.Object())
 	}) {
 		p.component.Object().Refresh()
@@ -114,7 +114,8 @@ func (p *devicesPage) refresh() bool {
 	return true
 }
 
-// filteredDevices returns the devices that match the filter and whose own or user's name matches the search text.
+// filteredDevices returns the devices that match the filter. The search text must match the name of the device or of
+// its user.
 func (p *devicesPage) filteredDevices(names map[meeting.PersonID]string) []protocol.DeviceState {
 	all := p.screen.devices.value
 	chosen := slices.DeleteFunc(slices.Clone(all.Devices), func(d protocol.DeviceState) bool {
@@ -123,8 +124,8 @@ func (p *devicesPage) filteredDevices(names map[meeting.PersonID]string) []proto
 	return text.FilterByName(chosen, p.searchField.Text(), func(d protocol.DeviceState) string { return names[meeting.PersonID(d.Person)] + " " + d.Device.Name })
 }
 
-// namesByID returns the names of the people on the roster.
-func (s *Screen) namesByID() map[meeting.PersonID]string {
+// personNamesByID returns the names of the people on the roster.
+func (s *Screen) personNamesByID() map[meeting.PersonID]string {
 	out := map[meeting.PersonID]string{}
 	for _, p := range s.service.People().People {
 		out[p.ID] = p.Name
@@ -177,14 +178,14 @@ func lastSeenText(d protocol.DeviceState) string {
 func (s *Screen) openDevice(id string) {
 	h := s.host
 	h.Push(func() (any, bool) {
-		d, ok := s.device(id)
-		return []any{d, s.devices.state()}, ok
+		d, ok := s.findDevice(id)
+		return []any{d, s.devices.modelForRedraw()}, ok
 	}, func() fyne.CanvasObject {
-		d, _ := s.device(id)
+		d, _ := s.findDevice(id)
 		p, _ := s.service.People().Person(meeting.PersonID(d.Person))
 		objects := []fyne.CanvasObject{widget.NewText(deviceName(d), widget.StyleHeading), widget.NewText(p.Name, widget.StyleStrong), widget.NewText(s.deviceDetails(d), widget.StyleSecondary)}
 		for _, key := range deviceProblems(s.devices.value.Program, d) {
-			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(". ", problemText(key, d), i18n.T(problemAdvice[key])), "", nil))
+			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(". ", problemText(key, d), i18n.T(adviceKeysByProblem[key])), "", nil))
 		}
 		if s.devices.lastErr != nil {
 			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.devices.lastErr), "", nil))
@@ -193,7 +194,7 @@ func (s *Screen) openDevice(id string) {
 	})
 }
 
-func (s *Screen) device(id string) (protocol.DeviceState, bool) {
+func (s *Screen) findDevice(id string) (protocol.DeviceState, bool) {
 	all := s.devices.value.Devices
 	at := slices.IndexFunc(all, func(d protocol.DeviceState) bool { return d.ID == id })
 	if at < 0 {
@@ -215,13 +216,13 @@ func (s *Screen) deviceDetails(d protocol.DeviceState) string {
 	if d.Browser {
 		program = i18n.T("machine.browser")
 	} else if d.Program != "" {
-		program = i18n.T("machine.app", versionOf(d.Program))
+		program = i18n.T("machine.app", parseProgramVersion(d.Program))
 	}
 	documents := ""
 	if d.Documents > 0 {
-		documents = i18n.T("machine.documents", i18n.Number(d.Ready), i18n.Number(d.Documents))
+		documents = i18n.T("machine.documents", i18n.FormatNumber(d.Ready), i18n.FormatNumber(d.Documents))
 	}
-	return i18n.Join("\n", here, i18n.JoinDots(system, program), documents, i18n.T("machine.since", formatDateTime(d.Since)))
+	return i18n.Join("\n", here, i18n.JoinWithDots(system, program), documents, i18n.T("machine.since", formatDateTime(d.Since)))
 }
 
 // deviceButtons returns the sign-out and report-lost buttons with their explanations. Neither is offered for the
@@ -239,18 +240,18 @@ func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.Canva
 	if d.Wipe == "" {
 		out = append(out, widget.NewButton(i18n.T("machine.sign_out"), widget.Outlined, func() {
 			h.Confirm(widget.Confirmation{Title: i18n.T("machine.sign_out_ask", title), HelpText: i18n.T("machine.sign_out_help", name), YesLabel: i18n.T("signin.sign_out"), NoLabel: i18n.T("common.cancel")},
-				func() { s.service.SignOutDevice(person, d.ID, s.afterDeviceAction()) })
+				func() { s.service.SignOutDevice(person, d.ID, s.newDeviceActionCallback()) })
 		}).WithIcon(icons.LogOut), widget.NewText(i18n.T("machine.sign_out_help", name), widget.StyleSecondary))
 	}
 	return append(out, widget.NewButton(i18n.T("machine.lose"), widget.Danger, func() {
 		h.Confirm(widget.Confirmation{Title: i18n.T("lost.ask", title), HelpText: i18n.T("lost.ask_help", name), YesLabel: i18n.T("lost.report"), NoLabel: i18n.T("common.cancel"), Destructive: true},
-			func() { s.service.ReportDeviceLost(person, d.ID, s.afterDeviceAction()) })
+			func() { s.service.ReportDeviceLost(person, d.ID, s.newDeviceActionCallback()) })
 	}).WithIcon(icons.Trash2), widget.NewText(i18n.T("lost.ask_help", name), widget.StyleSecondary))
 }
 
-// afterDeviceAction returns a callback that reloads the devices after an action. "Not found" counts as success: the
-// device has signed out meanwhile.
-func (s *Screen) afterDeviceAction() func(err error) {
+// newDeviceActionCallback returns a callback that reloads the devices after an action. "Not found" counts as success:
+// the device has signed out meanwhile.
+func (s *Screen) newDeviceActionCallback() func(err error) {
 	return s.host.Lifecycle.Callback(func(err error) {
 		if err == nil || device.ErrorCode(err) == protocol.CodeNotFound {
 			s.fetchDevices()

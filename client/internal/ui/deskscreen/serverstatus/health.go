@@ -45,7 +45,7 @@ func (s *Screen) buildHealth() []fyne.CanvasObject {
 	if len(unknown) > 0 {
 		counts = append(counts, i18n.N("machine.unknown", len(unknown)))
 	}
-	out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: i18n.JoinDots(counts...), ShowChevron: !s.showPassedChecks, Compact: true}, func() {
+	out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.ShieldCheck}, Title: i18n.JoinWithDots(counts...), ShowChevron: !s.showPassedChecks, Compact: true}, func() {
 		s.showPassedChecks = !s.showPassedChecks
 		s.host.Refresh()
 	}))

@@ -30,7 +30,7 @@ func (s *Screen) openLog() {
 			cards[i] = sortable.Row{ID: strconv.Itoa(i), Card: logEntryCard(l)}
 		}
 		rows.SetRows(cards, false, true)
-		if !part.Show([]any{s.log.state(), len(lines), copied}, func() fyne.CanvasObject {
+		if !part.RebuildIfChanged([]any{s.log.modelForRedraw(), len(lines), copied}, func() fyne.CanvasObject {
 			objects := []fyne.CanvasObject{widget.NewText(i18n.T("machine.log_help", formatDateTime(s.log.value.Since)), widget.StyleSecondary), only}
 			if len(lines) == 0 {
 				objects = append(objects, widget.NewText(i18n.T("machine.log_no_errors"), widget.StyleSecondary))
@@ -71,7 +71,7 @@ func logEntryCard(l protocol.LogEntry) widget.CardData {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.error"), widget.ChipNotice))
 	}
 	if l.Count > 1 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.times", i18n.Number(l.Count)), widget.ChipNeutral))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.times", i18n.FormatNumber(l.Count)), widget.ChipNeutral))
 	}
 	return data
 }

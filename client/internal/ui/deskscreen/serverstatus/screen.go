@@ -58,14 +58,14 @@ func (a *asyncResult[T]) fetch(h *pane.Host, request func(done func(found T, err
 	})
 }
 
-// state returns a value that changes with every request and response.
-func (a *asyncResult[T]) state() any {
+// modelForRedraw returns a value that changes with every request and response.
+func (a *asyncResult[T]) modelForRedraw() any {
 	return []any{a.requestSeq, a.requestPending, device.ErrorCode(a.lastErr)}
 }
 
-// placeholder returns an error banner with a retry button, or a loading message. It returns nil once the result has
-// loaded.
-func (a *asyncResult[T]) placeholder(retry func()) []fyne.CanvasObject {
+// buildLoadingOrErrorView returns an error banner with a retry button, or a loading message. It returns nil once the
+// result has loaded.
+func (a *asyncResult[T]) buildLoadingOrErrorView(retry func()) []fyne.CanvasObject {
 	switch {
 	case a.lastErr != nil:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.ErrorMessage(a.lastErr), i18n.T("common.retry"), retry)}
@@ -104,9 +104,9 @@ func New(service Service, onLeave func(), save func(name string, data []byte, do
 func (s *Screen) Object() fyne.CanvasObject { return s.host.Stack.Object() }
 
 // Back closes the top page and reports whether there was one.
-func (s *Screen) Back() bool { return s.host.Stack.Escape() }
+func (s *Screen) Back() bool { return s.host.Stack.HandleEscape() }
 
-// Close discards later responses.
+// Close makes the screen ignore server responses that arrive afterwards.
 func (s *Screen) Close() { s.host.Close() }
 
 func (s *Screen) fetchAll() {
@@ -116,7 +116,7 @@ func (s *Screen) fetchAll() {
 }
 
 func (s *Screen) fetchHealth() {
-	s.healthLanguage = i18n.Current()
+	s.healthLanguage = i18n.CurrentLanguage()
 	s.health.fetch(s.host, func(done func(protocol.HealthReport, error)) {
 		s.service.HealthReport(string(s.healthLanguage), done)
 	})
@@ -128,22 +128,22 @@ func (s *Screen) fetchLog() { s.log.fetch(s.host, s.service.ServerLog) }
 
 // Refresh redraws what has changed. Call it after every change of models, language or theme.
 func (s *Screen) Refresh() {
-	if s.healthLanguage != i18n.Current() {
+	if s.healthLanguage != i18n.CurrentLanguage() {
 		s.fetchHealth()
 	}
-	s.component.Show([]any{s.health.state(), s.showPassedChecks, s.devices.state(), s.log.state()}, s.build)
+	s.component.RebuildIfChanged([]any{s.health.modelForRedraw(), s.showPassedChecks, s.devices.modelForRedraw(), s.log.modelForRedraw()}, s.build)
 	s.host.Stack.Refresh()
 }
 
 func (s *Screen) build() fyne.CanvasObject {
 	h := s.host
 	again := func() { s.fetchAll(); h.Refresh() }
-	objects := slices.Concat(s.placeholder(again), s.buildHealth(), []fyne.CanvasObject{widget.Divider()}, s.devicesCard(), []fyne.CanvasObject{
+	objects := slices.Concat(s.buildLoadingOrErrorView(again), s.buildHealth(), []fyne.CanvasObject{widget.Divider()}, s.devicesCard(), []fyne.CanvasObject{
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LogIn}, Title: i18n.T("sign_ins.title"), Subtitle: i18n.T("machine.sign_ins_help"), ShowChevron: true},
 			func() { signinlog.Open(h, s.service) }),
 	}, s.logCard())
 	if s.devices.loaded {
-		objects = append(objects, widget.NewText(i18n.T("machine.version", versionOf(s.devices.value.Program)), widget.StyleSecondary))
+		objects = append(objects, widget.NewText(i18n.T("machine.version", parseProgramVersion(s.devices.value.Program)), widget.StyleSecondary))
 	}
 	check := widget.NewButton(i18n.T("machine.check_again"), widget.Outlined, again).WithIcon(icons.RefreshCw)
 	if s.health.requestPending {
@@ -153,11 +153,11 @@ func (s *Screen) build() fyne.CanvasObject {
 	return pane.FormLayout(i18n.T("machine.title"), s.onLeave, widget.Flow(theme.Gap, check), objects...)
 }
 
-// placeholder returns at most one placeholder, because all three requests fail together when the server is
-// unreachable.
-func (s *Screen) placeholder(retry func()) []fyne.CanvasObject {
+// buildLoadingOrErrorView returns one loading or error message for the whole screen, because all three requests fail
+// together when the server is unreachable.
+func (s *Screen) buildLoadingOrErrorView(retry func()) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
-	for _, rest := range [][]fyne.CanvasObject{s.log.placeholder(retry), s.devices.placeholder(retry), s.health.placeholder(retry)} {
+	for _, rest := range [][]fyne.CanvasObject{s.log.buildLoadingOrErrorView(retry), s.devices.buildLoadingOrErrorView(retry), s.health.buildLoadingOrErrorView(retry)} {
 		if len(rest) > 0 {
 			out = rest
 		}
@@ -184,9 +184,9 @@ func (s *Screen) devicesCard() []fyne.CanvasObject {
 		}
 	}
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: i18n.T("machine.devices"), ShowChevron: true,
-		Subtitle: i18n.T("machine.devices_now", i18n.Number(online), i18n.Number(signedIn))}
+		Subtitle: i18n.T("machine.devices_now", i18n.FormatNumber(online), i18n.FormatNumber(signedIn))}
 	if needAttention > 0 {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.to_see", i18n.Number(needAttention)), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("machine.to_see", i18n.FormatNumber(needAttention)), widget.ChipNotice))
 	}
 	return []fyne.CanvasObject{widget.NewCard(data, s.openDevices)}
 }
@@ -210,10 +210,10 @@ func (s *Screen) logCard() []fyne.CanvasObject {
 // formatDateTime formats a time and date in the room's time zone.
 func formatDateTime(t time.Time) string {
 	t = t.In(workday.Zone)
-	return i18n.Clock(t) + ", " + i18n.Date(t)
+	return i18n.FormatTimeOfDay(t) + ", " + i18n.FormatDate(t)
 }
 
-// versionOf extracts the version from a program string such as "phonghop 1.0".
-func versionOf(program string) string {
+// parseProgramVersion extracts the version from a program string such as "phonghop 1.0".
+func parseProgramVersion(program string) string {
 	return program[strings.LastIndexByte(program, ' ')+1:]
 }

@@ -17,7 +17,7 @@ import (
 
 // fakeWithProblems returns a fake with one device of each kind and errors in the server log.
 func fakeWithProblems() *desktest.Fake {
-	r := desktest.NewFake(desktest.DraftView())
+	r := desktest.NewFake(desktest.DraftMeetingView())
 	at := time.Date(2026, 12, 18, 0, 41, 0, 0, time.UTC)
 	device := func(id, person, name string, d protocol.DeviceState) protocol.DeviceState {
 		d.ID, d.Person, d.Device, d.Since = id, person, protocol.Device{ID: "device-" + id, Name: name}, at.Add(-50*time.Hour)
@@ -75,7 +75,7 @@ func TestDeviceProblems(t *testing.T) {
 // Signing out or reporting a device needs a confirmation. Neither is offered for the current device.
 func TestSignOutDevice(t *testing.T) {
 	r := fakeWithProblems()
-	suite.RunWith(t, r, desktest.Wide, func(b harness) {
+	suite.RunWith(t, r, desktest.WideWindowSize, func(b harness) {
 		b.TapCard(i18n.T("machine.devices"))
 		b.TapCard("vp-may-03")
 		if !b.ShowsText(i18n.T("lost.here")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("machine.sign_out")) {
@@ -83,35 +83,35 @@ func TestSignOutDevice(t *testing.T) {
 		}
 		b.Host.Back()
 		b.TapCard("Máy tính bảng 12")
-		b.Press(i18n.T("machine.sign_out"))
+		b.PressButton(i18n.T("machine.sign_out"))
 		if !b.ShowsText(i18n.T("machine.sign_out_ask", "Máy tính bảng 12")) {
 			t.Error("no confirmation is shown")
 		}
-		b.Press(i18n.T("signin.sign_out"))
+		b.PressButton(i18n.T("signin.sign_out"))
 		r.RoomDevices.Devices = slices.DeleteFunc(slices.Clone(r.RoomDevices.Devices), func(d protocol.DeviceState) bool { return d.ID == "c" })
 		r.PendingCallbacks[0](nil)
-		b.WantCalls("all devices", "sign out ha c", "all devices")
+		b.AssertCalls("all devices", "sign out ha c", "all devices")
 		if b.ShowsText("Máy tính bảng 12") {
 			t.Error("the signed-out device is still listed")
 		}
 		b.TapCard(i18n.T("lost.unnamed"))
-		b.Press(i18n.T("machine.lose"))
-		b.Press(i18n.T("lost.report"))
+		b.PressButton(i18n.T("machine.lose"))
+		b.PressButton(i18n.T("lost.report"))
 		r.PendingCallbacks[1](device.NewError("storage_full"))
-		if b.WantCalls("all devices", "sign out ha c", "all devices", "lost hung e"); !b.ShowsText(i18n.Refusal("storage_full")) {
+		if b.AssertCalls("all devices", "sign out ha c", "all devices", "lost hung e"); !b.ShowsText(i18n.Refusal("storage_full")) {
 			t.Error("the refusal is not shown")
 		}
 	})
 }
 
 func TestDeviceSearch(t *testing.T) {
-	suite.RunWith(t, fakeWithProblems(), desktest.Wide, func(b harness) {
+	suite.RunWith(t, fakeWithProblems(), desktest.WideWindowSize, func(b harness) {
 		b.TapCard(i18n.T("machine.devices"))
-		b.Field(0).SetText("ha")
+		b.TextFieldAt(0).SetText("ha")
 		if !b.ShowsText("Máy tính bảng 12") || b.ShowsText("vp-may-03") {
 			t.Error("a person's devices are not found by their name")
 		}
-		b.Field(0).SetText("")
+		b.TextFieldAt(0).SetText("")
 		desktest.FindAll[*input.Choice](b.Canvas)[0].OnSelected(filterAll)
 		if !b.ShowsText("vp-may-03") {
 			t.Error("clearing the search does not list all devices")
@@ -127,18 +127,18 @@ func TestDeviceListRendersOnlyVisibleRows(t *testing.T) {
 		one.ID, one.Device.Name, one.Person = fmt.Sprint("x", i), fmt.Sprint("Máy ", i), string(meeting.PersonID("ha"))
 		r.RoomDevices.Devices = append(r.RoomDevices.Devices, one)
 	}
-	suite.RunWith(t, r, desktest.Wide, func(b harness) {
+	suite.RunWith(t, r, desktest.WideWindowSize, func(b harness) {
 		b.TapCard(i18n.T("machine.devices"))
 		if n := len(desktest.FindAll[*widget.Card](b.Canvas)); n == 0 || n > 60 {
 			t.Errorf("%d rows are rendered", n)
 		}
-		b.Field(0).SetText("999")
+		b.TextFieldAt(0).SetText("999")
 		if !b.ShowsText("Máy 999") {
 			t.Error("a device beyond the first page is not found")
 		}
-		b.Field(0).SetText("")
-		b.Press(i18n.T("sign_ins.more"))
-		if b.WantCalls("all devices"); !slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("sign_ins.more")) {
+		b.TextFieldAt(0).SetText("")
+		b.PressButton(i18n.T("sign_ins.more"))
+		if b.AssertCalls("all devices"); !slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("sign_ins.more")) {
 			t.Error("the list ends early")
 		}
 	})

@@ -30,14 +30,14 @@ type Service interface {
 	SignInsCSV(q admin.SignInQuery, done func(data []byte, err error))
 }
 
-// periodDays lists the selectable periods, in days up to today; 0 means all.
-var periodDays = []int{1, 7, 30, 0}
+// selectablePeriodsInDays lists the selectable periods, in days up to today; 0 means all.
+var selectablePeriodsInDays = []int{1, 7, 30, 0}
 
 // signInLogPage shows the audit log of successful and refused sign-ins, with times and devices.
 type signInLogPage struct {
 	host          *pane.Host
 	service       Service
-	person        meeting.PersonID
+	personFilter  meeting.PersonID
 	periodOptions *form.OptionGroup
 	refusedOnly   *form.OptionGroup
 	rows          *sortable.List
@@ -46,11 +46,11 @@ type signInLogPage struct {
 	component     *pane.Component
 
 	records        []protocol.SignInRecord
-	cursor         int64
+	nextPageCursor int64
 	requestSeq     int // used to ignore stale responses
 	requestPending bool
 	lastErr        error
-	exported       bool
+	wasExported    bool
 }
 
 // Open shows the sign-in log, initially for the last seven days.
@@ -59,14 +59,14 @@ func Open(h *pane.Host, service Service) {
 	l.periodOptions = form.NewOptionGroup(false, []string{i18n.T("sign_ins.today"), i18n.T("sign_ins.week"), i18n.T("sign_ins.month"), i18n.T("sign_ins.all")}, 1)
 	l.refusedOnly = form.NewOptionGroup(true, []string{i18n.T("sign_ins.only_refused")})
 	l.periodOptions.OnChange, l.refusedOnly.OnChange = l.reload, l.reload
-	l.fetchNext()
+	l.fetchNextPage()
 	l.refresh()
 	h.Stack.Push(pane.Page{Object: l.component.Object(), Refresh: l.refresh})
 }
 
 func (l *signInLogPage) query() admin.SignInQuery {
-	q := admin.SignInQuery{Person: string(l.person), Refused: l.refusedOnly.Selected[0], Before: l.cursor}
-	if days := periodDays[l.periodOptions.SelectedIndex()]; days > 0 {
+	q := admin.SignInQuery{Person: string(l.personFilter), Refused: l.refusedOnly.Selected[0], Before: l.nextPageCursor}
+	if days := selectablePeriodsInDays[l.periodOptions.SelectedIndex()]; days > 0 {
 		q.From = l.host.Now().In(workday.Zone).AddDate(0, 0, 1-days).Format(time.DateOnly)
 	}
 	return q
@@ -74,13 +74,13 @@ func (l *signInLogPage) query() admin.SignInQuery {
 
 // reload fetches the log again, starting from the newest record.
 func (l *signInLogPage) reload() {
-	l.records, l.cursor, l.exported = nil, 0, false
-	l.fetchNext()
+	l.records, l.nextPageCursor, l.wasExported = nil, 0, false
+	l.fetchNextPage()
 	l.refresh()
 }
 
-// fetchNext loads the next page of records.
-func (l *signInLogPage) fetchNext() {
+// fetchNextPage loads the next page of records.
+func (l *signInLogPage) fetchNextPage() {
 	l.requestSeq++
 	seq := l.requestSeq
 	l.requestPending, l.lastErr = true, nil
@@ -91,7 +91,7 @@ func (l *signInLogPage) fetchNext() {
 			}
 			l.requestPending, l.lastErr = false, err
 			if err == nil {
-				l.records, l.cursor = append(slices.Clip(l.records), found.SignIns...), found.Next
+				l.records, l.nextPageCursor = append(slices.Clip(l.records), found.SignIns...), found.Next
 			}
 			l.host.Stack.Refresh()
 		})
@@ -104,11 +104,11 @@ func (l *signInLogPage) refresh() bool {
 		cards[i] = sortable.Row{ID: strconv.FormatInt(r.ID, 10), Card: signInRow(r)}
 	}
 	l.rows.SetRows(cards, false, true)
-	l.header.Show(l.exported, l.buildHeader)
-	l.footer.Show([]any{len(l.records), l.requestSeq, l.requestPending, device.ErrorCode(l.lastErr)}, l.buildFooter)
-	whole := l.component.Show([]any{l.person, i18n.Current()}, func() fyne.CanvasObject {
+	l.header.RebuildIfChanged(l.wasExported, l.buildHeader)
+	l.footer.RebuildIfChanged([]any{len(l.records), l.requestSeq, l.requestPending, device.ErrorCode(l.lastErr)}, l.buildFooter)
+	whole := l.component.RebuildIfChanged([]any{l.personFilter, i18n.CurrentLanguage()}, func() fyne.CanvasObject {
 		of := i18n.T("sign_ins.everybody")
-		if p, ok := l.service.People().Person(l.person); ok {
+		if p, ok := l.service.People().Person(l.personFilter); ok {
 			of = p.Name
 		}
 		var footer fyne.CanvasObject
@@ -127,9 +127,9 @@ func (l *signInLogPage) refresh() bool {
 // pickPerson lets the user select whose sign-ins are shown.
 func (l *signInLogPage) pickPerson() {
 	h := l.host
-	p := deskui.NewPersonPicker(l.service.People().People, []meeting.PersonID{l.person})
+	p := deskui.NewPersonPicker(l.service.People().People, []meeting.PersonID{l.personFilter})
 	p.OnPick = func(id meeting.PersonID) {
-		l.person = id
+		l.personFilter = id
 		h.Back()
 		l.reload()
 	}
@@ -138,7 +138,7 @@ func (l *signInLogPage) pickPerson() {
 }
 
 func (l *signInLogPage) buildHeader() fyne.CanvasObject {
-	if !l.exported {
+	if !l.wasExported {
 		return nil
 	}
 	return widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.saved"), "", nil)
@@ -148,13 +148,13 @@ func (l *signInLogPage) buildHeader() fyne.CanvasObject {
 func (l *signInLogPage) buildFooter() fyne.CanvasObject {
 	switch {
 	case l.lastErr != nil:
-		return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(l.lastErr), i18n.T("common.retry"), func() { l.fetchNext(); l.refresh() })
+		return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(l.lastErr), i18n.T("common.retry"), func() { l.fetchNextPage(); l.refresh() })
 	case l.requestPending:
 		return widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)
 	case len(l.records) == 0:
 		return widget.NewText(i18n.T("sign_ins.none"), widget.StyleSecondary)
-	case l.cursor > 0:
-		return widget.NewButton(i18n.T("sign_ins.more"), widget.Outlined, func() { l.fetchNext(); l.refresh() })
+	case l.nextPageCursor > 0:
+		return widget.NewButton(i18n.T("sign_ins.more"), widget.Outlined, func() { l.fetchNextPage(); l.refresh() })
 	}
 	return nil
 }
@@ -166,39 +166,39 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 		data.Title = i18n.T("sign_ins.nobody")
 	}
 	at := r.At.In(workday.Zone)
-	when := at.Format("15:04:05") + ", " + i18n.Date(at)
+	when := at.Format("15:04:05") + ", " + i18n.FormatDate(at)
 	where := r.Device.Name
 	if r.From != "" {
-		where = i18n.JoinDots(where, i18n.T("sign_ins.from."+r.From))
+		where = i18n.JoinWithDots(where, i18n.T("sign_ins.from."+r.From))
 	}
 	if r.Unencrypted {
-		where = i18n.JoinDots(where, i18n.T("sign_ins.clear"))
+		where = i18n.JoinWithDots(where, i18n.T("sign_ins.clear"))
 	}
 	switch r.What {
 	case protocol.SignInRefused:
 		data.Badge.Icon = icons.X
 		chip := i18n.T("sign_ins.did.refused")
 		if r.Times > 1 {
-			chip = i18n.T("sign_ins.refused_times", i18n.Number(r.Times))
+			chip = i18n.T("sign_ins.refused_times", i18n.FormatNumber(r.Times))
 		}
 		data.Chips = append(data.Chips, widget.NewChip(chip, widget.ChipNotice))
-		where = i18n.JoinDots(i18n.T("sign_ins.code."+r.Code), where)
+		where = i18n.JoinWithDots(i18n.T("sign_ins.code."+r.Code), where)
 	case protocol.SignedIn:
 	case protocol.SignedOut:
 		data.Badge.Icon = icons.LogOut
 		if r.By != "" {
-			where = i18n.JoinDots(where, i18n.T("sign_ins.done_by", r.By))
+			where = i18n.JoinWithDots(where, i18n.T("sign_ins.done_by", r.By))
 		}
-		where = i18n.JoinDots(i18n.T("sign_ins.did."+r.What), where)
+		where = i18n.JoinWithDots(i18n.T("sign_ins.did."+r.What), where)
 	default:
 		data.Badge.Icon = icons.KeyRound
 		if r.By != "" { // otherwise the device itself did it
-			where = i18n.JoinDots(r.Device.Name, i18n.T("sign_ins.done_by", r.By))
+			where = i18n.JoinWithDots(r.Device.Name, i18n.T("sign_ins.done_by", r.By))
 		}
-		where = i18n.JoinDots(i18n.T("sign_ins.did."+r.What), where)
+		where = i18n.JoinWithDots(i18n.T("sign_ins.did."+r.What), where)
 	}
 	if r.Times > 1 && r.What != protocol.SignInRefused {
-		data.Chips = append(data.Chips, widget.NewChip(i18n.T("sign_ins.repeated", i18n.Number(r.Times)), widget.ChipNotice))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("sign_ins.repeated", i18n.FormatNumber(r.Times)), widget.ChipNotice))
 	}
 	if r.What == protocol.GuessingSeen && r.Name == "" {
 		data.Title, where = i18n.T("sign_ins.did.guessing"), ""
@@ -219,7 +219,7 @@ func (l *signInLogPage) export() {
 				return
 			}
 			l.host.Save(i18n.T("sign_ins.file"), data, l.host.Lifecycle.Callback(func(err error) {
-				l.exported, l.lastErr = err == nil, err
+				l.wasExported, l.lastErr = err == nil, err
 				l.host.Stack.Refresh()
 			}))
 		})

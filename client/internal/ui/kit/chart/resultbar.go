@@ -13,8 +13,8 @@ import (
 
 // Segment is one part of a ResultBar.
 type Segment struct {
-	Count int
-	Tone  widget.Tone
+	Count      int
+	Appearance widget.VoteAppearance
 	// IsNonVoters marks the segment for members who did not vote: a neutral background and no icon.
 	IsNonVoters bool
 }
@@ -47,7 +47,7 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	objects = append(objects, background)
 	for _, s := range b.segments {
-		box, mark, figure := render.NewRect(), render.NewIconRaster(), widget.NewText(i18n.Number(s.Count), widget.Style{})
+		box, mark, figure := render.NewRect(), render.NewIconRaster(), widget.NewText(i18n.FormatNumber(s.Count), widget.Style{})
 		boxes, marks, figures = append(boxes, box), append(marks, mark), append(figures, figure)
 		objects = append(objects, box, mark.Raster, figure)
 	}
@@ -66,13 +66,13 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 	refresh := func() {
 		render.StyleRect(background, theme.Muted, theme.Separator, 1, theme.RadiusSmall)
 		for i, s := range b.segments {
-			strong, _ := s.Tone.Colors()
-			ink := theme.OnAccent
+			strong, _ := s.Appearance.Colors()
+			ink := theme.TextOnAccent
 			if s.IsNonVoters {
 				strong, ink = theme.Muted, theme.Secondary
 			}
 			render.StyleRect(boxes[i], strong, "", 0, theme.RadiusSmall)
-			marks[i].Set(s.Tone.Icon(), ink)
+			marks[i].Set(s.Appearance.Icon(), ink)
 			figures[i].SetStyle(b.countStyle(ink))
 		}
 	}

@@ -18,11 +18,11 @@ type SeatState int
 
 // Seat states.
 const (
-	SeatFree     SeatState = iota // drawn with a thin border
-	SeatExpected                  // assigned, attendance unknown; drawn with a border
-	SeatPresent                   // drawn with a check mark
-	SeatAbsent                    // drawn with a cross
-	SeatSpeaking                  // raised hand on the accent colour
+	SeatFree             SeatState = iota // drawn with a thin border
+	SeatAwaitingOccupant                  // assigned, attendance unknown; drawn with a border
+	SeatPresent                           // drawn with a check mark
+	SeatAbsent                            // drawn with a cross
+	SeatSpeaking                          // raised hand on the accent colour
 )
 
 // seatStyles maps each state to its colours and icon.
@@ -30,17 +30,17 @@ var seatStyles = map[SeatState]struct {
 	fill, border, ink fyne.ThemeColorName
 	icon              icons.Name
 }{
-	SeatFree:     {"", theme.Separator, theme.Secondary, ""},
-	SeatExpected: {theme.Surface, theme.Border, theme.Foreground, ""},
-	SeatPresent:  {theme.PositiveSoft, theme.Positive, theme.Positive, icons.Check},
-	SeatAbsent:   {theme.GreySoft, theme.Abstain, theme.Abstain, icons.X},
-	SeatSpeaking: {theme.Accent, theme.Accent, theme.OnAccent, icons.Hand},
+	SeatFree:             {"", theme.Separator, theme.Secondary, ""},
+	SeatAwaitingOccupant: {theme.Surface, theme.Border, theme.Foreground, ""},
+	SeatPresent:          {theme.PositiveBackground, theme.Positive, theme.Positive, icons.Check},
+	SeatAbsent:           {theme.GreyBackground, theme.AbstainColor, theme.AbstainColor, icons.X},
+	SeatSpeaking:         {theme.Accent, theme.Accent, theme.TextOnAccent, icons.Hand},
 }
 
 // Icon returns the state's icon, or "" if it has none.
 func (l SeatState) Icon() icons.Name { return seatStyles[l].icon }
 
-// Seat is one seat of a SeatMap. X and Y are its centre, in seat units from the top left.
+// Seat is one seat of a SeatMap. X and Y are its centre, measured from the top left in units of one seat.
 type Seat struct {
 	X, Y     float32
 	Number   int
@@ -58,13 +58,14 @@ type SeatMap struct {
 	// seats cannot be pressed.
 	OnSeatPressed func(seatNumber int, tooSmall bool)
 
-	columns, rows float32
-	seats         []Seat
-	focusedSeat   int // index of the seat with keyboard focus
-	fitHeight     bool
+	columns, rows    float32
+	seats            []Seat
+	focusedSeatIndex int // index of the seat with keyboard focus
+	fitHeight        bool
 }
 
-// Seat widths at 100 % scale: the minimum for a full name, the minimum for the last word, and the maximum.
+// These are seat widths at 100 % scale: the minimum that shows a full name, the minimum that shows the given name, and
+// the maximum.
 const (
 	SeatFullNameWidth, seatShortNameWidth, seatMaxWidth = 96, 64, 150
 	// SeatMapMaxWidth is the maximum width of a map.
@@ -75,7 +76,7 @@ const (
 func NewSeatMap(columns, rows float32, seats []Seat, onSeat func(seatNumber int, tooSmall bool)) *SeatMap {
 	m := &SeatMap{columns: max(columns, 1), rows: max(rows, 1), seats: seats, OnSeatPressed: onSeat}
 	if onSeat != nil {
-		m.OnPress = func() { m.Press(m.focusedSeat) }
+		m.OnPress = func() { m.PressSeat(m.focusedSeatIndex) }
 	}
 	m.ExtendBaseWidget(m)
 	return m
@@ -84,24 +85,24 @@ func NewSeatMap(columns, rows float32, seats []Seat, onSeat func(seatNumber int,
 // Seats returns the seats on the map.
 func (m *SeatMap) Seats() []Seat { return m.seats }
 
-// Press simulates a press on the seat with the given zero-based index.
-func (m *SeatMap) Press(index int) {
+// PressSeat simulates a press on the seat with the given zero-based index.
+func (m *SeatMap) PressSeat(index int) {
 	if m.OnSeatPressed != nil && index >= 0 && index < len(m.seats) {
-		m.OnSeatPressed(m.seats[index].Number, m.cells(m.Size()).hideNames)
+		m.OnSeatPressed(m.seats[index].Number, m.computeCellLayout(m.Size()).hideNames)
 	}
 }
 
 // Tapped implements fyne.Tappable.
 func (m *SeatMap) Tapped(e *fyne.PointEvent) {
 	if e == nil {
-		m.Press(m.focusedSeat)
+		m.PressSeat(m.focusedSeatIndex)
 		return
 	}
-	c := m.cells(m.Size())
+	c := m.computeCellLayout(m.Size())
 	for n, s := range m.seats {
 		if x, y := (e.Position.X-c.left)/c.seatWidth-s.X, (e.Position.Y-c.top)/c.seatHeight-s.Y; max(x, -x, y, -y) <= 0.5 {
-			m.focusedSeat = n
-			m.Press(n)
+			m.focusedSeatIndex = n
+			m.PressSeat(n)
 			return
 		}
 	}
@@ -111,9 +112,9 @@ func (m *SeatMap) Tapped(e *fyne.PointEvent) {
 func (m *SeatMap) TypedKey(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyLeft, fyne.KeyUp:
-		m.focusedSeat = max(m.focusedSeat-1, 0)
+		m.focusedSeatIndex = max(m.focusedSeatIndex-1, 0)
 	case fyne.KeyRight, fyne.KeyDown:
-		m.focusedSeat = min(m.focusedSeat+1, len(m.seats)-1)
+		m.focusedSeatIndex = min(m.focusedSeatIndex+1, len(m.seats)-1)
 	default:
 		m.Pressable.TypedKey(e)
 		return
@@ -128,15 +129,15 @@ func (m *SeatMap) FitHeight() *SeatMap {
 	return m
 }
 
-// seatCells is the grid of a map: the seat size and the origin. Small seats show no names.
-type seatCells struct {
+// seatCellLayout is the grid of a map: the seat size and the origin. Small seats show no names.
+type seatCellLayout struct {
 	seatWidth, seatHeight, left, top float32
 	hideNames                        bool
 }
 
-// cells computes the grid for a map size. The height is used only with FitHeight.
-func (m *SeatMap) cells(size fyne.Size) seatCells {
-	c := seatCells{seatWidth: min(size.Width/m.columns, theme.Scaled(seatMaxWidth))}
+// computeCellLayout computes the grid for a map size. The height is used only with FitHeight.
+func (m *SeatMap) computeCellLayout(size fyne.Size) seatCellLayout {
+	c := seatCellLayout{seatWidth: min(size.Width/m.columns, theme.Scaled(seatMaxWidth))}
 	c.hideNames = c.seatWidth < theme.Scaled(seatShortNameWidth)
 	if m.fitHeight {
 		c.seatHeight = min(size.Height/m.rows, c.seatWidth)
@@ -176,7 +177,7 @@ const maxSeatsWithIcons = 200
 const maxFullNameRunes = 32
 
 // nameText returns the full name, or its last word if space is short.
-func (m *SeatMap) nameText(s Seat, c seatCells) *widget.Text {
+func (m *SeatMap) nameText(s Seat, c seatCellLayout) *widget.Text {
 	style := m.nameStyle().Colored(seatStyles[s.State].ink)
 	whole := widget.NewText(s.Name, style)
 	words := strings.Fields(s.Name)
@@ -201,7 +202,7 @@ func (m *SeatMap) HeightFor(width float32) float32 {
 	if m.fitHeight {
 		return theme.Scaled(theme.MinTouchTarget)
 	}
-	return m.cells(fyne.NewSize(width, 0)).seatHeight * m.rows
+	return m.computeCellLayout(fyne.NewSize(width, 0)).seatHeight * m.rows
 }
 
 // CreateRenderer implements fyne.Widget.
@@ -212,7 +213,7 @@ func (m *SeatMap) CreateRenderer() fyne.WidgetRenderer {
 	}
 	d.OnRefresh = func() {}
 	d.OnLayout = func(size fyne.Size) {
-		c := m.cells(size)
+		c := m.computeCellLayout(size)
 		d.Children = nil
 		for n, s := range m.seats {
 			d.Children = append(d.Children, m.buildSeat(s, n, c)...)
@@ -222,7 +223,7 @@ func (m *SeatMap) CreateRenderer() fyne.WidgetRenderer {
 }
 
 // buildSeat returns the canvas objects of one seat.
-func (m *SeatMap) buildSeat(s Seat, index int, c seatCells) []fyne.CanvasObject {
+func (m *SeatMap) buildSeat(s Seat, index int, c seatCellLayout) []fyne.CanvasObject {
 	x, y, w, h := c.left+(s.X-0.5)*c.seatWidth, c.top+(s.Y-0.5)*c.seatHeight, c.seatWidth, c.seatHeight
 	look, box := seatStyles[s.State], render.NewRect()
 	small, few := c.hideNames, len(m.seats) <= maxSeatsWithIcons
@@ -236,7 +237,7 @@ func (m *SeatMap) buildSeat(s Seat, index int, c seatCells) []fyne.CanvasObject 
 		gap = 0
 	}
 	border := float32(1.5)
-	if s.Selected || m.HasFocus && index == m.focusedSeat {
+	if s.Selected || m.HasFocus && index == m.focusedSeatIndex {
 		look.border, border = theme.Accent, 4
 	}
 	render.StyleRect(box, look.fill, look.border, border, min(theme.RadiusSmall, w/6))
@@ -244,7 +245,7 @@ func (m *SeatMap) buildSeat(s Seat, index int, c seatCells) []fyne.CanvasObject 
 	sign := render.NewIconRaster()
 	if small && (s.State == SeatSpeaking || few) {
 		if s.State == SeatPresent {
-			look.ink = theme.OnAccent
+			look.ink = theme.TextOnAccent
 		}
 		sign.Set(look.icon, look.ink)
 		render.Place(sign, x+w*0.2, y+h*0.2, w*0.6, h*0.6)

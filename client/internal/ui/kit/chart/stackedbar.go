@@ -18,7 +18,7 @@ type BarSegment struct {
 }
 
 // StackedBar is a bar, 20 units high, with segments proportional to their counts. The numbers belong in a legend; see
-// NewLegendKey.
+// NewLegendSwatch.
 type StackedBar struct {
 	fynewidget.BaseWidget
 	segments []BarSegment
@@ -26,7 +26,7 @@ type StackedBar struct {
 	minSize  fyne.Size
 }
 
-// minSegmentWidth keeps even a count of one in a thousand visible.
+// minSegmentWidth is the minimum width of a segment, so that even a very small share stays visible.
 const minSegmentWidth = 6
 
 // NewStackedBar creates a bar whose full width represents total. Pass the largest total in a list to make its bars
@@ -37,16 +37,16 @@ func NewStackedBar(total int, segments ...BarSegment) *StackedBar {
 	return s
 }
 
-// NewLegendKey creates the small colour box for a segment's legend entry.
-func NewLegendKey(segment BarSegment) *StackedBar {
+// NewLegendSwatch creates the small colour box for a segment's legend entry.
+func NewLegendSwatch(segment BarSegment) *StackedBar {
 	segment.Count = 1
 	s := &StackedBar{segments: []BarSegment{segment}, total: 1, minSize: fyne.NewSize(18, 18)}
 	s.ExtendBaseWidget(s)
 	return s
 }
 
-// widths divides width among the segments, with gap between visible ones.
-func (s *StackedBar) widths(width, gap float32) []float32 {
+// segmentWidths divides width among the segments, with gap between visible ones.
+func (s *StackedBar) segmentWidths(width, gap float32) []float32 {
 	out, total, seen := make([]float32, len(s.segments)), 0, 0
 	for _, p := range s.segments {
 		if p.Count > 0 {
@@ -72,7 +72,7 @@ func (s *StackedBar) CreateRenderer() fyne.WidgetRenderer {
 	}
 	layout := func(size fyne.Size) {
 		x, gap := float32(0), theme.Scaled(4)
-		for i, w := range s.widths(size.Width, gap) {
+		for i, w := range s.segmentWidths(size.Width, gap) {
 			render.Place(boxes[i], x, 0, w, size.Height)
 			if boxes[i].Hidden = w == 0; w > 0 {
 				x += w + gap

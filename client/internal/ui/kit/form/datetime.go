@@ -16,7 +16,7 @@ var (
 	datePattern = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`^(\d{1,2})\s*[/.\-]\s*(\d{1,2})(?:\s*[/.\-]\s*(\d{4}|\d{2}))?$`)
 	})
-	clockPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^(\d{1,2})(?:\s*[:.hHgG]\s*(\d{2})?)?$`) })
+	timeOfDayPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`^(\d{1,2})(?:\s*[:.hHgG]\s*(\d{2})?)?$`) })
 )
 
 // Date is a date without a time.
@@ -26,14 +26,14 @@ type Date struct {
 	day   int
 }
 
-// relativeDays maps unaccented words such as "tomorrow" to an offset in days.
-var relativeDays = map[string]int{"hom qua": -1, "hom nay": 0, "nay": 0, "mai": 1, "ngay mai": 1, "ngay kia": 2, "yesterday": -1, "today": 0, "tomorrow": 1}
+// dayOffsetsByWord maps unaccented words such as "tomorrow" to an offset in days.
+var dayOffsetsByWord = map[string]int{"hom qua": -1, "hom nay": 0, "nay": 0, "mai": 1, "ngay mai": 1, "ngay kia": 2, "yesterday": -1, "today": 0, "tomorrow": 1}
 
 // ParseDate parses a date in the usual Vietnamese forms: 23/11/2026, 23-11-26, 3.1, hôm nay. Without a year, it picks
 // the date nearest to now.
 func ParseDate(s string, now time.Time) (Date, bool) {
 	now = now.Local()
-	if ahead, ok := relativeDays[text.Fold(strings.Join(strings.Fields(s), " "))]; ok {
+	if ahead, ok := dayOffsetsByWord[text.Fold(strings.Join(strings.Fields(s), " "))]; ok {
 		y, m, d := now.AddDate(0, 0, ahead).Date()
 		return Date{y, m, d}, true
 	}
@@ -50,11 +50,11 @@ func ParseDate(s string, now time.Time) (Date, bool) {
 	if y < 100 {
 		y += 2000
 	}
-	return ValidDate(y, time.Month(mon), d)
+	return NewValidDate(y, time.Month(mon), d)
 }
 
-// ValidDate returns the date and whether it exists and lies in the years 2000 to 2199.
-func ValidDate(y int, m time.Month, d int) (Date, bool) {
+// NewValidDate returns the date and whether it exists and lies in the years 2000 to 2199.
+func NewValidDate(y int, m time.Month, d int) (Date, bool) {
 	t := time.Date(y, m, d, 12, 0, 0, 0, time.UTC)
 	if t.Day() != d || t.Month() != m || y < 2000 || y > 2199 {
 		return Date{}, false
@@ -66,8 +66,8 @@ func ValidDate(y int, m time.Month, d int) (Date, bool) {
 func nearestDate(m time.Month, d int, now time.Time) (best Date, ok bool) {
 	least := time.Duration(math.MaxInt64)
 	for y := now.Year() - 1; y <= now.Year()+1; y++ {
-		if x, exists := ValidDate(y, m, d); exists {
-			if far := x.At(12 * 60).Sub(now).Abs(); far < least {
+		if x, exists := NewValidDate(y, m, d); exists {
+			if far := x.AtMinuteOfDay(12 * 60).Sub(now).Abs(); far < least {
 				best, ok, least = x, true, far
 			}
 		}
@@ -75,10 +75,10 @@ func nearestDate(m time.Month, d int, now time.Time) (best Date, ok bool) {
 	return best, ok
 }
 
-// ParseClock parses a time of day in the usual Vietnamese forms (08:00, 8:00, 8h30, 8h, 8) and returns the minutes
+// ParseTimeOfDay parses a time of day in the usual Vietnamese forms (08:00, 8:00, 8h30, 8h, 8) and returns the minutes
 // since midnight.
-func ParseClock(s string) (int, bool) {
-	m := clockPattern().FindStringSubmatch(s)
+func ParseTimeOfDay(s string) (int, bool) {
+	m := timeOfDayPattern().FindStringSubmatch(s)
 	if m == nil {
 		return 0, false
 	}
@@ -90,13 +90,13 @@ func ParseClock(s string) (int, bool) {
 	return h*60 + minute, h < 24 && minute < 60
 }
 
-// At returns the local time that is the given number of minutes after midnight.
-func (d Date) At(minutes int) time.Time {
+// AtMinuteOfDay returns the local time that is the given number of minutes after midnight.
+func (d Date) AtMinuteOfDay(minutes int) time.Time {
 	return time.Date(d.year, d.month, d.day, minutes/60, minutes%60, 0, 0, time.Local)
 }
 
-// AcceptDate makes a field accept a date. When it loses the focus, the field shows the parsed date in full.
-func (f *Form) AcceptDate(in *Input) {
+// MakeDateInput makes a field accept a date. When it loses the focus, the field shows the parsed date in full.
+func (f *Form) MakeDateInput(in *Input) {
 	in.Validate = func(text string) string {
 		if _, ok := ParseDate(text, f.Now()); !ok {
 			return i18n.T("desk.date_bad")
@@ -105,13 +105,13 @@ func (f *Form) AcceptDate(in *Input) {
 	}
 	in.Normalize = func(text string) string {
 		d, _ := ParseDate(text, f.Now())
-		return FormatDate(d.At(12 * 60))
+		return FormatDate(d.AtMinuteOfDay(12 * 60))
 	}
 }
 
-// ValidateClock is an Input.Validate function for a time of day.
-func ValidateClock(s string) string {
-	if _, ok := ParseClock(s); !ok {
+// ValidateTimeOfDay is an Input.Validate function for a time of day.
+func ValidateTimeOfDay(s string) string {
+	if _, ok := ParseTimeOfDay(s); !ok {
 		return i18n.T("desk.time_bad")
 	}
 	return ""
@@ -122,13 +122,13 @@ func FormatDate(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	return i18n.ShortDate(t.Local())
+	return i18n.FormatShortDate(t.Local())
 }
 
-// FormatClock formats a local time of day for a field. It returns "" for the zero time.
-func FormatClock(t time.Time) string {
+// FormatTimeOfDay formats a local time of day for a field. It returns "" for the zero time.
+func FormatTimeOfDay(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	return i18n.Clock(t.Local())
+	return i18n.FormatTimeOfDay(t.Local())
 }

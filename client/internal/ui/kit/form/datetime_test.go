@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// testNow is close to dates of both this year and the next.
+// testNow is in mid-December, so that a date without a year can fall in this year or the next.
 var testNow = time.Date(2026, time.December, 18, 9, 0, 0, 0, time.Local)
 
 func TestParseDate(t *testing.T) {
@@ -21,10 +21,10 @@ func TestParseDate(t *testing.T) {
 	}
 }
 
-func TestParseClock(t *testing.T) {
+func TestParseTimeOfDay(t *testing.T) {
 	for text, want := range map[string]int{"08:00": 480, "8:05": 485, "8h30": 510, "8h": 480, "13g15": 795, "8": 480, "23:59": 1439, "0:00": 0,
 		"24:00": -1, "8:60": -1, "8:5": -1, "": -1, "sáng": -1, "-1:00": -1, "108:00": -1} {
-		got, ok := ParseClock(text)
+		got, ok := ParseTimeOfDay(text)
 		if want < 0 && ok || want >= 0 && (!ok || got != want) {
 			t.Errorf("%q: %d, %t", text, got, ok)
 		}
@@ -37,11 +37,11 @@ func FuzzParseDateAndClock(f *testing.F) {
 	f.Add("9999999999/1/2026", "99:99")
 	f.Fuzz(func(t *testing.T, d, c string) {
 		if x, ok := ParseDate(d, testNow); ok {
-			if again, ok := ParseDate(FormatDate(x.At(720)), testNow); !ok || again != x {
+			if again, ok := ParseDate(FormatDate(x.AtMinuteOfDay(720)), testNow); !ok || again != x {
 				t.Errorf("%q became %v", d, again)
 			}
 		}
-		if m, ok := ParseClock(c); ok && (m < 0 || m >= 24*60) {
+		if m, ok := ParseTimeOfDay(c); ok && (m < 0 || m >= 24*60) {
 			t.Errorf("%q: %d minutes", c, m)
 		}
 	})

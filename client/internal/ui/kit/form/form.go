@@ -27,12 +27,12 @@ type Form struct {
 	host        *pane.Host
 	inputs      []*Input
 	errorBanner *pane.Component
-	// ExtraState returns the values of the non-text controls, for change detection. It may be nil.
-	ExtraState func() any
+	// NonTextValues returns the values of the non-text controls, for change detection. It may be nil.
+	NonTextValues func() any
 	// Save is called when all fields are valid and returns the error of its command.
-	Save         func() error
-	initialState []any
-	SubmitButton *widget.Button
+	Save          func() error
+	initialValues []any
+	SubmitButton  *widget.Button
 	// pinInput is the PIN field, or nil.
 	pinInput *Input
 	// FocusedInput is the field that has, or last had, the focus.
@@ -46,13 +46,13 @@ type Form struct {
 	// AutosaveAsync replaces Autosave if the server must confirm. It reports whether there was anything to save; if so,
 	// it later calls done with the error on the main goroutine.
 	AutosaveAsync func(done func(error)) bool
-	// requestPending is set while an AutosaveAsync request is in flight; dirty, if there are newer changes to send
+	// requestPending is true while an AutosaveAsync request is in flight. hasUnsentChanges is true if more must be sent
 	// after it. onSaved is called when saving has finished.
-	requestPending, dirty bool
-	onSaved               func(saved bool)
-	// ValidateTogether reports whether the individually valid fields are consistent, and shows an error under a field
-	// if not. It may be nil.
-	ValidateTogether func() bool
+	requestPending, hasUnsentChanges bool
+	onSaved                          func(saved bool)
+	// ValidateAcrossFields reports whether the individually valid fields are consistent, and shows an error under a
+	// field if not. It may be nil.
+	ValidateAcrossFields func() bool
 	// changeSeq counts changes, so that only the timer of the latest change saves.
 	changeSeq int
 	IsClosed  bool
@@ -87,13 +87,13 @@ func (f *Form) trackDraft() {
 	}
 }
 
-func (f *Form) state() []any {
+func (f *Form) currentValues() []any {
 	out := make([]any, 0, len(f.inputs)+1)
 	for _, in := range f.inputs {
 		out = append(out, in.Field.Text())
 	}
-	if f.ExtraState != nil {
-		out = append(out, f.ExtraState())
+	if f.NonTextValues != nil {
+		out = append(out, f.NonTextValues())
 	}
 	return out
 }
@@ -169,10 +169,10 @@ func (f *Form) clearDraftIfSaved(err error) {
 func (f *Form) sendChanges() {
 	f.changeSeq++
 	if f.requestPending {
-		f.dirty = true
+		f.hasUnsentChanges = true
 		return
 	}
-	f.requestPending, f.dirty = true, false
+	f.requestPending, f.hasUnsentChanges = true, false
 	if !f.AutosaveAsync(f.handleResponse) {
 		f.requestPending = false
 		f.finishSave(true)
@@ -186,7 +186,7 @@ func (f *Form) handleResponse(err error) {
 		return
 	}
 	f.ShowRefusal(err)
-	if err == nil && f.dirty {
+	if err == nil && f.hasUnsentChanges {
 		f.sendChanges()
 		return
 	}
@@ -205,8 +205,8 @@ func (f *Form) finishSave(saved bool) {
 	}
 }
 
-// whenSaved sends the changes and calls done with the outcome.
-func (f *Form) whenSaved(done func(saved bool)) {
+// saveThenCall sends the changes and calls done with the outcome.
+func (f *Form) saveThenCall(done func(saved bool)) {
 	f.onSaved = done
 	f.SubmitButton.SetEnabled(false)
 	f.sendChanges()
@@ -214,16 +214,16 @@ func (f *Form) whenSaved(done func(saved bool)) {
 
 // isValid reports whether all fields can be saved.
 func (f *Form) isValid() bool {
-	return !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.ErrorText() != "" }) && (f.ValidateTogether == nil || f.ValidateTogether())
+	return !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.ErrorText() != "" }) && (f.ValidateAcrossFields == nil || f.ValidateAcrossFields())
 }
 
 // saveAndClose closes an autosaving form once everything is saved.
 func (f *Form) saveAndClose() {
-	if !f.validate() || f.ValidateTogether != nil && !f.ValidateTogether() {
+	if !f.validate() || f.ValidateAcrossFields != nil && !f.ValidateAcrossFields() {
 		return
 	}
 	if f.AutosaveAsync != nil {
-		f.whenSaved(func(saved bool) {
+		f.saveThenCall(func(saved bool) {
 			if saved {
 				f.Close()
 			}
@@ -250,7 +250,7 @@ func (f *Form) Submit() {
 
 // ShowRefusal shows an error above the buttons; nil clears it.
 func (f *Form) ShowRefusal(err error) {
-	built := f.errorBanner.Show(device.ErrorCode(err), func() fyne.CanvasObject {
+	built := f.errorBanner.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
 		if err == nil {
 			return nil
 		}
@@ -268,7 +268,7 @@ func (f *Form) SetBusy(busy bool) { f.SubmitButton.SetEnabled(!busy) }
 func (f *Form) Leave() {
 	switch {
 	case f.AutosaveAsync != nil:
-		f.whenSaved(func(saved bool) { f.closeOrConfirm(saved) })
+		f.saveThenCall(func(saved bool) { f.closeOrConfirm(saved) })
 	case f.Autosave != nil:
 		f.closeOrConfirm(f.Flush())
 	default:
@@ -278,7 +278,7 @@ func (f *Form) Leave() {
 
 // closeOrConfirm closes the form if nothing would be lost, and asks for confirmation otherwise.
 func (f *Form) closeOrConfirm(saved bool) {
-	if saved && f.isValid() || reflect.DeepEqual(f.initialState, f.state()) {
+	if saved && f.isValid() || reflect.DeepEqual(f.initialValues, f.currentValues()) {
 		f.Close()
 		return
 	}
@@ -304,7 +304,7 @@ func (f *Form) Close() {
 
 // Open shows the form and, except on mobile devices, focuses its first field.
 func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
-	f.initialState = f.state()
+	f.initialValues = f.currentValues()
 	f.SubmitButton = widget.NewButton(saveLabel, widget.Filled, f.Submit)
 	f.ShowRefusal(nil)
 	buttons := widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.cancel"), widget.Outlined, f.Leave), f.SubmitButton)
@@ -318,7 +318,7 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 		page.Refresh = func() bool { f.OnModelChange(); return true }
 	}
 	if len(f.inputs) > 0 && !fyne.CurrentDevice().IsMobile() {
-		page.Focus = f.inputs[0].Field.Focusable()
+		page.InitialFocus = f.inputs[0].Field.Focusable()
 	}
 	f.host.Stack.Push(page)
 	if f.autosaves() {
@@ -327,9 +327,9 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	f.trackDraft()
 }
 
-// RequestCallback marks a form busy and returns the callback for its request. On success the callback closes the form
-// and calls onSuccess; a refusal is shown on the form.
-func (f *Form) RequestCallback(onSuccess func()) func(err error) {
+// BeginRequest marks a form busy and returns the callback for its request. On success the callback closes the form and
+// calls onSuccess; a refusal is shown on the form.
+func (f *Form) BeginRequest(onSuccess func()) func(err error) {
 	f.SetBusy(true)
 	return f.host.Lifecycle.Callback(func(err error) {
 		f.SetBusy(false)

@@ -49,8 +49,8 @@ func (in *Input) ValueOr(fallback string) string {
 	return in.Value()
 }
 
-// ApplyRemote shows another user's change to the field, unless this user has edited it.
-func (in *Input) ApplyRemote(previous, current string) {
+// ApplyRemoteChange shows another user's change to the field, unless this user has edited it.
+func (in *Input) ApplyRemoteChange(previous, current string) {
 	if current != previous && in.Value() == previous {
 		in.Field.SetText(current)
 	}
@@ -80,10 +80,10 @@ func (in *Input) ErrorText() string {
 
 // AddPINInput adds a PIN field. It is not masked, because the PIN must be passed on to its owner.
 func (f *Form) AddPINInput(value string) *Input {
-	in := f.AddInput(i18n.T("signin.pin"), i18n.T("signin.pin_hint"), value, true, input.MaxPIN)
+	in := f.AddInput(i18n.T("signin.pin"), i18n.T("signin.pin_hint"), value, true, input.MaxPINLength)
 	f.pinInput = in
 	in.Validate = func(text string) string {
-		if len(text) < input.MinPIN || slices.ContainsFunc([]rune(text), func(r rune) bool { return r < '0' || r > '9' }) {
+		if len(text) < input.MinPINLength || slices.ContainsFunc([]rune(text), func(r rune) bool { return r < '0' || r > '9' }) {
 			return i18n.T("signin.pin_hint")
 		}
 		return ""

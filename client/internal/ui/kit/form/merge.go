@@ -3,9 +3,10 @@ package form
 // Change holds the values before and after an undo step.
 type Change[F any] struct{ Before, After F }
 
-// Extend adds another edit to the change. A field that was not part of the change starts from its current value. A
-// field that someone else has changed since is recorded with this user's value, so that undo leaves it alone.
-func (c *Change[F]) Extend(current, base, edited F, merge func(current, from, to F, ifUnchanged bool) F) {
+// AddEdit adds another edit to the change. For a newly edited field, Before gets the field's current value. If another
+// user has changed a field meanwhile, After keeps this user's value, so that undo does not revert the other user's
+// change.
+func (c *Change[F]) AddEdit(current, base, edited F, merge func(current, from, to F, ifUnchanged bool) F) {
 	c.Before, c.After = merge(current, c.After, c.Before, false), merge(merge(current, c.Before, c.After, false), base, edited, false)
 }
 

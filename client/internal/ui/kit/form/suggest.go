@@ -62,15 +62,15 @@ func (r suggestionRenderer) Layout(size fyne.Size) {
 	r.Chip.Resize(fyne.NewSize(size.Width, h))
 }
 
-// Suggest makes a field offer entries of list while it has the focus. Any other text can still be typed.
-func (f *Form) Suggest(in *Input, list []string) {
+// AddSuggestions makes a field offer entries of list while it has the focus. Any other text can still be typed.
+func (f *Form) AddSuggestions(in *Input, list []string) {
 	in.Suggestions = pane.NewComponent()
 	show := func() {
 		var found []string
 		if f.FocusedInput == in {
 			found = matchSuggestions(list, in.Field.Text())
 		}
-		built := in.Suggestions.Show(found, func() fyne.CanvasObject {
+		built := in.Suggestions.RebuildIfChanged(found, func() fyne.CanvasObject {
 			var chips []fyne.CanvasObject
 			for _, text := range found {
 				chips = append(chips, newSuggestion(text, func() {

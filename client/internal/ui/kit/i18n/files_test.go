@@ -21,10 +21,10 @@ import (
 	"phonghop/assets/translations"
 )
 
-var placeholder = regexp.MustCompile(`\{[0-9]+\}`)
+var placeholderPattern = regexp.MustCompile(`\{[0-9]+\}`)
 
 func placeholders(s string) []string {
-	found := placeholder.FindAllString(s, -1)
+	found := placeholderPattern.FindAllString(s, -1)
 	slices.Sort(found)
 	return slices.Compact(found)
 }
@@ -46,7 +46,7 @@ func TestReformattedFilesGiveTheSameTable(t *testing.T) {
 
 // Both translation files must have the same keys and placeholders, and all texts must be non-empty and in NFC.
 func TestTranslationFilesAreConsistent(t *testing.T) {
-	vi, en := tables[Vietnamese](), tables[English]()
+	vi, en := translationsByLanguage[Vietnamese](), translationsByLanguage[English]()
 	for key, text := range vi {
 		other, ok := en[key]
 		if !ok {
@@ -72,14 +72,14 @@ func TestTranslationFilesAreConsistent(t *testing.T) {
 	}
 }
 
-// These terms are wrong or outdated; the translation file has their replacements.
+// The translations must not use these wrong or outdated terms.
 func TestNoForbiddenWords(t *testing.T) {
 	forbidden := []string{
 		"Đưa mọi người về", "Mở biểu quyết", "Phiếu đã được đếm", "Đã được đếm", "Bộ quy tắc", "Mã danh sách phiếu", "Đủ điều kiện họp",
 		"Mục ", "Thêm mục", "Hoàn tác", "Đang bàn", "Hạn chế người xem", "Cả phòng đang thấy", "Tôi trình bày", "Nét chung", "Bàn thư ký",
 		"Tập dượt", "Phát hành", "khách", "đang thấy trên mạng", "màn chiếu", "đang ngoại tuyến", "đồng chí", "thông qua dự toán",
 	}
-	for key, text := range tables[Vietnamese]() {
+	for key, text := range translationsByLanguage[Vietnamese]() {
 		for _, f := range forbidden {
 			if strings.Contains(text, f) {
 				t.Errorf("%s says %q: %q", key, f, text)
@@ -134,7 +134,7 @@ func checkKeys(t *testing.T, set *token.FileSet, file *ast.File) int {
 			needed = []string{key + ".one", key + ".other"}
 		}
 		for _, k := range needed {
-			if _, ok := tables[Vietnamese]()[k]; !ok {
+			if _, ok := translationsByLanguage[Vietnamese]()[k]; !ok {
 				t.Errorf("%s: no text for %q", set.Position(call.Pos()), k)
 			}
 		}

@@ -8,20 +8,20 @@ import (
 	"time"
 )
 
-var weekdays = [...]string{"date.sunday", "date.monday", "date.tuesday", "date.wednesday", "date.thursday", "date.friday", "date.saturday"}
+var weekdayKeys = [...]string{"date.sunday", "date.monday", "date.tuesday", "date.wednesday", "date.thursday", "date.friday", "date.saturday"}
 
-// Date formats a date with its weekday, as in official documents: "Thứ Hai, 23/11/2026" or "Monday, 23/11/2026". It
-// uses t's own time zone, so convert t to the room's zone first.
-func Date(t time.Time) string { return T(weekdays[t.Weekday()]) + ", " + ShortDate(t) }
+// FormatDate formats a date with its weekday, as in official documents: "Thứ Hai, 23/11/2026" or "Monday, 23/11/2026".
+// It uses t's own time zone, so convert t to the room's zone first.
+func FormatDate(t time.Time) string { return T(weekdayKeys[t.Weekday()]) + ", " + FormatShortDate(t) }
 
-// ShortDate formats a date as "23/11/2026" in both languages.
-func ShortDate(t time.Time) string { return t.Format("02/01/2006") }
+// FormatShortDate formats a date as "23/11/2026" in both languages.
+func FormatShortDate(t time.Time) string { return t.Format("02/01/2006") }
 
-// Clock formats a time of day as "08:05".
-func Clock(t time.Time) string { return t.Format("15:04") }
+// FormatTimeOfDay formats a time of day as "08:05".
+func FormatTimeOfDay(t time.Time) string { return t.Format("15:04") }
 
-// Duration formats d as "2:40" or "1:02:40". A negative duration gives "0:00".
-func Duration(d time.Duration) string {
+// FormatDuration formats d as "2:40" or "1:02:40". A negative duration gives "0:00".
+func FormatDuration(d time.Duration) string {
 	s := int(max(d, 0) / time.Second)
 	if s >= 3600 {
 		return fmt.Sprintf("%d:%02d:%02d", s/3600, s/60%60, s%60)
@@ -29,8 +29,8 @@ func Duration(d time.Duration) string {
 	return fmt.Sprintf("%d:%02d", s/60, s%60)
 }
 
-// Number formats an integer with thousands separators: "1.234" in Vietnamese, "1,234" in English.
-func Number(n int) string {
+// FormatNumber formats an integer with thousands separators: "1.234" in Vietnamese, "1,234" in English.
+func FormatNumber(n int) string {
 	digits := strconv.Itoa(n)
 	sign := ""
 	if n < 0 {
@@ -42,43 +42,43 @@ func Number(n int) string {
 	return sign + digits
 }
 
-// Decimal formats v with one decimal place, omitted if it is zero: "1,2" or "41" ("1.2" in English).
-func Decimal(v float64) string {
+// FormatDecimal formats v with one decimal place, omitted if it is zero: "1,2" or "41" ("1.2" in English).
+func FormatDecimal(v float64) string {
 	s := strconv.FormatFloat(math.Round(v*10)/10, 'f', -1, 64)
 	return strings.Replace(s, ".", decimalSeparator(), 1)
 }
 
-// Bytes formats a file size, such as "112 KB" or "1,2 MB". Units are powers of 1,000, as in file managers.
-func Bytes(n int64) string {
+// FormatFileSize formats a file size, such as "112 KB" or "1,2 MB". Units are powers of 1,000, as in file managers.
+func FormatFileSize(n int64) string {
 	switch {
 	case n < 1_000:
 		return fmt.Sprintf("%d byte", max(n, 0))
 	case n < 999_500:
 		return fmt.Sprintf("%.0f KB", float64(n)/1e3)
 	case n < 999_950_000:
-		return Decimal(float64(n)/1e6) + " MB"
+		return FormatDecimal(float64(n)/1e6) + " MB"
 	default:
-		return Decimal(float64(n)/1e9) + " GB"
+		return FormatDecimal(float64(n)/1e9) + " GB"
 	}
 }
 
 func thousandsSeparator() string {
-	if Current() == English {
+	if CurrentLanguage() == English {
 		return ","
 	}
 	return "."
 }
 
 func decimalSeparator() string {
-	if Current() == English {
+	if CurrentLanguage() == English {
 		return "."
 	}
 	return ","
 }
 
-// Quorum describes how many members are present and whether the quorum is met. needed is 0 if no quorum is required.
-// It returns "" if there are no members.
-func Quorum(present, members, needed int) string {
+// FormatQuorum describes how many members are present and whether the quorum is met. needed is 0 if no quorum is
+// required. It returns "" if there are no members.
+func FormatQuorum(present, members, needed int) string {
 	there := T("attendance.members", present, members)
 	switch {
 	case members == 0:

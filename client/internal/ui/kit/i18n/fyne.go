@@ -8,15 +8,15 @@ import (
 	"fyne.io/fyne/v2/lang"
 )
 
-const toolkitPrefix = "toolkit."
+const fyneStringKeyPrefix = "toolkit."
 
 // InstallFyneTranslations translates Fyne's own strings (text field menus, file dialogs) into the current language.
 // Fyne always uses the system locale, so they are registered under that locale. Call it on the main goroutine at
 // startup and after each language change.
 func InstallFyneTranslations() error {
 	strs := map[string]string{}
-	for key, text := range tables[Current()]() {
-		if name, ok := strings.CutPrefix(key, toolkitPrefix); ok {
+	for key, text := range translationsByLanguage[CurrentLanguage()]() {
+		if name, ok := strings.CutPrefix(key, fyneStringKeyPrefix); ok {
 			strs[name] = text
 		}
 	}

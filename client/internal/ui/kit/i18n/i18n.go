@@ -25,8 +25,9 @@ const (
 	English    Language = "en"
 )
 
-// tables loads each language on first use. Most users never switch, and the browser client starts faster.
-var tables = map[Language]func() map[string]string{
+// translationsByLanguage loads each language on first use. Most users never switch, and the browser client starts
+// faster.
+var translationsByLanguage = map[Language]func() map[string]string{
 	Vietnamese: sync.OnceValue(func() map[string]string { return parseTable(translations.Vietnamese) }),
 	English:    sync.OnceValue(func() map[string]string { return parseTable(translations.English) }),
 }
@@ -54,8 +55,8 @@ func Parse(code string) Language {
 	return Vietnamese
 }
 
-// Current returns the selected language.
-func Current() Language {
+// CurrentLanguage returns the selected language.
+func CurrentLanguage() Language {
 	state.RLock()
 	defer state.RUnlock()
 	return state.language
@@ -100,7 +101,7 @@ func T(key string, values ...any) string {
 	if !ok {
 		return key
 	}
-	return substitute(text, values)
+	return substitutePlaceholders(text, values)
 }
 
 // N is like T for plurals: it uses key+".one" if n is 1 and key+".other" otherwise. {0} is the formatted number, and
@@ -114,7 +115,7 @@ func N(key string, n int, values ...any) string {
 	if !ok {
 		return key
 	}
-	return substitute(text, append([]any{Number(n)}, values...))
+	return substitutePlaceholders(text, append([]any{FormatNumber(n)}, values...))
 }
 
 // Has reports whether key has a translation. Use it for keys built from data, such as codes from a newer server.
@@ -137,12 +138,12 @@ func Refusal(code string) string {
 func ErrorMessage(err error) string { return Refusal(device.ErrorCode(err)) }
 
 func lookup(key string) (string, bool) {
-	text, ok := tables[Current()]()[key]
+	text, ok := translationsByLanguage[CurrentLanguage()]()[key]
 	return text, ok
 }
 
-// substitute replaces placeholders in a single pass, so a value that contains "{0}" is left as it is.
-func substitute(text string, values []any) string {
+// substitutePlaceholders replaces placeholders in a single pass, so a value that contains "{0}" is left as it is.
+func substitutePlaceholders(text string, values []any) string {
 	if len(values) == 0 || !strings.Contains(text, "{") {
 		return text
 	}

@@ -9,7 +9,7 @@ import (
 
 func withLanguage(t *testing.T, l Language) {
 	t.Helper()
-	before := Current()
+	before := CurrentLanguage()
 	SetLanguage(l)
 	t.Cleanup(func() { SetLanguage(before) })
 }
@@ -31,8 +31,8 @@ func TestTextAndValues(t *testing.T) {
 		{Vietnamese, func() string { return N("agenda.documents", 1200) }, "1.200 tài liệu"},
 		{Vietnamese, func() string { return Refusal("wrong_pin") }, "Mã PIN chưa đúng."},
 		{Vietnamese, func() string { return Refusal("of_a_newer_server") }, "Chưa thực hiện được. Đề nghị thử lại."},
-		{Vietnamese, func() string { return substitute("a {0", []any{1}) }, "a {0"},
-		{Vietnamese, func() string { return substitute("{} {-1} {x} {0}", []any{1}) }, "{} {-1} {x} 1"},
+		{Vietnamese, func() string { return substitutePlaceholders("a {0", []any{1}) }, "a {0"},
+		{Vietnamese, func() string { return substitutePlaceholders("{} {-1} {x} {0}", []any{1}) }, "{} {-1} {x} 1"},
 	} {
 		withLanguage(t, c.l)
 		if got := c.got(); got != c.want {
@@ -58,29 +58,29 @@ func TestDatesAndNumbers(t *testing.T) {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}
-	equal(Date(day), "Thứ Hai, 23/11/2026")
-	equal(Date(day.AddDate(0, 0, -1)), "Chủ Nhật, 22/11/2026")
-	equal(ShortDate(day), "23/11/2026")
-	equal(Clock(day), "08:05")
-	equal(Duration(160*time.Second), "2:40")
-	equal(Duration(3760*time.Second), "1:02:40")
-	equal(Duration(-time.Second), "0:00")
-	equal(Number(-1234567), "-1.234.567")
-	equal(Number(999), "999")
-	equal(Decimal(41), "41")
-	equal(Bytes(0), "0 byte")
-	equal(Bytes(112_300), "112 KB")
-	equal(Bytes(1_240_000), "1,2 MB")
-	equal(Bytes(999_960_000), "1 GB")
+	equal(FormatDate(day), "Thứ Hai, 23/11/2026")
+	equal(FormatDate(day.AddDate(0, 0, -1)), "Chủ Nhật, 22/11/2026")
+	equal(FormatShortDate(day), "23/11/2026")
+	equal(FormatTimeOfDay(day), "08:05")
+	equal(FormatDuration(160*time.Second), "2:40")
+	equal(FormatDuration(3760*time.Second), "1:02:40")
+	equal(FormatDuration(-time.Second), "0:00")
+	equal(FormatNumber(-1234567), "-1.234.567")
+	equal(FormatNumber(999), "999")
+	equal(FormatDecimal(41), "41")
+	equal(FormatFileSize(0), "0 byte")
+	equal(FormatFileSize(112_300), "112 KB")
+	equal(FormatFileSize(1_240_000), "1,2 MB")
+	equal(FormatFileSize(999_960_000), "1 GB")
 	withLanguage(t, English)
-	equal(Date(day), "Monday, 23/11/2026")
-	equal(Bytes(1_240_000), "1.2 MB")
+	equal(FormatDate(day), "Monday, 23/11/2026")
+	equal(FormatFileSize(1_240_000), "1.2 MB")
 }
 
-func TestListeners(t *testing.T) {
+func TestLanguageChangeListeners(t *testing.T) {
 	withLanguage(t, Vietnamese)
 	var calls []string
-	first := OnChange(func() { calls = append(calls, "first "+string(Current())) })
+	first := OnChange(func() { calls = append(calls, "first "+string(CurrentLanguage())) })
 	second := OnChange(func() { calls = append(calls, "second") })
 	defer second()
 	SetLanguage(English)

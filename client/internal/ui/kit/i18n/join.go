@@ -10,5 +10,5 @@ func Join(separator string, texts ...string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(texts), func(t string) bool { return t == "" }), separator)
 }
 
-// JoinDots joins the non-empty texts with " · ".
-func JoinDots(texts ...string) string { return Join(" · ", texts...) }
+// JoinWithDots joins the non-empty texts with " · ".
+func JoinWithDots(texts ...string) string { return Join(" · ", texts...) }

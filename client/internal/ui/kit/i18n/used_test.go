@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// dynamicPrefixes lists the key prefixes that code completes at run time.
-var dynamicPrefixes = []string{
+// dynamicKeyPrefixes lists the key prefixes that code completes at run time.
+var dynamicKeyPrefixes = []string{
 	"call.kind.", "call.state.", "floor.kind.", "help.", "letters.kind.", "letters.why.", "lists.", "machine.system.", "papers.kind.", "refusal.", "rules.share.", "rules.tie.", "sign_ins.code.", "sign_ins.did.", "sign_ins.from.", "toolkit.", "toread.", "vote.base.", "vote.check.", "vote.desk.mode_help.",
 	"vote.electors.", "vote.head.", "vote.mark.", "vote.mode.", "vote.option.", "vote.result.", "vote.set.", "vote.share.", "vote.state.",
 	"vote.template.", "vote.unit.", "vote.within.",
@@ -23,10 +23,11 @@ var dynamicPrefixes = []string{
 // keyPattern matches string literals that look like keys: lower-case words joined by dots.
 var keyPattern = regexp.MustCompile(`"([a-z_]+)(\.[a-z0-9_]+)+"`)
 
-// Keys also appear in lookup tables, so every literal in a known key family must have a translation.
+// Translation keys also appear in lookup tables, so every string literal with a known key prefix must have a
+// translation.
 func TestNoKeyInLookupTablesIsMissing(t *testing.T) {
 	families, known := map[string]bool{}, map[string]bool{}
-	for key := range tables[Vietnamese]() {
+	for key := range translationsByLanguage[Vietnamese]() {
 		family, _, _ := strings.Cut(key, ".")
 		families[family] = true
 		for at := len(key); at > 0; at = strings.LastIndexByte(key[:at], '.') {
@@ -44,12 +45,12 @@ func TestNoKeyInLookupTablesIsMissing(t *testing.T) {
 // Every key, or its dynamic prefix, appears in the source code.
 func TestNoKeyIsUnused(t *testing.T) {
 	src := readSources(t, "client", "server", "shared", "assets")
-	for _, prefix := range dynamicPrefixes {
+	for _, prefix := range dynamicKeyPrefixes {
 		if !strings.Contains(src, `"`+prefix+`"`) {
 			t.Errorf("no source completes %q", prefix)
 		}
 	}
-	for key := range tables[Vietnamese]() {
+	for key := range translationsByLanguage[Vietnamese]() {
 		if !isUsed(src, key) {
 			t.Errorf("nothing uses %s", key)
 		}
@@ -60,7 +61,7 @@ func TestNoKeyIsUnused(t *testing.T) {
 }
 
 func isUsed(src, key string) bool {
-	for _, prefix := range dynamicPrefixes {
+	for _, prefix := range dynamicKeyPrefixes {
 		if strings.HasPrefix(key, prefix) {
 			return true
 		}

@@ -53,9 +53,9 @@ func (c *Choice) pick(index int) {
 	}
 }
 
-// widths returns the segment widths: equal if the longest label allows it, otherwise sized to each label; nil if the
-// labels do not fit side by side.
-func (c *Choice) widths(width float32) []float32 {
+// segmentWidths returns the segment widths: equal if the longest label allows it, otherwise sized to each label; nil
+// if the labels do not fit side by side.
+func (c *Choice) segmentWidths(width float32) []float32 {
 	out := make([]float32, len(c.segments))
 	widest, sum := float32(0), float32(0)
 	for i, p := range c.segments {
@@ -90,7 +90,7 @@ func (c *Choice) NaturalWidth() float32 {
 
 // HeightFor implements widget.Wrapping.
 func (c *Choice) HeightFor(width float32) float32 {
-	if c.widths(width) != nil {
+	if c.segmentWidths(width) != nil {
 		return theme.Scaled(theme.MinTouchTarget)
 	}
 	height := float32(0)
@@ -109,7 +109,7 @@ func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
 	}
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
-		widths := c.widths(size.Width)
+		widths := c.segmentWidths(size.Width)
 		x, y := float32(0), float32(0)
 		for i, p := range c.segments {
 			if widths == nil {
@@ -146,7 +146,7 @@ func newChoiceSegment(label string, selected bool, onPress func()) *choiceSegmen
 func (p *choiceSegment) style() widget.Style {
 	s := widget.Style{Size: theme.SubText, Bold: true, Align: fyne.TextAlignCenter}
 	if p.selected {
-		return s.Colored(theme.OnAccent)
+		return s.Colored(theme.TextOnAccent)
 	}
 	return s
 }
@@ -175,7 +175,7 @@ func (p *choiceSegment) CreateRenderer() fyne.WidgetRenderer {
 			fill = theme.Accent
 		}
 		render.StyleRect(background, fill, "", 0, theme.RadiusSmall)
-		p.PaintFocus(ring, theme.Radius)
+		p.PaintFocusRing(ring, theme.Radius)
 		word.SetStyle(p.style())
 	}
 	minSize := func() fyne.Size {

@@ -18,34 +18,34 @@ type TextField struct {
 	OnSubmitted func(string)
 	OnCancelled func()
 
-	onEdited       func() // set by OnEdited
-	label, message *widget.Text
-	hint, help     string
-	invalid        bool
-	entry          *textEntry
-	wheelCatcher   *wheelCatcher
+	onEdited         func() // set by OnEdited
+	label, message   *widget.Text
+	hint, help       string
+	invalid          bool
+	entry            *textEntry
+	wheelInterceptor *mouseWheelInterceptor
 }
 
-// wheelCatcher covers an entry and intercepts only the mouse wheel, which Fyne's entry would swallow, so that a form
-// scrolls wherever the pointer is.
-type wheelCatcher struct {
+// mouseWheelInterceptor covers an entry and intercepts only the mouse wheel, which Fyne's entry would swallow, so that
+// a form scrolls wherever the pointer is.
+type mouseWheelInterceptor struct {
 	fynewidget.BaseWidget
 	scroll func(*fyne.ScrollEvent)
 }
 
-func newWheelCatcher() *wheelCatcher {
-	w := &wheelCatcher{}
+func newMouseWheelInterceptor() *mouseWheelInterceptor {
+	w := &mouseWheelInterceptor{}
 	w.ExtendBaseWidget(w)
 	return w
 }
 
-func (w *wheelCatcher) Scrolled(e *fyne.ScrollEvent) {
+func (w *mouseWheelInterceptor) Scrolled(e *fyne.ScrollEvent) {
 	if w.scroll != nil {
 		w.scroll(e)
 	}
 }
 
-func (w *wheelCatcher) CreateRenderer() fyne.WidgetRenderer {
+func (w *mouseWheelInterceptor) CreateRenderer() fyne.WidgetRenderer {
 	return render.NewRenderer(w, func(fyne.Size) {}, func() fyne.Size { return fyne.Size{} }, func() {})
 }
 
@@ -56,8 +56,8 @@ type textEntry struct {
 	onEscape    func()
 	onFocus     func()
 	caretOffset int // runes before the cursor; used in browsers
-	// stopKeyboard releases the resources that the browser input holds for this entry.
-	stopKeyboard func() //nolint:unused // used only in browsers
+	// releaseHTMLInput releases the resources that the browser input holds for this entry.
+	releaseHTMLInput func() //nolint:unused // used only in browsers
 }
 
 func newTextEntry() *textEntry {
@@ -108,7 +108,7 @@ func NewTextArea(label, hint string, lines int) *TextField {
 	f := newField(l, label, hint)
 	l.MultiLine, l.Wrapping, l.Scroll = true, fyne.TextWrapWord, fyne.ScrollVerticalOnly
 	l.SetMinRowsVisible(lines)
-	f.wheelCatcher.Hide() // the wheel scrolls the entry's own text
+	f.wheelInterceptor.Hide() // the wheel scrolls the entry's own text
 	return f
 }
 
@@ -120,7 +120,7 @@ func NewPasswordField(label, hint string) *TextField {
 }
 
 func newField(entry *textEntry, label, hint string) *TextField {
-	f := &TextField{entry: entry, wheelCatcher: newWheelCatcher(), hint: hint, label: widget.NewText(label, widget.Style{Size: theme.SubText, Bold: true}), message: widget.NewText("", widget.StyleSecondary)}
+	f := &TextField{entry: entry, wheelInterceptor: newMouseWheelInterceptor(), hint: hint, label: widget.NewText(label, widget.Style{Size: theme.SubText, Bold: true}), message: widget.NewText("", widget.StyleSecondary)}
 	entry.PlaceHolder = hint
 	entry.Scroll = fyne.ScrollHorizontalOnly
 	entry.OnChanged = func(s string) {
@@ -194,11 +194,11 @@ func (f *TextField) SetTextAndMoveToEnd(text string) {
 	f.entry.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd})
 }
 
-// Insert inserts a sentence at the cursor. It starts a new line unless the preceding text ends in a space, colon or
-// comma.
-func (f *TextField) Insert(sentence string) {
+// InsertSentence inserts a sentence at the cursor. It starts a new line unless the preceding text ends in a space,
+// colon or comma.
+func (f *TextField) InsertSentence(sentence string) {
 	before := []rune(f.entry.Text)
-	before = before[:min(caretOf(f.entry), len(before))]
+	before = before[:min(caretOffsetOf(f.entry), len(before))]
 	if n := len(before); n > 0 && before[n-1] != '\n' {
 		between := "\n"
 		switch before[n-1] {
@@ -225,7 +225,7 @@ func (f *TextField) OnFocus(callback func()) {
 func (f *TextField) OnEdited(callback func()) { f.onEdited = callback }
 
 // OnWheel sets the function that receives mouse wheel events over the field, normally the parent's scroll.
-func (f *TextField) OnWheel(scroll func(*fyne.ScrollEvent)) { f.wheelCatcher.scroll = scroll }
+func (f *TextField) OnWheel(scroll func(*fyne.ScrollEvent)) { f.wheelInterceptor.scroll = scroll }
 
 // Focusable returns the object to pass to canvas.Focus to focus the field.
 func (f *TextField) Focusable() fyne.Focusable { return f.entry }
@@ -289,7 +289,7 @@ func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
 		}
 		render.Place(f.entry, 0, y, size.Width, f.fieldHeight())
 		render.Place(border, 0, y, size.Width, f.fieldHeight())
-		render.Place(f.wheelCatcher, 0, y, size.Width, f.fieldHeight())
+		render.Place(f.wheelInterceptor, 0, y, size.Width, f.fieldHeight())
 		render.Place(f.message, 0, y+f.fieldHeight()+theme.Scaled(4), size.Width, f.message.HeightFor(size.Width))
 	}
 	refresh := func() {
@@ -306,5 +306,5 @@ func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
 		w := float32(widget.MinWrapWidth)
 		return fyne.NewSize(w, f.HeightFor(max(w, f.Size().Width)))
 	}
-	return render.NewRenderer(f, layout, minSize, refresh, f.label, f.entry, border, f.wheelCatcher, f.message)
+	return render.NewRenderer(f, layout, minSize, refresh, f.label, f.entry, border, f.wheelInterceptor, f.message)
 }

@@ -19,8 +19,8 @@ import (
 // therefore covers the focused entry: the user types there, with the browser's own caret, input methods and menu, and
 // the entry mirrors it.
 
-// inputElementID is the ID of the HTML input. It must differ from the one Fyne looks for, because Fyne focuses that
-// for buttons too, which would open the on-screen keyboard.
+// inputElementID is the ID of the HTML input. It must differ from the ID of Fyne's own input element. Fyne focuses its
+// element for buttons too, which would open the on-screen keyboard.
 const inputElementID = "keyboard"
 
 // textAreaElementID is the ID of the HTML element for multi-line entries.
@@ -31,15 +31,15 @@ const inputSyncIntervalMs = 80
 
 // htmlInput is an HTML input element and the entry it currently serves.
 type htmlInput struct {
-	element           js.Value
-	entry             *textEntry
-	timer             js.Value
-	imeComposing      bool
-	pendingChanges    int // changes not yet applied to the entry
-	appliedStyle      string
-	refocusing        bool // blur and focus are being called within one touch
-	missedLookups     int  // consecutive lookups that did not find the entry
-	keyboardRequested bool // the keyboard was already requested within a touch for this entry
+	element                js.Value
+	entry                  *textEntry
+	timer                  js.Value
+	imeComposing           bool
+	pendingChangeCount     int // changes not yet applied to the entry
+	appliedStyle           string
+	refocusing             bool // blur and focus are being called within one touch
+	missedEntryLookupCount int  // consecutive lookups that did not find the entry
+	keyboardRequested      bool // the keyboard was already requested within a touch for this entry
 }
 
 // htmlInputs holds one input per element ID, created on first use.
@@ -114,7 +114,7 @@ func (l *textEntry) OpenKeyboard() {
 		return
 	}
 	k.stop()
-	k.entry, k.imeComposing, k.pendingChanges, k.missedLookups, k.keyboardRequested = l, false, 0, 0, false
+	k.entry, k.imeComposing, k.pendingChangeCount, k.missedEntryLookupCount, k.keyboardRequested = l, false, 0, 0, false
 	if !l.MultiLine {
 		kind := "text"
 		if l.Password {
@@ -123,16 +123,16 @@ func (l *textEntry) OpenKeyboard() {
 		k.element.Set("type", kind)
 	}
 	k.element.Set("value", l.Text)
-	k.place()
+	k.positionOverEntry()
 	k.element.Call("focus", map[string]any{"preventScroll": true})
 	end := len(utf16.Encode([]rune(l.Text))) // in UTF-16 code units
 	k.element.Call("setSelectionRange", end, end)
 	tick := js.FuncOf(func(js.Value, []js.Value) any {
-		mainthread.Do(func() { k.sync(l) })
+		mainthread.Do(func() { k.syncWithEntry(l) })
 		return nil
 	})
 	k.timer = js.Global().Call("setInterval", tick, inputSyncIntervalMs)
-	l.stopKeyboard = tick.Release
+	l.releaseHTMLInput = tick.Release
 }
 
 // CloseKeyboard removes the HTML input from an entry that lost focus. It runs on the main goroutine.
@@ -150,8 +150,8 @@ func (k *htmlInput) stop() {
 		return
 	}
 	js.Global().Call("clearInterval", k.timer)
-	render.CallIfSet(k.entry.stopKeyboard)
-	k.entry.stopKeyboard = nil
+	render.CallIfSet(k.entry.releaseHTMLInput)
+	k.entry.releaseHTMLInput = nil
 	k.entry, k.appliedStyle = nil, ""
 	k.element.Call("removeAttribute", "class")
 }
@@ -162,9 +162,9 @@ func (k *htmlInput) onInput() {
 	if l == nil {
 		return
 	}
-	k.pendingChanges++
+	k.pendingChangeCount++
 	mainthread.Do(func() {
-		k.pendingChanges--
+		k.pendingChangeCount--
 		if k.entry == l {
 			l.SetText(normalizeInput(text))
 		}
@@ -204,8 +204,8 @@ func (k *htmlInput) onKeyDown(e js.Value) {
 	mainthread.Do(func() { l.TypedKey(&fyne.KeyEvent{Name: name}) })
 }
 
-// caretOf returns the number of runes before the cursor.
-func caretOf(entry *textEntry) int {
+// caretOffsetOf returns the number of runes before the cursor.
+func caretOffsetOf(entry *textEntry) int {
 	for _, k := range htmlInputs {
 		if k.entry == entry {
 			k.saveCaret()
@@ -242,23 +242,23 @@ func (k *htmlInput) onBlur() {
 	})
 }
 
-// sync keeps the HTML input over its entry and copies programmatic text changes to it.
-func (k *htmlInput) sync(entry *textEntry) {
+// syncWithEntry keeps the HTML input over its entry and copies programmatic text changes to it.
+func (k *htmlInput) syncWithEntry(entry *textEntry) {
 	if k.entry != entry {
 		return
 	}
 	if fyne.CurrentApp().Driver().AbsolutePositionForObject(entry).IsZero() { // it is no longer on the screen
-		k.missedLookups++
-		if k.missedLookups > 1 {
+		k.missedEntryLookupCount++
+		if k.missedEntryLookupCount > 1 {
 			k.detach(entry)
 		}
 		return
 	}
-	k.missedLookups = 0
-	if k.pendingChanges == 0 && !k.imeComposing && k.element.Get("value").String() != entry.Text {
+	k.missedEntryLookupCount = 0
+	if k.pendingChangeCount == 0 && !k.imeComposing && k.element.Get("value").String() != entry.Text {
 		k.element.Set("value", entry.Text)
 	}
-	k.place()
+	k.positionOverEntry()
 }
 
 // detach releases an entry that disappeared without losing focus, because its screen was rebuilt or its overlay
@@ -271,8 +271,8 @@ func (k *htmlInput) detach(entry *textEntry) {
 	entry.CloseKeyboard()
 }
 
-// place positions the HTML input over the entry, inside its border and beside its button.
-func (k *htmlInput) place() {
+// positionOverEntry positions the HTML input over the entry, inside its border and beside its button.
+func (k *htmlInput) positionOverEntry() {
 	const border = 3
 	l := k.entry
 	at := fyne.CurrentApp().Driver().AbsolutePositionForObject(l)

@@ -8,8 +8,8 @@ import "fyne.io/fyne/v2"
 func (*textEntry) OpenKeyboard()  {}
 func (*textEntry) CloseKeyboard() {}
 
-// caretOf returns the number of runes before the cursor.
-func caretOf(entry *textEntry) int { return entry.CursorTextOffset() }
+// caretOffsetOf returns the number of runes before the cursor.
+func caretOffsetOf(entry *textEntry) int { return entry.CursorTextOffset() }
 
 // insertInto inserts text at the cursor and moves the cursor after it.
 func insertInto(entry *textEntry, _ int, text string) {

@@ -49,8 +49,8 @@ func NewMonth(weekdayNames []string, firstWeekday int, days []Day, onPicked func
 // minDayCellSize is the minimum touch target of a day (not scaled).
 const minDayCellSize = 41
 
-// columns returns how many days fit in a row, at most a week.
-func (m *Month) columns(width float32) int {
+// columnCount returns how many days fit in a row, at most a week.
+func (m *Month) columnCount(width float32) int {
 	return min(max(int(width/max(minDayCellSize, m.minTextWidth())), 1), max(len(m.weekdayNames), 1))
 }
 
@@ -63,7 +63,7 @@ func (m *Month) rowHeight() float32 {
 
 // arrange positions the weekday names and day cells and returns the total height.
 func (m *Month) arrange(width float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
-	columns, y, first := m.columns(width), float32(0), 0
+	columns, y, first := m.columnCount(width), float32(0), 0
 	// Limit the width so that the month can be read at a glance.
 	w, h := min(width, theme.Scaled(560))/float32(columns), m.rowHeight()
 	if columns == len(m.weekdayNames) {
@@ -114,7 +114,7 @@ func (c *dayCell) style() widget.Style {
 	s := widget.StyleStrong.Centered()
 	switch {
 	case c.day.Selected:
-		return s.Colored(theme.OnAccent)
+		return s.Colored(theme.TextOnAccent)
 	case c.day.IsDayOff, c.day.Disabled:
 		s.Bold = false
 		return s.Colored(theme.Secondary)
@@ -141,7 +141,7 @@ func (c *dayCell) CreateRenderer() fyne.WidgetRenderer {
 		default:
 			render.StyleRect(background, theme.Surface, theme.Separator, 1, theme.RadiusSmall)
 		}
-		c.PaintFocus(ring, theme.RadiusSmall)
+		c.PaintFocusRing(ring, theme.RadiusSmall)
 		word.SetStyle(c.style())
 	}
 	return render.NewRenderer(c, layout, func() fyne.Size { return fyne.NewSquareSize(minDayCellSize) }, refresh, background, ring, word)

@@ -15,12 +15,12 @@ import (
 
 // Minimum and maximum PIN length in digits.
 const (
-	MinPIN = 6
-	MaxPIN = 12
+	MinPINLength = 6
+	MaxPINLength = 12
 )
 
 // PINPad is a PIN input: a masked field above twelve keys, each 72 units high. While focused it also accepts digits,
-// Backspace and Enter from a keyboard. The submit key is enabled from MinPIN digits.
+// Backspace and Enter from a keyboard. The submit key is enabled once MinPINLength digits are entered.
 type PINPad struct {
 	fynewidget.BaseWidget
 	// OnSubmit is called with the submitted PIN. The pad keeps the digits until Clear.
@@ -62,7 +62,7 @@ func (p *PINPad) newKeyButton(digit string) *widget.Button {
 }
 
 func (p *PINPad) addDigit(digit string) {
-	if !p.busy && len(p.digits) < MaxPIN {
+	if !p.busy && len(p.digits) < MaxPINLength {
 		p.digits += digit
 		p.update()
 	}
@@ -76,7 +76,7 @@ func (p *PINPad) backspace() {
 }
 
 func (p *PINPad) submit() {
-	if !p.busy && len(p.digits) >= MinPIN && p.OnSubmit != nil {
+	if !p.busy && len(p.digits) >= MinPINLength && p.OnSubmit != nil {
 		p.OnSubmit(p.digits)
 	}
 }
@@ -120,7 +120,7 @@ func (p *PINPad) update() {
 	for _, k := range p.keyButtons {
 		k.SetEnabled(!p.busy)
 	}
-	p.submitButton.SetEnabled(!p.busy && len(p.digits) >= MinPIN)
+	p.submitButton.SetEnabled(!p.busy && len(p.digits) >= MinPINLength)
 	p.Refresh()
 }
 

@@ -27,7 +27,7 @@ func NewSwatch(fill color.Color, radius float32, selected bool, onTapped func())
 	return s
 }
 
-// swatchSize lets five swatches fit in one palette row.
+// swatchSize is the width and height of a swatch. Five swatches fit in one row of the pen palette.
 const swatchSize = 44
 
 // CreateRenderer implements fyne.Widget.
@@ -42,10 +42,10 @@ func (s *Swatch) CreateRenderer() fyne.WidgetRenderer {
 		}
 		circle(dot, theme.Scaled(s.radius))
 		circle(ring, theme.Scaled(19))
-		widget.PlaceRing(focus, size)
+		widget.PlaceFocusRing(focus, size)
 	}
 	refresh := func() {
-		s.PaintFocus(focus, theme.RadiusSmall)
+		s.PaintFocusRing(focus, theme.RadiusSmall)
 		dot.FillColor = s.color
 		dot.StrokeColor, dot.StrokeWidth = theme.Color(theme.Separator), 1
 		ring.StrokeColor, ring.StrokeWidth = color.Transparent, 0

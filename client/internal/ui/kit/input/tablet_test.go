@@ -33,7 +33,7 @@ func TestMobileBackKey(t *testing.T) {
 	sheet.OnDismissed = func() { dismissed = true }
 	sheet.ShowOn(w.Canvas())
 	w.Canvas().OnTypedKey()(back)
-	if sheet.Shown() || !dismissed {
+	if sheet.IsShown() || !dismissed {
 		t.Error("the question stays")
 	}
 }

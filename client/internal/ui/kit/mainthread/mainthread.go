@@ -35,8 +35,8 @@ func Do(f func()) {
 	})
 }
 
-// Claim marks the calling goroutine as the UI goroutine until release is called.
-func Claim() (release func()) {
+// ClaimCurrentGoroutine marks the calling goroutine as the UI goroutine until release is called.
+func ClaimCurrentGoroutine() (release func()) {
 	id := goroutineID()
 	uiGoroutineID.Store(&id)
 	return func() { uiGoroutineID.Store(nil) }
@@ -49,8 +49,8 @@ func goroutineID() string {
 	return string(id)
 }
 
-// Replace installs r and returns a function that restores the previous runner. It is for tests.
-func Replace(r Runner) (restore func()) {
+// ReplaceRunner installs r and returns a function that restores the previous runner. It is for tests.
+func ReplaceRunner(r Runner) (restore func()) {
 	previous := currentRunner.Swap(&r)
 	return func() { currentRunner.Store(previous) }
 }

@@ -21,9 +21,9 @@ func TestDoDropsWorkOffTheUIGoroutine(t *testing.T) {
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
-			defer Replace(c.run)()
+			defer ReplaceRunner(c.run)()
 			if c.owned {
-				defer Claim()()
+				defer ClaimCurrentGoroutine()()
 			}
 			ran := false
 			Do(func() { ran = true })

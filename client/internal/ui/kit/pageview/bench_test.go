@@ -43,7 +43,7 @@ func (f *viewFixture) readPages(from, to int) {
 			f.SetPage(page)
 		}
 		f.geometryChanged(true)
-		f.runUntil("it is sharp", f.isSharp)
+		f.runUntil("it is sharp", f.isFullyRendered)
 	}
 }
 
@@ -54,7 +54,7 @@ func BenchmarkMemoryWhileReading(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
 				d := newViewFixture(b, blankSource{400}, fyne.NewSize(500, 350))
-				d.OnTurn = func(page int) { d.SetPage(page) }
+				d.OnPageTurn = func(page int) { d.SetPage(page) }
 				d.SetLayout(layout)
 				before := heapMiB()
 				d.readPages(1, 60)
@@ -64,7 +64,7 @@ func BenchmarkMemoryWhileReading(b *testing.B) {
 				b.ReportMetric(first, "MB-after-60")
 				b.ReportMetric(last, "MB-after-300")
 				b.ReportMetric(last/first, "after-300/after-60")
-				b.ReportMetric(last/(float64(cacheBudget()+maxSubviews*subviewCacheBytes)/(1<<20)), "share-of-bound")
+				b.ReportMetric(last/(float64(defaultCacheLimitBytes()+maxAdjacentPageViews*adjacentViewCacheBytes)/(1<<20)), "share-of-bound")
 				d.Close()
 			}
 		})
@@ -74,13 +74,13 @@ func BenchmarkMemoryWhileReading(b *testing.B) {
 func TestCachedPagesStayBounded(t *testing.T) {
 	for _, layout := range []PageLayout{OnePage, TwoPages, Continuous} {
 		d := newViewFixture(t, blankSource{80}, fyne.NewSize(160, 100))
-		d.OnTurn = func(page int) { d.SetPage(page) }
+		d.OnPageTurn = func(page int) { d.SetPage(page) }
 		d.SetLayout(layout)
 		d.readPages(1, 9)
-		if len(d.subviews) > maxSubviews || len(d.prefetched) > 3 || len(d.previews) > 3 || len(d.reusableRenders) > 0 {
-			t.Errorf("layout %d: %d views, %d ready, %d small, %d handed on", layout, len(d.subviews), len(d.prefetched), len(d.previews), len(d.reusableRenders))
+		if len(d.adjacentViews) > maxAdjacentPageViews || len(d.prefetchedRendersByPage) > 3 || len(d.previewsByPage) > 3 || len(d.reusableRendersByPage) > 0 {
+			t.Errorf("layout %d: %d views, %d ready, %d small, %d handed on", layout, len(d.adjacentViews), len(d.prefetchedRendersByPage), len(d.previewsByPage), len(d.reusableRendersByPage))
 		}
-		leaves := d.subviews
+		leaves := d.adjacentViews
 		d.Close()
 		for _, l := range append(leaves, d.PageView) {
 			if l.renderer != nil {

@@ -19,14 +19,14 @@ type imageCache struct {
 }
 
 type cacheEntry struct {
-	img       *image.RGBA
-	tile      *pageTile
-	sizeBytes int
-	lastUsed  int
+	img            *image.RGBA
+	tile           *pageTile
+	sizeBytes      int
+	lastUseCounter int
 }
 
-// cacheBudget returns the default cache limit in bytes: about six large pages, or half that in a browser.
-func cacheBudget() int {
+// defaultCacheLimitBytes returns the default cache limit in bytes: about six large pages, or half that in a browser.
+func defaultCacheLimitBytes() int {
 	if runtime.GOOS == "js" {
 		return 48 << 20
 	}
@@ -44,7 +44,7 @@ func (c *imageCache) get(k imageKey) (*image.RGBA, bool) {
 		return nil, false
 	}
 	c.useCounter++
-	e.lastUsed = c.useCounter
+	e.lastUseCounter = c.useCounter
 	return e.img, true
 }
 
@@ -71,17 +71,17 @@ func (c *imageCache) store(k imageKey, entry *cacheEntry) {
 		c.usedBytes -= old.sizeBytes
 	}
 	c.useCounter++
-	entry.lastUsed = c.useCounter
+	entry.lastUseCounter = c.useCounter
 	c.entries[k] = entry
 	c.usedBytes += entry.sizeBytes
 	limit := c.maxBytes
 	if limit == 0 {
-		limit = cacheBudget()
+		limit = defaultCacheLimitBytes()
 	}
 	for c.usedBytes > limit && len(c.entries) > 1 {
 		oldest := k
 		for key, e := range c.entries {
-			if e.lastUsed < c.entries[oldest].lastUsed {
+			if e.lastUseCounter < c.entries[oldest].lastUseCounter {
 				oldest = key
 			}
 		}

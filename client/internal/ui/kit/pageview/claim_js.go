@@ -8,8 +8,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// claimPointer routes the browser's events for the pointer that just went down directly to the view.
-func claimPointer(v *PageView, pos fyne.Position) bool {
+// captureBrowserPointer routes the browser's events for the pointer that just went down directly to the view.
+func captureBrowserPointer(v *PageView, pos fyne.Position) bool {
 	return widget.BrowserPointers().Claim(pos.X, pos.Y, func(e pointer.Event) {
 		mainthread.Do(func() {
 			e = v.toViewCoords(e)

@@ -33,7 +33,7 @@ func (v *PageView) SetColorMode(mode ColorMode) {
 		return
 	}
 	v.colorMode = mode
-	for _, l := range v.subviews {
+	for _, l := range v.adjacentViews {
 		l.colorMode = mode
 	}
 	if v.source == nil {
@@ -56,7 +56,7 @@ func (v *PageView) updateBackgroundColor() {
 	case ColorModeNight:
 		v.objects.background.FillColor = nightBackground
 	}
-	ink := theme.OnPage
+	ink := theme.TextOnPage
 	if v.colorMode == ColorModeNight {
 		ink = theme.PageBackground
 	}

@@ -74,13 +74,13 @@ func TestHighlightPositions(t *testing.T) {
 		t.Errorf("%d marks on another page", n)
 	}
 	d.SetPage(2)
-	for _, change := range []func(){func() {}, func() { d.SetFit(FitWidth) }, func() { d.ZoomBy(2) }, func() { d.Reveal(part) }} {
+	for _, change := range []func(){func() {}, func() { d.SetFit(FitWidth) }, func() { d.ZoomBy(2) }, func() { d.ScrollIntoView(part) }} {
 		change()
 		n, last := shown()
 		if n != 2 {
 			t.Fatalf("%d marks, want 2", n)
 		}
-		if at := d.ViewPoint(part.X-1.5, part.Y-1.5); last.Position() != at || last.StrokeWidth == 0 {
+		if at := d.ToViewPosition(part.X-1.5, part.Y-1.5); last.Position() != at || last.StrokeWidth == 0 {
 			t.Errorf("the mark at hand is at %v, want %v", last.Position(), at)
 		}
 	}
@@ -96,7 +96,7 @@ func TestHighlightPositions(t *testing.T) {
 func TestPageKeysScrollThenTurn(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 3, w: 600, h: 1600}, fyne.NewSize(600, 800))
 	turned := 0
-	d.OnTurn = func(page int) { turned = page }
+	d.OnPageTurn = func(page int) { turned = page }
 	d.SetFit(FitWidth)
 	for range 6 {
 		if turned != 0 {

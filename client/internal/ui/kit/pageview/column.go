@@ -4,30 +4,30 @@ import "image"
 
 // Thresholds for detecting text columns, as fractions of the page size.
 const (
-	columnScanHeight   = 0.12  // fraction of the page height that is scanned above and below the given point
-	minColumnGutter    = 0.022 // fraction of the page width; narrower gaps are spaces between words
-	columnMinWidth     = 0.12  // fraction of the page width
-	columnInkThreshold = 30    // minimum difference from the background colour
+	textColumnScanHeight     = 0.12  // fraction of the page height that is scanned above and below the given point
+	minGapBetweenTextColumns = 0.022 // fraction of the page width; narrower gaps are spaces between words
+	minTextColumnWidth       = 0.12  // fraction of the page width
+	columnInkThreshold       = 30    // minimum difference from the background colour
 )
 
-// columnAt returns the left and right edges of the text column at a point of a full-page image. Coordinates are
+// textColumnAt returns the left and right edges of the text column at a point of a full-page image. Coordinates are
 // fractions of the page size; ok is false if there is no column.
-func columnAt(img *image.RGBA, x, y float32) (left, right float32, ok bool) {
+func textColumnAt(img *image.RGBA, x, y float32) (left, right float32, ok bool) {
 	if img == nil || img.Bounds().Empty() {
 		return 0, 0, false
 	}
 	b := img.Bounds()
 	w, h := b.Dx(), b.Dy()
-	ink := inkedColumns(img, max(int((y-columnScanHeight)*float32(h)), 0), min(int((y+columnScanHeight)*float32(h)), h))
+	ink := nonBlankPixelColumns(img, max(int((y-textColumnScanHeight)*float32(h)), 0), min(int((y+textColumnScanHeight)*float32(h)), h))
 	at := min(max(int(x*float32(w)), 0), w-1)
-	gap := max(int(minColumnGutter*float32(w)), 2)
+	gap := max(int(minGapBetweenTextColumns*float32(w)), 2)
 	from, to := findColumnEdge(ink, at, -1, gap), findColumnEdge(ink, at, 1, gap)
 	left, right = float32(from)/float32(w), float32(to+1)/float32(w)
-	return left, right, right-left >= columnMinWidth
+	return left, right, right-left >= minTextColumnWidth
 }
 
-// inkedColumns reports which pixel columns contain ink between two rows.
-func inkedColumns(img *image.RGBA, top, bottom int) []bool {
+// nonBlankPixelColumns reports which pixel columns are not blank between the rows top and bottom.
+func nonBlankPixelColumns(img *image.RGBA, top, bottom int) []bool {
 	w := img.Bounds().Dx()
 	out := make([]bool, w)
 	background := int(img.Pix[1]) // green channel of the corner pixel
@@ -42,8 +42,8 @@ func inkedColumns(img *image.RGBA, top, bottom int) []bool {
 	return out
 }
 
-// findColumnEdge scans in the direction step until it meets gap blank pixel columns, and returns the last column with
-// ink.
+// findColumnEdge scans from start in the direction of step and returns the last non-blank pixel column. It stops after
+// gap blank columns in a row.
 func findColumnEdge(hasInk []bool, start, step, gap int) int {
 	last, white := start, 0
 	for x := start; x >= 0 && x < len(hasInk) && white < gap; x += step {
@@ -60,7 +60,7 @@ func (v *PageView) zoomToColumn(x, y float32) bool {
 	const margin, minimum = 0.012, 1.15 // fraction of the page width; minimum zoom gain
 	g := &v.geometry
 	px, py := (x+g.offsetX)/g.zoom, (y+g.offsetY)/g.zoom
-	left, right, ok := columnAt(v.previews[v.page], px/g.pageWidth, py/g.pageHeight)
+	left, right, ok := textColumnAt(v.previewsByPage[v.page], px/g.pageWidth, py/g.pageHeight)
 	if !ok {
 		return false
 	}
@@ -69,7 +69,7 @@ func (v *PageView) zoomToColumn(x, y float32) bool {
 	if zoom < g.zoom*minimum {
 		return false
 	}
-	g.fit, g.zoom = FitFree, zoom
+	g.fitMode, g.zoom = FitFree, zoom
 	g.offsetX, g.offsetY = left*g.pageWidth*zoom-(g.viewWidth-(right-left)*g.pageWidth*zoom)/2, py*zoom-y
 	return true
 }

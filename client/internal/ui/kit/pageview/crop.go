@@ -46,15 +46,15 @@ type CropView struct {
 	onTapped     func()
 	zoom         float32 // canvas units per point at 100 % scale
 	offsetX      float32 // horizontal scroll offset
-	objects      cropObjects
+	objects      cropViewCanvasObjects
 }
 
-type cropObjects struct {
-	image       *canvas.Image
-	border      *canvas.Rectangle
-	track       *canvas.Rectangle
-	thumb       *canvas.Rectangle
-	firstColumn int // first pixel column that is drawn
+type cropViewCanvasObjects struct {
+	image                   *canvas.Image
+	border                  *canvas.Rectangle
+	scrollbarTrack          *canvas.Rectangle
+	scrollbarThumb          *canvas.Rectangle
+	firstVisiblePixelColumn int // first pixel column that is drawn
 }
 
 var (
@@ -121,11 +121,11 @@ func (c *CropView) Tapped(*fyne.PointEvent) { render.CallIfSet(c.onTapped) }
 func (c *CropView) CreateRenderer() fyne.WidgetRenderer {
 	p := &c.objects
 	p.image = &canvas.Image{FillMode: canvas.ImageFillStretch}
-	p.border, p.track, p.thumb = render.NewRect(), render.NewRect(), render.NewRect()
+	p.border, p.scrollbarTrack, p.scrollbarThumb = render.NewRect(), render.NewRect(), render.NewRect()
 	return c.paint(p)
 }
 
-func (c *CropView) paint(p *cropObjects) fyne.WidgetRenderer {
+func (c *CropView) paint(p *cropViewCanvasObjects) fyne.WidgetRenderer {
 	layout := func(size fyne.Size) {
 		w, h := c.size(size.Width)
 		c.offsetX = min(c.offsetX, max(w-size.Width, 0))
@@ -133,23 +133,23 @@ func (c *CropView) paint(p *cropObjects) fyne.WidgetRenderer {
 		render.Place(p.image, 0, 0, min(w, size.Width), h)
 		render.Place(p.border, 0, 0, min(w, size.Width), h)
 		wide := w > size.Width+0.5
-		p.track.Hidden, p.thumb.Hidden = !wide, !wide
+		p.scrollbarTrack.Hidden, p.scrollbarThumb.Hidden = !wide, !wide
 		if wide {
 			t := theme.Scaled(cropScrollbarHeight)
-			render.Place(p.track, 0, h, size.Width, t)
-			render.Place(p.thumb, c.offsetX/w*size.Width, h, size.Width/w*size.Width, t)
+			render.Place(p.scrollbarTrack, 0, h, size.Width, t)
+			render.Place(p.scrollbarThumb, c.offsetX/w*size.Width, h, size.Width/w*size.Width, t)
 		}
 	}
 	refresh := func() {
 		render.StyleRect(p.border, "", theme.Separator, 1, 0)
-		render.StyleRect(p.track, theme.Muted, "", 0, cropScrollbarHeight/2)
-		render.StyleRect(p.thumb, theme.Border, "", 0, cropScrollbarHeight/2)
+		render.StyleRect(p.scrollbarTrack, theme.Muted, "", 0, cropScrollbarHeight/2)
+		render.StyleRect(p.scrollbarThumb, theme.Border, "", 0, cropScrollbarHeight/2)
 		layout(c.Size())
 	}
 	minSize := func() fyne.Size {
 		return fyne.NewSize(widget.MinWrapWidth, c.HeightFor(max(c.Size().Width, widget.MinWrapWidth)))
 	}
-	return render.NewRenderer(c, layout, minSize, refresh, p.image, p.border, p.track, p.thumb)
+	return render.NewRenderer(c, layout, minSize, refresh, p.image, p.border, p.scrollbarTrack, p.scrollbarThumb)
 }
 
 // showVisiblePart copies the visible pixel columns out of the image. A clip cannot be used, because a nested clip
@@ -158,11 +158,11 @@ func (c *CropView) showVisiblePart(w, width float32) {
 	all := c.crop.img.Rect
 	from := floor(c.offsetX / max(w, 1) * float32(all.Dx()))
 	to := min(ceil((c.offsetX+width)/max(w, 1)*float32(all.Dx())), all.Dx())
-	if img, ok := c.objects.image.Image.(*image.RGBA); ok && c.objects.firstColumn == from && img.Rect.Dx() == to-from {
+	if img, ok := c.objects.image.Image.(*image.RGBA); ok && c.objects.firstVisiblePixelColumn == from && img.Rect.Dx() == to-from {
 		return
 	}
 	out := image.NewRGBA(image.Rect(0, 0, max(to-from, 1), all.Dy()))
 	pixels.Draw(out, out.Rect, c.crop.img, image.Pt(from, 0), pixels.Src)
-	c.objects.firstColumn, c.objects.image.Image = from, out
+	c.objects.firstVisiblePixelColumn, c.objects.image.Image = from, out
 	c.objects.image.Refresh()
 }

@@ -14,13 +14,14 @@ type pageGeometry struct {
 	viewWidth, viewHeight float32
 	pageWidth, pageHeight float32
 	margin                float32 // free space around the page
-	// Extent of the adjacent pages around the current page, in the current page's points.
-	extentLeft, extentRight, extentAbove, extentBelow float32
-	continuous                                        bool            // pages are stacked vertically
-	textExtent                                        horizontalRange // horizontal extent of the text, in points; zero if unknown
-	fit                                               FitMode
-	zoom                                              float32 // canvas units per point
-	offsetX, offsetY                                  float32 // offset of the view's corner from the page's corner
+	// These fields say how far the adjacent pages extend on each side of the current page, in the current page's
+	// points.
+	neighboursExtentLeft, neighboursExtentRight, neighboursExtentAbove, neighboursExtentBelow float32
+	continuous                                                                                bool            // pages are stacked vertically
+	textExtent                                                                                horizontalRange // horizontal extent of the text, in points; zero if unknown
+	fitMode                                                                                   FitMode
+	zoom                                                                                      float32 // canvas units per point
+	offsetX, offsetY                                                                          float32 // offset of the view's corner from the page's corner
 }
 
 func (g pageGeometry) valid() bool {
@@ -31,7 +32,7 @@ func (g pageGeometry) width() float32  { return g.pageWidth * g.zoom }
 func (g pageGeometry) height() float32 { return g.pageHeight * g.zoom }
 
 func (g pageGeometry) fitZoom(mode FitMode) float32 {
-	w, h := g.extentLeft+g.pageWidth+g.extentRight, g.pageHeight+g.extentBelow
+	w, h := g.neighboursExtentLeft+g.pageWidth+g.neighboursExtentRight, g.pageHeight+g.neighboursExtentBelow
 	if g.continuous {
 		h = g.pageHeight
 	}
@@ -64,18 +65,18 @@ func (g *pageGeometry) clamp() {
 	if !g.valid() {
 		return
 	}
-	if g.fit != FitFree || g.zoom <= 0 {
-		g.zoom = g.fitZoom(g.fit)
+	if g.fitMode != FitFree || g.zoom <= 0 {
+		g.zoom = g.fitZoom(g.fitMode)
 	} else {
 		g.zoom = min(max(g.zoom, g.minZoom()), maxZoom)
 	}
-	left, above := g.extentLeft*g.zoom, g.extentAbove*g.zoom
-	if g.fit == FitText {
+	left, above := g.neighboursExtentLeft*g.zoom, g.neighboursExtentAbove*g.zoom
+	if g.fitMode == FitText {
 		t := g.textSpan()
 		g.offsetX = (t.from+t.to)/2*g.zoom - g.viewWidth/2
 	}
-	g.offsetX = clampOffset(g.offsetX+left, g.width()+left+g.extentRight*g.zoom, g.viewWidth, g.marginFor(g.viewWidth)) - left
-	g.offsetY = clampOffset(g.offsetY+above, g.height()+above+g.extentBelow*g.zoom, g.viewHeight, g.marginFor(g.viewHeight)) - above
+	g.offsetX = clampOffset(g.offsetX+left, g.width()+left+g.neighboursExtentRight*g.zoom, g.viewWidth, g.marginFor(g.viewWidth)) - left
+	g.offsetY = clampOffset(g.offsetY+above, g.height()+above+g.neighboursExtentBelow*g.zoom, g.viewHeight, g.marginFor(g.viewHeight)) - above
 }
 
 // clampOffset centres content that is smaller than the view, and stops larger content from scrolling out of it.
@@ -105,14 +106,14 @@ func (g *pageGeometry) zoomAt(factor, atX, atY float32) {
 		return
 	}
 	px, py := (g.offsetX+atX)/g.zoom, (g.offsetY+atY)/g.zoom
-	g.fit = FitFree
+	g.fitMode = FitFree
 	g.zoom = min(max(g.zoom*factor, g.minZoom()), maxZoom)
 	g.offsetX, g.offsetY = px*g.zoom-atX, py*g.zoom-atY
 	g.clamp()
 }
 
-// visible returns the visible part of the page, clipped to the page bounds.
-func (g pageGeometry) visible() PageRect {
+// visiblePageRect returns the visible part of the page, clipped to the page bounds.
+func (g pageGeometry) visiblePageRect() PageRect {
 	if !g.valid() || g.zoom <= 0 {
 		return PageRect{}
 	}
@@ -126,15 +127,15 @@ func (g *pageGeometry) showRect(p PageRect) {
 	if !g.valid() || p.W <= 0 {
 		return
 	}
-	g.fit = FitFree
+	g.fitMode = FitFree
 	g.zoom = min(max(g.viewWidth/p.W, g.minZoom()), maxZoom)
 	g.offsetX, g.offsetY = p.X*g.zoom, p.Y*g.zoom
 	g.clamp()
 }
 
-// spreadWidth returns the total width of the pages shown side by side.
-func (g pageGeometry) spreadWidth() float32 {
-	return (g.extentLeft + g.pageWidth + g.extentRight) * g.zoom
+// facingPagesWidth returns the total width of the pages shown side by side.
+func (g pageGeometry) facingPagesWidth() float32 {
+	return (g.neighboursExtentLeft + g.pageWidth + g.neighboursExtentRight) * g.zoom
 }
 
 // renderPlan describes a render job: the page's size in pixels and the region to render.
@@ -145,9 +146,9 @@ type renderPlan struct {
 	visible               image.Rectangle // visible part of region, rendered first
 }
 
-// plan returns what to render at scale pixels per canvas unit: the visible area plus a margin of a quarter of the
-// view, or the whole page if that is not much larger.
-func (g pageGeometry) plan(page int, scale float32) renderPlan {
+// newRenderPlan returns what to render at scale pixels per canvas unit: the visible area plus a margin of a quarter of
+// the view, or the whole page if that is not much larger.
+func (g pageGeometry) newRenderPlan(page int, scale float32) renderPlan {
 	if !g.valid() || g.zoom <= 0 {
 		return renderPlan{}
 	}

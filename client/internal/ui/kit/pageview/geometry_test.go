@@ -22,7 +22,7 @@ func TestGeometryStaysInBounds(t *testing.T) {
 			case 1:
 				g.zoomAt(rapid.Float32Range(0.01, 20).Draw(t, "f"), d.Draw(t, "x"), d.Draw(t, "y"))
 			case 2:
-				g.fit = FitMode(rapid.IntRange(0, 2).Draw(t, "fit"))
+				g.fitMode = FitMode(rapid.IntRange(0, 2).Draw(t, "fit"))
 				g.clamp()
 			case 3:
 				g.viewWidth, g.viewHeight = size.Draw(t, "vw"), size.Draw(t, "vh")
@@ -33,12 +33,12 @@ func TestGeometryStaysInBounds(t *testing.T) {
 				g.pageWidth, g.pageHeight = size.Draw(t, "pw"), size.Draw(t, "ph")
 				g.scrollToTop()
 			}
-			v := g.visible()
+			v := g.visiblePageRect()
 			const e = 1
 			if v.X < -e || v.Y < -e || v.X+v.W > g.pageWidth+e || v.Y+v.H > g.pageHeight+e || v.W <= 0 || v.H <= 0 {
 				t.Fatalf("visible %v of %v x %v", v, g.pageWidth, g.pageHeight)
 			}
-			p := g.plan(1, 1.5)
+			p := g.newRenderPlan(1, 1.5)
 			if !g.visiblePixels(1.5).In(p.region) || !p.region.In(image.Rect(0, 0, p.pageWidth, p.pageHeight)) {
 				t.Fatalf("plan %v does not cover %v", p, g.visiblePixels(1.5))
 			}

@@ -21,7 +21,7 @@ func (v *PageView) handleGesture(g pointer.Gesture) {
 	switch g.Kind {
 	case pointer.Tap:
 		v.focus()
-		if v.OnTappedAt != nil && v.OnTappedAt(v.PagePoint(fyne.NewPos(g.X, g.Y))) {
+		if v.OnTappedAt != nil && v.OnTappedAt(v.ToPageCoordinates(fyne.NewPos(g.X, g.Y))) {
 			return
 		}
 		render.CallIfSet(v.OnTapped)
@@ -47,16 +47,16 @@ func (v *PageView) handleGesture(g pointer.Gesture) {
 func (v *PageView) onUserMove() {
 	v.geometryChanged(false)
 	v.trackScrolledPage()
-	if v.OnMoved != nil {
-		v.OnMoved(v.VisibleRect())
+	if v.OnViewportMoved != nil {
+		v.OnViewportMoved(v.VisibleRect())
 	}
 }
 
 // onDoubleTap zooms to the tapped text column, or into the tapped point if there is none. If already zoomed, it
 // returns to the whole page.
 func (v *PageView) onDoubleTap(x, y float32) {
-	if v.geometry.fit == FitFree {
-		v.geometry.fit = FitPage
+	if v.geometry.fitMode == FitFree {
+		v.geometry.fitMode = FitPage
 		v.geometry.clamp()
 	} else if !v.zoomToColumn(x, y) {
 		v.geometry.zoomAt(max(2*v.geometry.fitZoom(FitWidth)/v.geometry.zoom, 1.2), x, y)
@@ -65,8 +65,8 @@ func (v *PageView) onDoubleTap(x, y float32) {
 	v.geometryChanged(true)
 }
 
-// overscrollTurnDistance is how far the user must drag past the top or bottom edge to turn the page.
-const overscrollTurnDistance = 48
+// overscrollDistanceForPageTurn is how far the user must drag past the top or bottom edge to turn the page.
+const overscrollDistanceForPageTurn = 48
 
 // trackOverscroll accumulates the distance dragged past the page's edge.
 func (v *PageView) trackOverscroll(dragged, moved float32) {
@@ -83,7 +83,7 @@ func (v *PageView) trackOverscroll(dragged, moved float32) {
 func (v *PageView) endPan(g pointer.Gesture) {
 	pulled := v.dragOverscroll
 	v.dragOverscroll = 0
-	if g.Swipe != pointer.NoSwipe && v.geometry.spreadWidth()+2*v.geometry.marginFor(v.geometry.viewWidth) <= v.geometry.viewWidth+1 {
+	if g.Swipe != pointer.NoSwipe && v.geometry.facingPagesWidth()+2*v.geometry.marginFor(v.geometry.viewWidth) <= v.geometry.viewWidth+1 {
 		step := 1
 		if g.Swipe == pointer.Right {
 			step = -1
@@ -91,7 +91,7 @@ func (v *PageView) endPan(g pointer.Gesture) {
 		v.requestPage(v.pageAfter(step))
 		return
 	}
-	if far := theme.Scaled(overscrollTurnDistance); v.layout != Continuous && (pulled < -far || pulled > far) {
+	if far := theme.Scaled(overscrollDistanceForPageTurn); v.layout != Continuous && (pulled < -far || pulled > far) {
 		step := 1
 		if pulled > 0 {
 			step = -1
@@ -99,15 +99,15 @@ func (v *PageView) endPan(g pointer.Gesture) {
 		v.requestPage(v.pageAfter(step))
 		return
 	}
-	v.input.fling(g.VX, g.VY)
+	v.input.startInertialScroll(g.VX, g.VY)
 }
 
-// requestPage calls OnTurn if the page exists and is not the current one.
+// requestPage calls OnPageTurn if the page exists and is not the current one.
 func (v *PageView) requestPage(page int) {
-	if v.source == nil || v.OnTurn == nil || page == v.page || page < 1 || page > v.source.Pages() {
+	if v.source == nil || v.OnPageTurn == nil || page == v.page || page < 1 || page > v.source.Pages() {
 		return
 	}
-	v.OnTurn(page)
+	v.OnPageTurn(page)
 }
 
 // focus gives the view keyboard focus, except on tablets, where that would open the on-screen keyboard. There the

@@ -9,12 +9,12 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// Highlight is a highlighted area of a page, such as a search hit. Current marks the active hit; MarginLine draws a
-// line beside the text.
+// Highlight is a highlighted area of a page, such as a search hit. IsCurrent marks the active hit; DrawAsMarginLine
+// draws a line beside the text.
 type Highlight struct {
-	Rect       PageRect
-	IsCurrent  bool
-	MarginLine bool
+	Rect             PageRect
+	IsCurrent        bool
+	DrawAsMarginLine bool
 }
 
 // maxHighlights limits the highlights drawn on a page.
@@ -33,15 +33,15 @@ func (v *PageView) SetHighlights(page int, highlights []Highlight) {
 	v.placeObjects()
 }
 
-// Reveal scrolls, without zooming, until area is visible. It does nothing if area is already visible.
-func (v *PageView) Reveal(area PageRect) {
+// ScrollIntoView scrolls, without zooming, until area is visible. It does nothing if area is already visible.
+func (v *PageView) ScrollIntoView(area PageRect) {
 	g := &v.geometry
 	if !g.valid() || g.zoom <= 0 {
-		v.pendingReveal = &area
+		v.rectToScrollIntoView = &area
 		return
 	}
 	area = v.rotateRect(area)
-	seen := g.visible()
+	seen := g.visiblePageRect()
 	if area.X < seen.X || area.X+area.W > seen.X+seen.W {
 		g.offsetX = (area.X+area.W/2)*g.zoom - g.viewWidth/2
 	}
@@ -78,7 +78,7 @@ func (v *PageView) placeHighlights(pageShown bool) {
 func styleHighlight(box *canvas.Rectangle, m Highlight) {
 	box.FillColor, box.StrokeColor, box.StrokeWidth = highlightColor, nil, 0
 	switch {
-	case m.MarginLine:
+	case m.DrawAsMarginLine:
 		box.FillColor = currentHighlightBorder
 	case m.IsCurrent:
 		box.FillColor, box.StrokeColor, box.StrokeWidth = currentHighlightColor, currentHighlightBorder, 2

@@ -16,19 +16,19 @@ import (
 // pageInput merges Fyne's mouse and touch events into one pointer stream, recognises gestures, and runs the timer for
 // time-based gestures.
 type pageInput struct {
-	view            *PageView
-	startTime       time.Time
-	mouse           pointer.Mouse
-	touches         pointer.Touches
-	recognizer      pointer.Recognizer
-	timer           *time.Timer
-	gracePeriodUsed bool // the grace period after a stall has been granted
-	flingAnimation  *fyne.Animation
-	onOtherPage     map[pointerKey]bool // pointers that went down on another page, and those that joined them
+	view                *PageView
+	startTime           time.Time
+	mouse               pointer.Mouse
+	touches             pointer.Touches
+	recognizer          pointer.Recognizer
+	timer               *time.Timer
+	gracePeriodUsed     bool // the grace period after a stall has been granted
+	inertiaAnimation    *fyne.Animation
+	pointersOnOtherPage map[pointerKey]bool // pointers that went down on another page, and those that joined them
 }
 
 func (in *pageInput) init(v *PageView) {
-	in.view, in.startTime, in.onOtherPage = v, time.Now(), map[pointerKey]bool{}
+	in.view, in.startTime, in.pointersOnOtherPage = v, time.Now(), map[pointerKey]bool{}
 	in.recognizer.DetectDoubleTap = true
 }
 
@@ -38,14 +38,14 @@ func (in *pageInput) release() {
 	if in.timer != nil {
 		in.timer.Stop()
 	}
-	in.stopFling()
+	in.stopInertialScroll()
 }
 
 // handleEvents processes events given in view coordinates.
 func (in *pageInput) handleEvents(events []pointer.Event) {
 	for _, e := range events {
 		if e.Phase == pointer.Down {
-			in.stopFling()
+			in.stopInertialScroll()
 		}
 		if in.divertToOtherPage(e) {
 			continue
@@ -71,36 +71,35 @@ type pointerKey struct {
 	id   int
 }
 
-// divertToOtherPage consumes the events of a pointer that would start drawing on a page other than the current one,
-// and requests that page instead, so that nothing is drawn outside the page. Pointers that go down before it lifts are
-// consumed too, so a second finger does not draw.
+// divertToOtherPage consumes the events of a pointer that would start drawing on an adjacent page, and requests a turn
+// to that page instead. Until that pointer lifts, it also consumes new pointers, so that a second finger does not draw.
 func (in *pageInput) divertToOtherPage(e pointer.Event) bool {
 	by := pointerKey{e.Kind, e.ID}
-	was := in.onOtherPage[by]
+	was := in.pointersOnOtherPage[by]
 	switch e.Phase {
 	case pointer.Down:
-		delete(in.onOtherPage, by) // its Up event was missed
-		page := in.otherPage(e)
+		delete(in.pointersOnOtherPage, by) // its Up event was missed
+		page := in.adjacentPageUnderPointer(e)
 		if page > 0 {
-			in.view.scrolledPage = page
+			in.view.lastScrolledToPage = page
 			in.view.requestPage(page)
 		}
-		if page > 0 || len(in.onOtherPage) > 0 {
-			in.onOtherPage[by] = true
+		if page > 0 || len(in.pointersOnOtherPage) > 0 {
+			in.pointersOnOtherPage[by] = true
 		}
-		return in.onOtherPage[by]
+		return in.pointersOnOtherPage[by]
 	case pointer.Up, pointer.Cancel:
-		delete(in.onOtherPage, by)
+		delete(in.pointersOnOtherPage, by)
 	}
 	return was
 }
 
-// otherPage returns the adjacent page on which the pointer would start drawing, or 0.
-func (in *pageInput) otherPage(e pointer.Event) int {
-	if w, ok := in.view.overlay.(drawingOverlay); !ok || len(in.onOtherPage) > 0 || !w.StartsStroke(e) {
+// adjacentPageUnderPointer returns the adjacent page on which the pointer would start drawing, or 0.
+func (in *pageInput) adjacentPageUnderPointer(e pointer.Event) int {
+	if w, ok := in.view.overlay.(drawingOverlay); !ok || len(in.pointersOnOtherPage) > 0 || !w.StartsStroke(e) {
 		return 0
 	}
-	return in.view.subviewPageAt(fyne.NewPos(e.X, e.Y))
+	return in.view.adjacentPageNumberAt(fyne.NewPos(e.X, e.Y))
 }
 
 func (in *pageInput) dispatch(gestures []pointer.Gesture) {
@@ -112,33 +111,34 @@ func (in *pageInput) dispatch(gestures []pointer.Gesture) {
 	}
 	in.gracePeriodUsed = false
 	if at, ok := in.recognizer.NextDeadline(); ok {
-		in.timer = time.AfterFunc(max(at-in.now(), 0), func() { mainthread.Do(in.tick) })
+		in.timer = time.AfterFunc(max(at-in.now(), 0), func() { mainthread.Do(in.checkTimedGestures) })
 	}
 }
 
-// If tick is more than stallThreshold late, input events may still be queued, so they get stallGracePeriod to arrive.
-// Otherwise a double tap could be taken for a single tap, or a lifted finger for a long press.
+// If the gesture timer fires more than lateTimerThreshold late, input events may still be queued, so the view waits
+// lateTimerGracePeriod for them. Otherwise it could mistake a double tap for a single tap, or a lifted finger for a
+// long press.
 const (
-	stallThreshold   = 50 * time.Millisecond
-	stallGracePeriod = 50 * time.Millisecond
+	lateTimerThreshold   = 50 * time.Millisecond
+	lateTimerGracePeriod = 50 * time.Millisecond
 )
 
-// tick runs on the main goroutine when a time-based gesture may be due.
-func (in *pageInput) tick() {
+// checkTimedGestures runs on the main goroutine when a time-based gesture may be due.
+func (in *pageInput) checkTimedGestures() {
 	at, ok := in.recognizer.NextDeadline()
 	if !ok {
 		return
 	}
-	if !in.gracePeriodUsed && in.now()-at > stallThreshold {
+	if !in.gracePeriodUsed && in.now()-at > lateTimerThreshold {
 		in.gracePeriodUsed = true
-		in.timer = time.AfterFunc(stallGracePeriod, func() { mainthread.Do(in.tick) })
+		in.timer = time.AfterFunc(lateTimerGracePeriod, func() { mainthread.Do(in.checkTimedGestures) })
 		return
 	}
 	in.dispatch(in.recognizer.Tick(max(in.now(), at)))
 }
 
-// fling starts inertial scrolling, for about 0.2 s or, in the continuous layout, 0.9 s.
-func (in *pageInput) fling(vx, vy float32) {
+// startInertialScroll starts inertial scrolling, for about 0.2 s or, in the continuous layout, 0.9 s.
+func (in *pageInput) startInertialScroll(vx, vy float32) {
 	const minimum = 150 // canvas units per second
 	if vx*vx+vy*vy < minimum*minimum || theme.ReduceMotion() {
 		in.view.geometryChanged(true)
@@ -150,28 +150,29 @@ func (in *pageInput) fling(vx, vy float32) {
 	}
 	dx, dy := vx*seconds/2, vy*seconds/2
 	gone := float32(0)
-	in.flingAnimation = fyne.NewAnimation(time.Duration(float64(seconds)*float64(time.Second)), func(at float32) {
+	in.inertiaAnimation = fyne.NewAnimation(time.Duration(float64(seconds)*float64(time.Second)), func(at float32) {
 		step := at - gone
 		gone = at
 		in.view.geometry.pan(dx*step, dy*step)
 		in.view.onUserMove()
 	})
-	in.flingAnimation.Curve = fyne.AnimationEaseOut
-	in.flingAnimation.Start()
+	in.inertiaAnimation.Curve = fyne.AnimationEaseOut
+	in.inertiaAnimation.Start()
 }
 
-func (in *pageInput) stopFling() {
-	if in.flingAnimation != nil {
-		in.flingAnimation.Stop()
-		in.flingAnimation = nil
+func (in *pageInput) stopInertialScroll() {
+	if in.inertiaAnimation != nil {
+		in.inertiaAnimation.Stop()
+		in.inertiaAnimation = nil
 	}
 }
 
-// Desktop mouse events. Browsers deliver them too, but there the pointer is claimed from the browser directly.
+// The following methods handle desktop mouse events. In a browser, the view reads pointer events directly from the
+// browser instead.
 
 // MouseDown implements desktop.Mouseable.
 func (v *PageView) MouseDown(e *desktop.MouseEvent) {
-	if e.Button != desktop.MouseButtonPrimary || claimPointer(v, e.AbsolutePosition) {
+	if e.Button != desktop.MouseButtonPrimary || captureBrowserPointer(v, e.AbsolutePosition) {
 		return
 	}
 	v.input.handleEvents(v.input.mouse.Press(e.Position.X, e.Position.Y, v.input.now()))
@@ -241,11 +242,12 @@ func (v *PageView) Scrolled(e *fyne.ScrollEvent) {
 
 // Mouse wheel thresholds; distances are in canvas units.
 const (
-	wheelTurnDistance = 40 // overscroll needed to turn the page
-	wheelTurnInterval = 250 * time.Millisecond
+	wheelDistanceForPageTurn = 40 // overscroll needed to turn the page
+	minWheelPageTurnInterval = 250 * time.Millisecond
 )
 
-// handleWheel scrolls the page. Past the top or bottom edge it turns the page, at most once per wheelTurnInterval.
+// handleWheel scrolls the page. Past the top or bottom edge it turns the page, at most once per
+// minWheelPageTurnInterval.
 func (v *PageView) handleWheel(w pointer.Wheel) {
 	if v.source == nil {
 		return
@@ -266,14 +268,14 @@ func (v *PageView) handleWheel(w pointer.Wheel) {
 	}
 	v.wheelOverscroll += w.DY
 	now := time.Now()
-	if v.wheelOverscroll > -wheelTurnDistance && v.wheelOverscroll < wheelTurnDistance || now.Sub(v.lastWheelTurn) < wheelTurnInterval {
+	if v.wheelOverscroll > -wheelDistanceForPageTurn && v.wheelOverscroll < wheelDistanceForPageTurn || now.Sub(v.lastWheelPageTurnAt) < minWheelPageTurnInterval {
 		return
 	}
 	step := 1
 	if v.wheelOverscroll > 0 {
 		step = -1
 	}
-	v.wheelOverscroll, v.lastWheelTurn = 0, now
+	v.wheelOverscroll, v.lastWheelPageTurnAt = 0, now
 	v.requestPage(v.pageAfter(step))
 }
 
@@ -298,8 +300,8 @@ func (v *PageView) TypedRune(r rune) {
 	v.onUserMove()
 }
 
-// scrollOrTurn scrolls by about one screen, or turns the page if it is already at the edge.
-func (v *PageView) scrollOrTurn(step int) {
+// scrollOrTurnPage scrolls by about one screen, or turns the page if it is already at the edge.
+func (v *PageView) scrollOrTurnPage(step int) {
 	if _, moved := v.geometry.pan(0, -float32(step)*v.geometry.viewHeight*0.85); moved != 0 {
 		v.onUserMove()
 		return
@@ -318,9 +320,9 @@ func (v *PageView) TypedKey(e *fyne.KeyEvent) {
 	case fyne.KeyLeft:
 		v.requestPage(v.pageAfter(-1))
 	case fyne.KeyPageDown, fyne.KeySpace:
-		v.scrollOrTurn(1)
+		v.scrollOrTurnPage(1)
 	case fyne.KeyPageUp:
-		v.scrollOrTurn(-1)
+		v.scrollOrTurnPage(-1)
 	case fyne.KeyHome:
 		v.requestPage(1)
 	case fyne.KeyEnd:

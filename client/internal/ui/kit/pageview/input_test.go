@@ -10,7 +10,8 @@ import (
 	"phonghop/client/internal/ui/kit/render"
 )
 
-// After a stall, a late second tap still makes a double tap. Without one, the single tap fires shortly afterwards.
+// If the UI thread was blocked, a second tap that is delivered late still makes a double tap. If no second tap comes,
+// the single tap fires shortly afterwards.
 func TestDoubleTapAfterStall(t *testing.T) {
 	for _, second := range []bool{true, false} {
 		d := newViewFixture(t, newStripedSource(800, 600), fyne.NewSize(400, 300))
@@ -25,15 +26,15 @@ func TestDoubleTapAfterStall(t *testing.T) {
 		touch(pointer.Up, from+40*time.Millisecond)
 		in.timer.Stop()
 		in.startTime = in.startTime.Add(-time.Second) // a one-second stall
-		in.tick()
+		in.checkTimedGestures()
 		if tapped != 0 {
 			t.Fatal("taken for a single tap before what came meanwhile was heard")
 		}
 		if second {
 			touch(pointer.Down, from+80*time.Millisecond)
 			touch(pointer.Up, from+120*time.Millisecond)
-			if tapped != 0 || d.geometry.fit != FitFree {
-				t.Errorf("%d taps, fit %v", tapped, d.geometry.fit)
+			if tapped != 0 || d.geometry.fitMode != FitFree {
+				t.Errorf("%d taps, fit %v", tapped, d.geometry.fitMode)
 			}
 			continue
 		}

@@ -27,14 +27,14 @@ const (
 func (l PageLayout) isTwoPage() bool { return l == TwoPages || l == TwoPagesCover }
 
 const (
-	pageGap           = 0.02 // between two pages, as a fraction of the page width
-	maxSubviews       = 6    // other pages shown at the same time as the current one
-	subviewCacheBytes = 24 << 20
+	pageGap                = 0.02 // between two pages, as a fraction of the page width
+	maxAdjacentPageViews   = 6    // other pages shown at the same time as the current one
+	adjacentViewCacheBytes = 24 << 20
 )
 
-// Subviews returns the views of the other pages shown next to the current one. They receive no input.
-func (v *PageView) Subviews() []*PageView {
-	return slices.DeleteFunc(slices.Clone(v.subviews), func(l *PageView) bool { return l.objects.clip.Hidden })
+// AdjacentPageViews returns the views of the other pages shown next to the current one. They receive no input.
+func (v *PageView) AdjacentPageViews() []*PageView {
+	return slices.DeleteFunc(slices.Clone(v.adjacentViews), func(l *PageView) bool { return l.objects.clip.Hidden })
 }
 
 // SetLayout changes the page layout and keeps the current page.
@@ -43,10 +43,10 @@ func (v *PageView) SetLayout(l PageLayout) {
 		return
 	}
 	v.layout = l
-	v.closeSubviews() // the new layout needs different subviews, or none
+	v.closeAdjacentViews() // the new layout needs different adjacent views, or none
 	v.geometry.continuous = l == Continuous
-	if v.geometry.continuous && v.geometry.fit == FitPage {
-		v.geometry.fit = FitWidth
+	if v.geometry.continuous && v.geometry.fitMode == FitPage {
+		v.geometry.fitMode = FitWidth
 	}
 	if v.source != nil {
 		v.geometry = v.geometryFor(v.page)
@@ -78,8 +78,9 @@ func (v *PageView) lastPage() int {
 	return n
 }
 
-// spreadOf returns the two-page spread that contains page; right is 0 for a page shown alone.
-func (v *PageView) spreadOf(page int) (left, right int) {
+// facingPagesOf returns the two pages that are shown side by side when page is current. right is 0 for a page shown
+// alone.
+func (v *PageView) facingPagesOf(page int) (left, right int) {
 	left = page
 	switch {
 	case v.layout == TwoPages && page%2 == 0, v.layout == TwoPagesCover && page%2 == 1 && page > 1:
@@ -93,26 +94,26 @@ func (v *PageView) spreadOf(page int) (left, right int) {
 	return left, left + 1
 }
 
-// facingPage returns the other page of the spread, or 0.
+// facingPage returns the page that is shown beside page, or 0.
 func (v *PageView) facingPage(page int) int {
 	if !v.layout.isTwoPage() {
 		return 0
 	}
-	left, right := v.spreadOf(page)
+	left, right := v.facingPagesOf(page)
 	if page == left {
 		return right
 	}
 	return left
 }
 
-// pageAfter returns the page reached by one step forward or back. A spread counts as one step.
+// pageAfter returns the page reached by one step forward or back. Two pages shown side by side count as one step.
 func (v *PageView) pageAfter(step int) int {
 	if v.source == nil || !v.layout.isTwoPage() {
 		return v.page + step
 	}
-	left, right := v.spreadOf(v.page)
+	left, right := v.facingPagesOf(v.page)
 	if step < 0 {
-		before, _ := v.spreadOf(max(left-1, 1))
+		before, _ := v.facingPagesOf(max(left-1, 1))
 		if left == 1 {
 			return left
 		}
@@ -121,15 +122,15 @@ func (v *PageView) pageAfter(step int) int {
 	return max(left, right) + 1
 }
 
-// PageAfter returns the page reached by one step forward or back. A spread counts as one step.
+// PageAfter returns the page reached by one step forward or back. Two pages shown side by side count as one step.
 func (v *PageView) PageAfter(step int) int { return v.pageAfter(step) }
 
-// Spread returns the first and last page of the current spread.
-func (v *PageView) Spread() (first, last int) {
+// FacingPages returns the first and last of the pages that are currently shown side by side.
+func (v *PageView) FacingPages() (first, last int) {
 	if v.source == nil || !v.layout.isTwoPage() {
 		return v.page, v.page
 	}
-	first, last = v.spreadOf(v.page)
+	first, last = v.facingPagesOf(v.page)
 	return first, max(first, last)
 }
 
@@ -143,13 +144,13 @@ func (v *PageView) geometryFor(page int) pageGeometry {
 // withPageSize returns g with the size of page and the extent of its adjacent pages.
 func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
 	g.pageWidth, g.pageHeight = v.pageSize(page)
-	g.extentLeft, g.extentRight, g.extentAbove, g.extentBelow = 0, 0, 0, 0
-	g.textExtent = v.textSpans.forPageSize(g.pageWidth, g.pageHeight)
+	g.neighboursExtentLeft, g.neighboursExtentRight, g.neighboursExtentAbove, g.neighboursExtentBelow = 0, 0, 0, 0
+	g.textExtent = v.textRanges.forPageSize(g.pageWidth, g.pageHeight)
 	switch {
 	case v.layout == Continuous:
 		c := v.pageOffsets()
-		g.extentAbove = g.pageWidth * float32(c[page-1])
-		g.extentBelow = g.pageWidth * float32(c[max(v.lastPage(), page)]-c[page])
+		g.neighboursExtentAbove = g.pageWidth * float32(c[page-1])
+		g.neighboursExtentBelow = g.pageWidth * float32(c[max(v.lastPage(), page)]-c[page])
 	case v.layout.isTwoPage():
 		other := v.facingPage(page)
 		if other == 0 {
@@ -158,12 +159,12 @@ func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
 		w, h := v.pageSize(other)
 		gap := pageGap * g.pageWidth
 		if other > page {
-			g.extentRight = gap + w
+			g.neighboursExtentRight = gap + w
 		} else {
 			gap = pageGap * w
-			g.extentLeft = gap + w
+			g.neighboursExtentLeft = gap + w
 		}
-		g.extentBelow = max(h-g.pageHeight, 0)
+		g.neighboursExtentBelow = max(h-g.pageHeight, 0)
 	}
 	return g
 }
@@ -207,16 +208,16 @@ func (v *PageView) adjacentGeometry(page int) (g pageGeometry, ok bool) {
 		if page > v.page {
 			g.offsetX -= (v.geometry.pageWidth * (1 + pageGap)) * g.zoom
 		} else {
-			g.offsetX += v.geometry.extentLeft * g.zoom
+			g.offsetX += v.geometry.neighboursExtentLeft * g.zoom
 		}
 		return g, true
 	}
 	return g, false
 }
 
-// subviewPages returns the pages to show next to the current one: the visible ones first, then those about to become
-// visible.
-func (v *PageView) subviewPages() []int {
+// adjacentPageNumbers returns the pages to show next to the current one: the visible ones first, then those about to
+// become visible.
+func (v *PageView) adjacentPageNumbers() []int {
 	if v.source == nil || !v.geometry.valid() || v.geometry.zoom <= 0 {
 		return nil
 	}
@@ -230,7 +231,7 @@ func (v *PageView) subviewPages() []int {
 	c, last := v.pageOffsets(), v.lastPage()
 	top := func(n int) float32 { return v.geometry.width()*float32(c[n-1]-c[v.page-1]) - v.geometry.offsetY }
 	down, up := v.page+1, v.page-1
-	for before := -1; len(out) != before && len(out) < maxSubviews; { // alternate between the sides, so that neither stays blank
+	for before := -1; len(out) != before && len(out) < maxAdjacentPageViews; { // alternate between the sides, so that neither stays blank
 		before = len(out)
 		if down <= last && top(down) < v.geometry.viewHeight {
 			out, down = append(out, down), down+1
@@ -245,19 +246,19 @@ func (v *PageView) subviewPages() []int {
 	if up >= 1 {
 		out = append(out, up)
 	}
-	return out[:min(len(out), maxSubviews)]
+	return out[:min(len(out), maxAdjacentPageViews)]
 }
 
-// placeSubviews assigns and positions the subviews for the other pages.
-func (v *PageView) placeSubviews() {
+// placeAdjacentViews assigns and positions the adjacent views for the other pages.
+func (v *PageView) placeAdjacentViews() {
 	if v.parent != nil || !v.objects.built {
 		return
 	}
-	pages := v.subviewPages()
+	pages := v.adjacentPageNumbers()
 	changed := false
 	var free []*PageView
 	at := map[int]*PageView{}
-	for _, l := range v.subviews {
+	for _, l := range v.adjacentViews {
 		if slices.Contains(pages, l.page) && !l.objects.clip.Hidden {
 			at[l.page] = l
 		} else {
@@ -269,11 +270,11 @@ func (v *PageView) placeSubviews() {
 		if l == nil {
 			changed = true
 			if len(free) == 0 {
-				free = append(free, v.newSubview())
+				free = append(free, v.newAdjacentView())
 			}
 			l, free = free[0], free[1:]
 		}
-		v.placeSubview(l, page)
+		v.placeAdjacentView(l, page)
 	}
 	for _, l := range free {
 		if !l.objects.clip.Hidden {
@@ -283,75 +284,75 @@ func (v *PageView) placeSubviews() {
 			l.placeObjects()
 		}
 	}
-	if changed && v.OnSubviewsChanged != nil && !v.inCallback {
+	if changed && v.OnAdjacentViewsChanged != nil && !v.inCallback {
 		v.inCallback = true
-		v.OnSubviewsChanged()
+		v.OnAdjacentViewsChanged()
 		v.inCallback = false
 	}
 }
 
-// newSubview creates a view for another page. Its canvas objects are added to the host rather than as a separate
-// widget, so that the host receives all events.
-func (v *PageView) newSubview() *PageView {
+// newAdjacentView creates a view for an adjacent page. Its canvas objects are added to v rather than as a separate
+// widget, so that v receives all events.
+func (v *PageView) newAdjacentView() *PageView {
 	l := NewPageView()
 	l.parent, l.colorMode, l.rotation, l.source = v, v.colorMode, v.rotation, v.source
 	l.page = 0
-	if v.OnNewSubview != nil {
-		v.OnNewSubview(l)
+	if v.OnNewAdjacentView != nil {
+		v.OnNewAdjacentView(l)
 	}
 	l.buildObjects()
 	l.objects.clip.Hide()
-	v.subviews = append(v.subviews, l)
-	v.objects.subviews.Add(l.objects.clip)
+	v.adjacentViews = append(v.adjacentViews, l)
+	v.objects.adjacentViews.Add(l.objects.clip)
 	return l
 }
 
-func (v *PageView) placeSubview(subview *PageView, page int) {
-	fresh := subview.page != page || subview.objects.clip.Hidden
-	if subview.renderer == nil {
-		subview.source = v.source
-		subview.startRenderer()
+func (v *PageView) placeAdjacentView(adjacentView *PageView, page int) {
+	fresh := adjacentView.page != page || adjacentView.objects.clip.Hidden
+	if adjacentView.renderer == nil {
+		adjacentView.source = v.source
+		adjacentView.startRenderer()
 	}
 	if fresh {
-		subview.page, subview.loadErr, subview.sharpRender = page, nil, v.cachedRender(page)
-		subview.prefetched, subview.previews = map[int]renderedPage{}, map[int]*image.RGBA{}
-		if small := v.previews[page]; small != nil {
-			subview.previews[page] = small
+		adjacentView.page, adjacentView.loadErr, adjacentView.fullResolutionRender = page, nil, v.cachedRender(page)
+		adjacentView.prefetchedRendersByPage, adjacentView.previewsByPage = map[int]renderedPage{}, map[int]*image.RGBA{}
+		if small := v.previewsByPage[page]; small != nil {
+			adjacentView.previewsByPage[page] = small
 		}
 	}
-	subview.geometry, _ = v.adjacentGeometry(page)
-	render.Place(subview.objects.clip, 0, 0, v.geometry.viewWidth, v.geometry.viewHeight)
-	subview.objects.clip.Hidden = false
-	subview.placeObjects()
-	if subview.needsRender() {
-		subview.scheduleRender(fresh || subview.sharpRender.page != page)
+	adjacentView.geometry, _ = v.adjacentGeometry(page)
+	render.Place(adjacentView.objects.clip, 0, 0, v.geometry.viewWidth, v.geometry.viewHeight)
+	adjacentView.objects.clip.Hidden = false
+	adjacentView.placeObjects()
+	if adjacentView.needsRender() {
+		adjacentView.scheduleRender(fresh || adjacentView.fullResolutionRender.page != page)
 	}
 }
 
-// cachedRender returns an existing rendering of page, from prefetching or from another subview.
+// cachedRender returns an existing rendering of page, from prefetching or from another adjacent view.
 func (v *PageView) cachedRender(page int) renderedPage {
-	if p, ok := v.prefetched[page]; ok {
+	if p, ok := v.prefetchedRendersByPage[page]; ok {
 		return p
 	}
-	return v.reusableRenders[page]
+	return v.reusableRendersByPage[page]
 }
 
 // saveReusableRenders saves the renderings of the visible pages for reuse when the current page changes.
 func (v *PageView) saveReusableRenders() {
-	v.reusableRenders = map[int]renderedPage{}
-	for _, l := range append(v.Subviews(), v) {
-		if l.sharpRender.img != nil && l.sharpRender.page == l.page {
-			v.reusableRenders[l.page] = l.sharpRender
+	v.reusableRendersByPage = map[int]renderedPage{}
+	for _, l := range append(v.AdjacentPageViews(), v) {
+		if l.fullResolutionRender.img != nil && l.fullResolutionRender.page == l.page {
+			v.reusableRendersByPage[l.page] = l.fullResolutionRender
 		}
-		if s := l.previews[l.page]; s != nil {
-			v.previews[l.page] = s
+		if s := l.previewsByPage[l.page]; s != nil {
+			v.previewsByPage[l.page] = s
 		}
 	}
 }
 
 // needsRender reports whether part of the visible area is not yet rendered at full quality.
 func (v *PageView) needsRender() bool {
-	return v.source != nil && !(v.sharpRender.covers(v.geometry.plan(v.page, v.scale()), v.geometry.visiblePixels(v.scale())) && v.sharpRender.isBestQuality)
+	return v.source != nil && !(v.fullResolutionRender.covers(v.geometry.newRenderPlan(v.page, v.scale()), v.geometry.visiblePixels(v.scale())) && v.fullResolutionRender.isBestQuality)
 }
 
 // scheduleRender requests rendering immediately, or once the user pauses.
@@ -369,7 +370,7 @@ func (v *PageView) scheduleRender(immediate bool) {
 
 // trackScrolledPage requests the page at the reading position while the user scrolls the continuous layout.
 func (v *PageView) trackScrolledPage() {
-	if v.layout != Continuous || v.source == nil || !v.geometry.valid() || v.OnTurn == nil {
+	if v.layout != Continuous || v.source == nil || !v.geometry.valid() || v.OnPageTurn == nil {
 		return
 	}
 	c, last := v.pageOffsets(), v.lastPage()
@@ -381,21 +382,21 @@ func (v *PageView) trackScrolledPage() {
 	for page > 1 && c[page-1] > line {
 		page--
 	}
-	if page != v.page && page != v.scrolledPage {
-		v.scrolledPage = page
-		v.OnTurn(page)
+	if page != v.page && page != v.lastScrolledToPage {
+		v.lastScrolledToPage = page
+		v.OnPageTurn(page)
 	}
 }
 
-// subviewPageAt returns the page of the subview at a view position, or 0.
-func (v *PageView) subviewPageAt(pos fyne.Position) int {
+// adjacentPageNumberAt returns the page of the adjacent view at a view position, or 0.
+func (v *PageView) adjacentPageNumberAt(pos fyne.Position) int {
 	within := func(g pageGeometry) bool {
 		return pos.X >= -g.offsetX && pos.Y >= -g.offsetY && pos.X < -g.offsetX+g.width() && pos.Y < -g.offsetY+g.height()
 	}
 	if v.source == nil || within(v.geometry) {
 		return 0
 	}
-	for _, l := range v.Subviews() {
+	for _, l := range v.AdjacentPageViews() {
 		if within(l.geometry) {
 			return l.page
 		}
@@ -403,15 +404,15 @@ func (v *PageView) subviewPageAt(pos fyne.Position) int {
 	return 0
 }
 
-// closeSubviews stops the subviews' background work and frees their images. The subviews can be reused.
-func (v *PageView) closeSubviews() {
-	for _, l := range v.subviews {
+// closeAdjacentViews stops the adjacent views' background work and frees their images. They can be reused.
+func (v *PageView) closeAdjacentViews() {
+	for _, l := range v.adjacentViews {
 		l.release()
-		l.source, l.sharpRender, l.page, l.prefetched, l.previews = nil, renderedPage{}, 0, nil, nil
+		l.source, l.fullResolutionRender, l.page, l.prefetchedRendersByPage, l.previewsByPage = nil, renderedPage{}, 0, nil, nil
 		l.objects.clip.Hide()
 		l.placeObjects()
 	}
 }
 
-// newSubviewLayer creates the container for the subviews' canvas objects.
-func newSubviewLayer() *fyne.Container { return container.NewWithoutLayout() }
+// newAdjacentViewLayer creates the container for the adjacent views' canvas objects.
+func newAdjacentViewLayer() *fyne.Container { return container.NewWithoutLayout() }

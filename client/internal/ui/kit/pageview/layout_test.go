@@ -49,7 +49,7 @@ func pagePositions(v *PageView) map[int]string {
 		return fmt.Sprintf("%.0f %.0f %.0fx%.0f", -g.offsetX, -g.offsetY, g.width(), g.height())
 	}
 	out := map[int]string{v.page: at(v.geometry)}
-	for _, l := range v.Subviews() {
+	for _, l := range v.AdjacentPageViews() {
 		out[l.page] = at(l.geometry)
 	}
 	return out
@@ -76,11 +76,11 @@ func positionsWithin(a, b string, tolerance float64) bool {
 func TestTwoPageLayoutsTurnBySpread(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 6, w: 600, h: 800}, fyne.NewSize(1200, 700))
 	turned := 0
-	d.OnTurn = func(page int) { turned = page; d.SetPage(page) }
+	d.OnPageTurn = func(page int) { turned = page; d.SetPage(page) }
 	walk := func() (out []string) {
 		d.SetPage(1)
 		for {
-			left, right := d.Spread()
+			left, right := d.FacingPages()
 			out = append(out, fmt.Sprint(left, right))
 			before := d.Page()
 			turned = 0
@@ -110,7 +110,7 @@ func TestTwoPageLayoutsTurnBySpread(t *testing.T) {
 	}
 }
 
-// Presenting the other page of a spread must not move the followers' screens.
+// If the presenter switches between two pages that are shown side by side, nothing on the followers' screens may move.
 func TestSwitchingPageWithinSpreadMovesNothing(t *testing.T) {
 	d := newViewFixture(t, &mixedSizeSource{gradientSource: gradientSource{pages: 6}, sizes: [][2]float32{{600, 800}, {842, 595}, {300, 900}}}, fyne.NewSize(1200, 700))
 	d.SetLayout(TwoPages)
@@ -141,7 +141,7 @@ func TestSwitchingPageWithinSpreadMovesNothing(t *testing.T) {
 // After any scrolling, zooming and turning, pages are stacked without overlap, the current page is visible, and
 // changing it moves nothing on screen.
 func TestContinuousLayoutInvariants(t *testing.T) {
-	restore := mainthread.Replace(func(func()) {}) // positions do not depend on images
+	restore := mainthread.ReplaceRunner(func(func()) {}) // positions do not depend on images
 	defer restore()
 	rapid.Check(t, func(rt *rapid.T) {
 		side := rapid.Float32Range(28, 3000)
@@ -157,7 +157,7 @@ func TestContinuousLayoutInvariants(t *testing.T) {
 		v.SetLayout(Continuous)
 		v.SetSource(&blockingMixedSource{mixedSizeSource{gradientSource: gradientSource{pages: pages}, sizes: sizes}}, 1)
 		var wish int
-		v.OnTurn = func(page int) { wish = page }
+		v.OnPageTurn = func(page int) { wish = page }
 		for range rapid.IntRange(1, 30).Draw(rt, "n") {
 			switch rapid.IntRange(0, 3).Draw(rt, "what") {
 			case 0:
@@ -181,15 +181,15 @@ func TestContinuousLayoutInvariants(t *testing.T) {
 					rt.Fatalf("page %d moved from %s to %s", wish, at, after[wish])
 				}
 			}
-			checkColumn(rt, v)
+			checkContinuousLayout(rt, v)
 		}
 	})
 }
 
-func checkColumn(t *rapid.T, v *PageView) {
-	all := append(v.Subviews(), v)
+func checkContinuousLayout(t *rapid.T, v *PageView) {
+	all := append(v.AdjacentPageViews(), v)
 	slices.SortFunc(all, func(a, b *PageView) int { return a.page - b.page })
-	if len(all) > maxSubviews+1 {
+	if len(all) > maxAdjacentPageViews+1 {
 		t.Fatalf("%d pages are shown", len(all))
 	}
 	for i := 1; i < len(all); i++ {
@@ -202,13 +202,13 @@ func checkColumn(t *rapid.T, v *PageView) {
 
 func TestContinuousLayoutStopsAtLastPage(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 30, w: 600, h: 800}, fyne.NewSize(600, 400))
-	d.OnTurn = func(page int) { d.SetPage(page) }
+	d.OnPageTurn = func(page int) { d.SetPage(page) }
 	d.SetLayout(Continuous)
 	d.SetLastPage(3)
 	for range 60 {
 		d.geometry.pan(0, -300)
 		d.onUserMove()
-		for _, l := range d.Subviews() {
+		for _, l := range d.AdjacentPageViews() {
 			if l.page > 3 {
 				t.Fatalf("page %d is shown", l.page)
 			}
@@ -230,7 +230,7 @@ func TestContinuousLayoutStopsAtLastPage(t *testing.T) {
 // At any zoom, visible pages above and below the current one are shown.
 func TestContinuousLayoutShowsAllVisiblePages(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 30, w: 960, h: 540}, fyne.NewSize(360, 520))
-	d.OnTurn = func(page int) { d.SetPage(page) }
+	d.OnPageTurn = func(page int) { d.SetPage(page) }
 	d.SetLayout(Continuous)
 	d.SetPage(12)
 	d.ZoomBy(0.1)
@@ -238,7 +238,7 @@ func TestContinuousLayoutShowsAllVisiblePages(t *testing.T) {
 		d.geometry.pan(0, -29)
 		d.onUserMove()
 		shown := []int{d.page}
-		for _, l := range d.Subviews() {
+		for _, l := range d.AdjacentPageViews() {
 			shown = append(shown, l.page)
 		}
 		c := d.pageOffsets()
@@ -251,17 +251,17 @@ func TestContinuousLayoutShowsAllVisiblePages(t *testing.T) {
 	}
 }
 
-func TestLayoutChangeReleasesSubviews(t *testing.T) {
+func TestLayoutChangeReleasesAdjacentViews(t *testing.T) {
 	d := newViewFixture(t, blankSource{80}, fyne.NewSize(320, 200))
-	d.OnTurn = func(page int) { d.SetPage(page) }
+	d.OnPageTurn = func(page int) { d.SetPage(page) }
 	d.SetLayout(Continuous)
 	d.readPages(1, 5)
-	if len(d.Subviews()) == 0 {
+	if len(d.AdjacentPageViews()) == 0 {
 		t.Fatal("no pages roll")
 	}
 	d.SetLayout(OnePage)
-	for _, l := range d.subviews {
-		if l.renderer != nil || l.sharpRender.img != nil || len(l.prefetched) > 0 || len(l.previews) > 0 {
+	for _, l := range d.adjacentViews {
+		if l.renderer != nil || l.fullResolutionRender.img != nil || len(l.prefetchedRendersByPage) > 0 || len(l.previewsByPage) > 0 {
 			t.Errorf("the view of page %d keeps what it had", l.page)
 		}
 	}
@@ -269,7 +269,7 @@ func TestLayoutChangeReleasesSubviews(t *testing.T) {
 	d.geometry.pan(0, 100)
 	d.geometryChanged(true)
 	d.runUntil("the page before is seen again", func() bool {
-		return slices.ContainsFunc(d.Subviews(), func(l *PageView) bool { return l.page == d.page-1 && l.sharpRender.img != nil })
+		return slices.ContainsFunc(d.AdjacentPageViews(), func(l *PageView) bool { return l.page == d.page-1 && l.fullResolutionRender.img != nil })
 	})
 }
 
@@ -290,8 +290,8 @@ func (p *fakeDrawingOverlay) HandlePointer(e pointer.Event) []pointer.Event {
 	return page
 }
 
-// A pen on an adjacent page turns to it and draws nothing until then. A resting palm, or fingers once a pen was seen,
-// do not turn the page.
+// Touching an adjacent page with the pen turns to that page and draws nothing. A resting palm does not turn the page,
+// and neither do fingers once a pen has been used.
 func TestDrawingOnAdjacentPageTurnsFirst(t *testing.T) {
 	const here, there = 300, 900
 	at := func(kind pointer.Kind, id int, phase pointer.Phase, x float32, ms int) pointer.Event {
@@ -321,7 +321,7 @@ func TestDrawingOnAdjacentPageTurnsFirst(t *testing.T) {
 			d.overlay = p
 			d.SetLayout(TwoPages)
 			var turns []int
-			d.OnTurn = func(page int) { turns = append(turns, page); d.SetPage(page) }
+			d.OnPageTurn = func(page int) { turns = append(turns, page); d.SetPage(page) }
 			d.input.handleEvents(c.events)
 			if !slices.Equal(turns, c.turns) || p.strokes != c.strokes || p.IsWriting() && len(c.events) != 3 {
 				t.Errorf("turned to %v, %d strokes, one under way %t", turns, p.strokes, p.IsWriting())

@@ -14,15 +14,15 @@ import (
 
 func (v *PageView) buildObjects() {
 	p := &v.objects
-	p.background, p.preview, p.sharpImage = render.NewRect(), &canvas.Image{}, &canvas.Image{}
+	p.background, p.preview, p.fullResolutionImage = render.NewRect(), &canvas.Image{}, &canvas.Image{}
 	p.preview.ScaleMode = previewScaleMode()
-	p.loadingText = widget.NewText(i18n.T("reader.loading"), widget.StyleSecondary.Centered().Colored(theme.OnPage))
+	p.loadingText = widget.NewText(i18n.T("reader.loading"), widget.StyleSecondary.Centered().Colored(theme.TextOnPage))
 	retry := widget.NewButton(i18n.T("common.retry"), widget.Outlined, v.Retry).WithIcon(icons.RefreshCw)
 	p.errorPanel = container.NewStack(widget.NewPanel(widget.EmptyState(icons.CloudOff, i18n.T("reader.failed"), i18n.T("reader.failed_help"), retry)))
 	p.highlights = container.NewWithoutLayout()
-	p.subviews = newSubviewLayer()
+	p.adjacentViews = newAdjacentViewLayer()
 	p.selection, p.links = container.NewWithoutLayout(), container.NewWithoutLayout()
-	p.container = container.NewWithoutLayout(p.subviews, p.background, p.loadingText, p.preview, p.sharpImage, p.links, p.highlights, p.selection)
+	p.container = container.NewWithoutLayout(p.adjacentViews, p.background, p.loadingText, p.preview, p.fullResolutionImage, p.links, p.highlights, p.selection)
 	if v.overlay != nil {
 		p.container.Add(v.overlay.Object())
 	}

@@ -56,10 +56,10 @@ func (v *PageView) placement(pageShown bool, x, y, scale float32) Placement {
 	}
 	w, h := v.unrotatedSize()
 	p := Placement{ColorMode: v.colorMode, Page: v.page, X: x, Y: y, Zoom: v.geometry.zoom, W: w, H: h, Rotation: int(v.rotation), ViewSize: fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight), PixelsPerUnit: scale}
-	if !v.objects.sharpImage.Hidden && v.sharpRender.img != nil {
-		img, region := v.sharpRender.img, v.sharpRender.region
-		if v.sharpRender.unrotated != nil {
-			img, region = v.sharpRender.unrotated, v.sharpRender.unrotatedRegion
+	if !v.objects.fullResolutionImage.Hidden && v.fullResolutionRender.img != nil {
+		img, region := v.fullResolutionRender.img, v.fullResolutionRender.region
+		if v.fullResolutionRender.unrotated != nil {
+			img, region = v.fullResolutionRender.unrotated, v.fullResolutionRender.unrotatedRegion
 		}
 		p.Image = &image.RGBA{Pix: img.Pix, Stride: img.Stride, Rect: img.Rect.Sub(img.Rect.Min).Add(region.Min)}
 	}

@@ -19,26 +19,26 @@ import (
 )
 
 // PageView displays a document page, sharp at any zoom, and handles gestures, keys and the mouse wheel. It never
-// changes page itself: it calls OnTurn, and the owner responds with SetPage. Images are fetched and scaled in the
+// changes page itself: it calls OnPageTurn, and the owner responds with SetPage. Images are fetched and scaled in the
 // background, while a stretched preview or a blank page is shown. During movement the existing image is stretched, and
 // it is re-rendered when movement stops. Neighbouring pages are prefetched at the current zoom.
 //
 // Close stops the background work; a closed view stays blank.
 type PageView struct {
 	fynewidget.BaseWidget
-	// OnTurn requests a page. The page always exists and differs from the current one.
-	OnTurn func(page int)
+	// OnPageTurn requests a page. The page always exists and differs from the current one.
+	OnPageTurn func(page int)
 	// OnTapped is called on a single tap, typically to toggle the controls over the page.
 	OnTapped func()
 	// OnTappedAt receives a single tap before OnTapped, in page points. Returning true consumes the tap.
 	OnTappedAt func(x, y float32) bool
-	// OnMoved is called when the user, not the owner, has changed the visible area.
-	OnMoved func(visible PageRect)
+	// OnViewportMoved is called when the user, not the owner, has changed the visible area.
+	OnViewportMoved func(visible PageRect)
 	// OnSelectionChanged is called when the text selection changes or is cleared.
 	OnSelectionChanged func()
-	// OnFailed is called when a page cannot be fetched and there is nothing to show. The view itself displays an error
-	// and a retry button.
-	OnFailed func(page int, err error)
+	// OnLoadFailed is called when a page cannot be fetched and there is nothing to show. The view itself displays an
+	// error and a retry button.
+	OnLoadFailed func(page int, err error)
 
 	source   Source
 	renderer *pageRenderer
@@ -46,65 +46,65 @@ type PageView struct {
 	page     int
 	geometry pageGeometry
 
-	sharpRender renderedPage         // rendering of the current page; img is nil until it is ready
-	prefetched  map[int]renderedPage // neighbouring pages, best quality only
-	previews    map[int]*image.RGBA  // small images of the current page and its neighbours
-	textSpans   textSpans
-	loadErr     error
+	fullResolutionRender    renderedPage         // rendering of the current page; img is nil until it is ready
+	prefetchedRendersByPage map[int]renderedPage // neighbouring pages, best quality only
+	previewsByPage          map[int]*image.RGBA  // small images of the current page and its neighbours
+	textRanges              textRangesByPageSize
+	loadErr                 error
 
-	colorMode     ColorMode
-	rotation      rotation
-	highlightPage int
-	highlights    []Highlight
-	pendingReveal *PageRect // revealed as soon as the view has a size
+	colorMode            ColorMode
+	rotation             rotation
+	highlightPage        int
+	highlights           []Highlight
+	rectToScrollIntoView *PageRect // revealed as soon as the view has a size
 
-	selection       textSelection
-	links           pageLinks
-	input           pageInput
-	requestedScale  float32     // pixels per canvas unit of the last render request
-	renderTimer     *time.Timer // delays re-rendering after a zoom
-	lastWheelTurn   time.Time   // when the wheel last turned the page
-	wheelOverscroll float32     // wheel distance past the page's edge
-	dragOverscroll  float32     // drag distance past the page's edge
+	selection           textSelection
+	links               pageLinks
+	input               pageInput
+	requestedScale      float32     // pixels per canvas unit of the last render request
+	renderTimer         *time.Timer // delays re-rendering after a zoom
+	lastWheelPageTurnAt time.Time   // when the wheel last turned the page
+	wheelOverscroll     float32     // wheel distance past the page's edge
+	dragOverscroll      float32     // drag distance past the page's edge
 
 	overlay Overlay
 	objects pageObjects
 
-	// OnNewSubview is called with each subview before it is first drawn. OnSubviewsChanged is called when the subviews
-	// show different pages.
-	OnNewSubview      func(*PageView)
-	OnSubviewsChanged func()
-	layout            PageLayout
-	lastPageLimit     int         // last page to show, 0 for no limit
-	parent            *PageView   // set in subviews
-	subviews          []*PageView // views of the other pages
-	reusableRenders   map[int]renderedPage
-	cachedPageOffsets []float64
-	scrolledPage      int // page requested by scrolling
-	inCallback        bool
+	// OnNewAdjacentView is called with each adjacent view before it is first drawn. OnAdjacentViewsChanged is called when
+	// the adjacent views show different pages.
+	OnNewAdjacentView      func(*PageView)
+	OnAdjacentViewsChanged func()
+	layout                 PageLayout
+	lastPageLimit          int         // last page to show, 0 for no limit
+	parent                 *PageView   // set in adjacent views
+	adjacentViews          []*PageView // views of the other pages
+	reusableRendersByPage  map[int]renderedPage
+	cachedPageOffsets      []float64
+	lastScrolledToPage     int // page requested by scrolling
+	inCallback             bool
 }
 
 // pageObjects holds the view's canvas objects, from bottom to top: page background, loading text, stretched preview,
 // sharp image, highlights and error panel.
 type pageObjects struct {
-	built       bool
-	background  *canvas.Rectangle
-	loadingText *widget.Text
-	preview     *canvas.Image
-	sharpImage  *canvas.Image
-	highlights  *fyne.Container
-	selection   *fyne.Container
-	links       *fyne.Container
-	errorPanel  *fyne.Container
-	container   *fyne.Container
-	clip        *container.Clip
-	subviews    *fyne.Container // the subviews' clips
+	built               bool
+	background          *canvas.Rectangle
+	loadingText         *widget.Text
+	preview             *canvas.Image
+	fullResolutionImage *canvas.Image
+	highlights          *fyne.Container
+	selection           *fyne.Container
+	links               *fyne.Container
+	errorPanel          *fyne.Container
+	container           *fyne.Container
+	clip                *container.Clip
+	adjacentViews       *fyne.Container // the adjacent views' clips
 }
 
 // NewPageView creates an empty view that fits whole pages with a margin of 12.
 func NewPageView() *PageView {
-	v := &PageView{page: 1, prefetched: map[int]renderedPage{}, previews: map[int]*image.RGBA{}}
-	v.geometry = pageGeometry{margin: theme.Scaled(theme.Gap), fit: FitPage}
+	v := &PageView{page: 1, prefetchedRendersByPage: map[int]renderedPage{}, previewsByPage: map[int]*image.RGBA{}}
+	v.geometry = pageGeometry{margin: theme.Scaled(theme.Gap), fitMode: FitPage}
 	v.selection.clear()
 	v.input.init(v)
 	v.ExtendBaseWidget(v)
@@ -118,9 +118,9 @@ func (v *PageView) SetSource(source Source, page int) {
 		return
 	}
 	v.release()
-	v.source, v.loadErr, v.sharpRender, v.pendingReveal = source, nil, renderedPage{}, nil
-	v.cachedPageOffsets, v.reusableRenders, v.scrolledPage, v.textSpans = nil, nil, 0, nil
-	v.prefetched, v.previews = map[int]renderedPage{}, map[int]*image.RGBA{}
+	v.source, v.loadErr, v.fullResolutionRender, v.rectToScrollIntoView = source, nil, renderedPage{}, nil
+	v.cachedPageOffsets, v.reusableRendersByPage, v.lastScrolledToPage, v.textRanges = nil, nil, 0, nil
+	v.prefetchedRendersByPage, v.previewsByPage = map[int]renderedPage{}, map[int]*image.RGBA{}
 	if source == nil {
 		v.Refresh()
 		return
@@ -140,7 +140,7 @@ func (v *PageView) startRenderer() {
 		func(done renderedPage) { mainthread.Do(func() { v.onRendered(p, done) }) },
 		func(page int, err error) { mainthread.Do(func() { v.onRenderFailed(p, page, err) }) })
 	if v.parent != nil {
-		p.setCacheLimit(subviewCacheBytes)
+		p.setCacheLimit(adjacentViewCacheBytes)
 	}
 	v.renderer = p
 }
@@ -154,7 +154,7 @@ func (v *PageView) release() {
 		v.renderTimer.Stop()
 	}
 	v.input.release()
-	v.closeSubviews()
+	v.closeAdjacentViews()
 }
 
 // Close cancels the background work and waits until the source has returned.
@@ -163,7 +163,7 @@ func (v *PageView) Close() {
 		return
 	}
 	v.release()
-	v.closed, v.source, v.sharpRender = true, nil, renderedPage{}
+	v.closed, v.source, v.fullResolutionRender = true, nil, renderedPage{}
 	v.Refresh()
 }
 
@@ -189,34 +189,34 @@ func (v *PageView) SetPage(page int) {
 	if page == v.page {
 		return
 	}
-	if v.sharpRender.isBestQuality && v.sharpRender.page == v.page {
-		v.prefetched[v.page] = v.sharpRender
+	if v.fullResolutionRender.isBestQuality && v.fullResolutionRender.page == v.page {
+		v.prefetchedRendersByPage[v.page] = v.fullResolutionRender
 	}
 	v.saveReusableRenders()
 	g, stays := v.adjacentGeometry(page)
-	if v.layout == Continuous && page != v.scrolledPage || !stays {
+	if v.layout == Continuous && page != v.lastScrolledToPage || !stays {
 		g = v.geometryFor(page)
 	}
-	v.page, v.loadErr, v.wheelOverscroll, v.scrolledPage = page, nil, 0, 0
+	v.page, v.loadErr, v.wheelOverscroll, v.lastScrolledToPage = page, nil, 0, 0
 	v.geometry = g
 	v.geometry.clamp()
-	v.sharpRender = v.cachedRender(page)
+	v.fullResolutionRender = v.cachedRender(page)
 	v.evictDistantPages()
 	v.requestRender()
 	v.placeObjects()
-	v.reusableRenders = nil
+	v.reusableRendersByPage = nil
 }
 
 // evictDistantPages drops the images of pages that are not adjacent to the current one.
 func (v *PageView) evictDistantPages() {
-	for n := range v.prefetched {
+	for n := range v.prefetchedRendersByPage {
 		if n < v.page-1 || n > v.page+1 {
-			delete(v.prefetched, n)
+			delete(v.prefetchedRendersByPage, n)
 		}
 	}
-	for n := range v.previews {
+	for n := range v.previewsByPage {
 		if n < v.page-1 || n > v.page+1 {
-			delete(v.previews, n)
+			delete(v.previewsByPage, n)
 		}
 	}
 }
@@ -229,12 +229,12 @@ func (v *PageView) Retry() {
 }
 
 // Fit returns the fit mode.
-func (v *PageView) Fit() FitMode { return v.geometry.fit }
+func (v *PageView) Fit() FitMode { return v.geometry.fitMode }
 
 // SetFit sets the fit mode; FitFree keeps the current zoom. Switching to FitWidth or FitText scrolls to the top.
 func (v *PageView) SetFit(mode FitMode) {
-	changed := v.geometry.fit != mode
-	v.geometry.fit = mode
+	changed := v.geometry.fitMode != mode
+	v.geometry.fitMode = mode
 	if changed && (mode == FitWidth || mode == FitText) {
 		v.geometry.offsetY = -v.geometry.margin
 	}
@@ -250,9 +250,9 @@ func (v *PageView) SetMargin(margin float32) {
 // geometryChanged moves the existing image at once and renders what is missing, immediately or once the user pauses.
 func (v *PageView) geometryChanged(immediate bool) {
 	v.geometry.clamp()
-	if part := v.pendingReveal; part != nil && v.geometry.valid() {
-		v.pendingReveal = nil
-		v.Reveal(*part)
+	if part := v.rectToScrollIntoView; part != nil && v.geometry.valid() {
+		v.rectToScrollIntoView = nil
+		v.ScrollIntoView(*part)
 		return
 	}
 	v.placeObjects()
@@ -270,7 +270,7 @@ func (v *PageView) requestRender() {
 	}
 	scale := v.scale()
 	v.requestedScale = scale
-	o := renderRequest{current: v.geometry.plan(v.page, scale)}
+	o := renderRequest{current: v.geometry.newRenderPlan(v.page, scale)}
 	if o.current.region.Empty() {
 		return
 	}
@@ -279,8 +279,8 @@ func (v *PageView) requestRender() {
 			continue
 		}
 		g := v.geometryFor(n)
-		plan := g.plan(n, scale)
-		if r, ok := v.prefetched[n]; !ok || !r.covers(plan, g.visiblePixels(scale)) {
+		plan := g.newRenderPlan(n, scale)
+		if r, ok := v.prefetchedRendersByPage[n]; !ok || !r.covers(plan, g.visiblePixels(scale)) {
 			o.prefetch = append(o.prefetch, plan)
 		}
 	}
@@ -310,12 +310,12 @@ func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
 		return
 	}
 	if result.preview != nil {
-		v.previews[result.page] = result.preview
+		v.previewsByPage[result.page] = result.preview
 		v.updateTextSpan(result.page)
 	}
 	if result.page != v.page {
 		if result.isBestQuality || result.sourceWidth == ImageWidthLarge {
-			v.prefetched[result.page] = result
+			v.prefetchedRendersByPage[result.page] = result
 		}
 		return
 	}
@@ -324,12 +324,12 @@ func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
 		v.placeObjects()
 		return
 	}
-	plan := v.geometry.plan(v.page, v.scale())
+	plan := v.geometry.newRenderPlan(v.page, v.scale())
 	if result.pageWidth != plan.pageWidth || result.pageHeight != plan.pageHeight {
 		v.placeObjects()
 		return
 	}
-	v.sharpRender, v.loadErr = result, nil
+	v.fullResolutionRender, v.loadErr = result, nil
 	v.placeObjects()
 }
 
@@ -337,11 +337,11 @@ func (v *PageView) onRenderFailed(renderer *pageRenderer, page int, err error) {
 	if renderer != v.renderer || page != v.page || errors.Is(err, context.Canceled) {
 		return
 	}
-	if v.sharpRender.page != page && v.previews[page] == nil {
+	if v.fullResolutionRender.page != page && v.previewsByPage[page] == nil {
 		v.loadErr = err
 		v.placeObjects()
-		if v.OnFailed != nil {
-			v.OnFailed(page, err)
+		if v.OnLoadFailed != nil {
+			v.OnLoadFailed(page, err)
 		}
 	}
 }
@@ -376,7 +376,7 @@ func (v *PageView) placeObjects() {
 	}
 	shown := v.source != nil && v.geometry.valid() && v.page > 0
 	x, y := snapToPixel(-v.geometry.offsetX, scale), snapToPixel(-v.geometry.offsetY, scale)
-	plan := v.geometry.plan(v.page, scale)
+	plan := v.geometry.newRenderPlan(v.page, scale)
 	w, h := float32(plan.pageWidth)/scale, float32(plan.pageHeight)/scale
 	// Make the background transparent instead of hiding it: Fyne forgets the canvas of a hidden object, and repaints
 	// are requested through this one.
@@ -386,24 +386,24 @@ func (v *PageView) placeObjects() {
 		v.updateBackgroundColor()
 	}
 	render.Place(p.background, x-1, y-1, w+2, h+2)
-	fits := shown && v.sharpRender.page == v.page && v.sharpRender.img != nil && v.sharpRender.pageWidth == plan.pageWidth && v.sharpRender.pageHeight == plan.pageHeight
-	v.placeSharpImage(fits, x, y, scale)
-	v.placePreview(shown && !(fits && v.sharpRender.covers(plan, v.geometry.visiblePixels(scale))), x, y, w, h)
+	fits := shown && v.fullResolutionRender.page == v.page && v.fullResolutionRender.img != nil && v.fullResolutionRender.pageWidth == plan.pageWidth && v.fullResolutionRender.pageHeight == plan.pageHeight
+	v.placeFullResolutionImage(fits, x, y, scale)
+	v.placePreview(shown && !(fits && v.fullResolutionRender.covers(plan, v.geometry.visiblePixels(scale))), x, y, w, h)
 	v.placeHighlights(shown && v.loadErr == nil)
 	v.placeSelection(shown && v.loadErr == nil)
 	v.placeLinks(shown && v.loadErr == nil)
-	v.placeStatus(shown, x, y, w, h)
+	v.placeLoadingOrErrorMessage(shown, x, y, w, h)
 	if v.overlay != nil {
 		v.overlay.SetPlacement(v.placement(shown && v.loadErr == nil, x, y, scale))
 	}
 	render.Repaint(p.background)
-	v.placeSubviews()
+	v.placeAdjacentViews()
 }
 
-// placeStatus shows the loading text or the error panel.
-func (v *PageView) placeStatus(pageShown bool, x, y, w, h float32) {
+// placeLoadingOrErrorMessage shows the loading text or the error panel.
+func (v *PageView) placeLoadingOrErrorMessage(pageShown bool, x, y, w, h float32) {
 	p := &v.objects
-	p.loadingText.Hidden = !pageShown || !p.preview.Hidden || !p.sharpImage.Hidden || v.loadErr != nil
+	p.loadingText.Hidden = !pageShown || !p.preview.Hidden || !p.fullResolutionImage.Hidden || v.loadErr != nil
 	if !p.loadingText.Hidden {
 		p.loadingText.SetText(i18n.T("reader.loading"))
 		ww := min(w, v.geometry.viewWidth)
@@ -420,18 +420,18 @@ func (v *PageView) placeStatus(pageShown bool, x, y, w, h float32) {
 
 func snapToPixel(coordinate, scale float32) float32 { return float32(round(coordinate*scale)) / scale }
 
-func (v *PageView) placeSharpImage(fits bool, x, y, scale float32) {
-	img := v.objects.sharpImage
+func (v *PageView) placeFullResolutionImage(fits bool, x, y, scale float32) {
+	img := v.objects.fullResolutionImage
 	img.Hidden = !fits
 	if !fits {
 		img.Image = nil
 		return
 	}
-	r := v.sharpRender.region
+	r := v.fullResolutionRender.region
 	at := fyne.NewPos(x+float32(r.Min.X)/scale, y+float32(r.Min.Y)/scale)
 	size := fyne.NewSize(float32(r.Dx())/scale, float32(r.Dy())/scale)
-	fresh := img.Image != image.Image(v.sharpRender.img)
-	img.Image = v.sharpRender.img
+	fresh := img.Image != image.Image(v.fullResolutionRender.img)
+	img.Image = v.fullResolutionRender.img
 	img.Move(at)
 	img.Resize(size)
 	if fresh {
@@ -445,8 +445,8 @@ func (v *PageView) placePreview(wanted bool, x, y, w, h float32) {
 	img := v.objects.preview
 	var picture *image.RGBA
 	if wanted {
-		picture = v.previews[v.page]
-		if s := v.sharpRender; picture == nil && s.page == v.page && s.img != nil && s.region == image.Rect(0, 0, s.pageWidth, s.pageHeight) {
+		picture = v.previewsByPage[v.page]
+		if s := v.fullResolutionRender; picture == nil && s.page == v.page && s.img != nil && s.region == image.Rect(0, 0, s.pageWidth, s.pageHeight) {
 			picture = s.img
 		}
 	}

@@ -24,7 +24,7 @@ type gradientSource struct {
 	pages        int
 	w, h         float32
 	failRequests atomic.Bool
-	fetchGate    chan struct{} // if not nil, each fetch blocks until it can receive or its context ends
+	unblockFetch chan struct{} // if not nil, each fetch blocks until it can receive or its context ends
 
 	mu            sync.Mutex
 	requestCounts map[imageKey]int
@@ -43,9 +43,9 @@ func (s *gradientSource) wait(ctx context.Context, k imageKey) error {
 	if s.failRequests.Load() {
 		return errors.New("no network")
 	}
-	if s.fetchGate != nil {
+	if s.unblockFetch != nil {
 		select {
-		case <-s.fetchGate:
+		case <-s.unblockFetch:
 		case <-ctx.Done():
 			return ctx.Err()
 		}
@@ -104,7 +104,7 @@ func newViewFixture(t testing.TB, source Source, size fyne.Size) *viewFixture {
 	app := test.NewApp()
 	theme.Apply(app, theme.Options{Mode: theme.Light})
 	d := &viewFixture{t: t, mainQueue: make(chan func(), 1024)}
-	restore := mainthread.Replace(func(f func()) { d.mainQueue <- f })
+	restore := mainthread.ReplaceRunner(func(f func()) { d.mainQueue <- f })
 	d.PageView = NewPageView()
 	d.window = test.NewWindow(d.PageView)
 	d.window.SetPadded(false)
@@ -133,17 +133,17 @@ func (f *viewFixture) runUntil(description string, done func() bool) {
 	}
 }
 
-func (f *viewFixture) isSharp() bool {
-	s := f.PageView.sharpRender
-	return s.isBestQuality && s.covers(f.geometry.plan(f.page, f.scale()), f.geometry.visiblePixels(f.scale())) && !f.objects.sharpImage.Hidden
+func (f *viewFixture) isFullyRendered() bool {
+	s := f.PageView.fullResolutionRender
+	return s.isBestQuality && s.covers(f.geometry.newRenderPlan(f.page, f.scale()), f.geometry.visiblePixels(f.scale())) && !f.objects.fullResolutionImage.Hidden
 }
 
-func (f *viewFixture) neighboursReady() bool {
+func (f *viewFixture) areAdjacentPagesPrefetched() bool {
 	want := 0
 	for _, n := range []int{f.page - 1, f.page + 1} {
 		if n >= 1 && n <= f.Pages() {
 			want++
-			if f.prefetched[n].img == nil {
+			if f.prefetchedRendersByPage[n].img == nil {
 				return false
 			}
 		}
@@ -154,7 +154,7 @@ func (f *viewFixture) neighboursReady() bool {
 // assertPixel checks that the canvas shows the page's colour at a view position.
 func (f *viewFixture) assertPixel(pos fyne.Position) {
 	f.t.Helper()
-	x, y := f.PagePoint(pos)
+	x, y := f.ToPageCoordinates(pos)
 	s, _ := f.source.(*gradientSource)
 	want := s.colorAt(f.page, float64(x/s.w), float64(y/s.h))
 	r, g, b, _ := f.window.Canvas().Capture().At(int(pos.X), int(pos.Y)).RGBA()
@@ -167,25 +167,25 @@ func (f *viewFixture) assertPixel(pos fyne.Position) {
 func TestPageIsSharpAtEveryZoom(t *testing.T) {
 	s := &gradientSource{pages: 3, w: 595, h: 842}
 	d := newViewFixture(t, s, fyne.NewSize(700, 500))
-	d.runUntil("the page is sharp", d.isSharp)
+	d.runUntil("the page is sharp", d.isFullyRendered)
 	d.assertPixel(fyne.NewPos(350, 250))
 	if s.requestCount(imageKey{page: 1, width: ImageWidthLarge}) != 0 {
 		t.Error("the large picture was fetched for a page that is 340 wide")
 	}
 	d.SetFit(FitWidth)
-	d.runUntil("the width is sharp", d.isSharp)
+	d.runUntil("the width is sharp", d.isFullyRendered)
 	d.assertPixel(fyne.NewPos(100, 400))
 	for _, zoom := range []float32{2, 3, 5} {
 		d.ZoomBy(zoom / d.Zoom())
-		d.runUntil("the zoomed page is sharp", d.isSharp)
-		if got := d.PageView.sharpRender.img.Bounds().Size(); got != d.PageView.sharpRender.region.Size() {
-			t.Errorf("picture of %v for %v", got, d.PageView.sharpRender.region)
+		d.runUntil("the zoomed page is sharp", d.isFullyRendered)
+		if got := d.PageView.fullResolutionRender.img.Bounds().Size(); got != d.PageView.fullResolutionRender.region.Size() {
+			t.Errorf("picture of %v for %v", got, d.PageView.fullResolutionRender.region)
 		}
 		d.assertPixel(fyne.NewPos(350, 250))
 		d.assertPixel(fyne.NewPos(30, 30))
 	}
-	if d.PageView.sharpRender.sourceWidth != TiledWidthLargest {
-		t.Errorf("at 500 %% painted from %d", d.PageView.sharpRender.sourceWidth)
+	if d.PageView.fullResolutionRender.sourceWidth != TiledWidthLargest {
+		t.Errorf("at 500 %% painted from %d", d.PageView.fullResolutionRender.sourceWidth)
 	}
 	if part := d.VisibleRect(); part.W > 110 || part.W < 100 {
 		t.Errorf("visible %v", part)
@@ -197,40 +197,40 @@ func TestPageIsSharpAtEveryZoom(t *testing.T) {
 }
 
 func TestPreviewIsShownFirst(t *testing.T) {
-	s := &gradientSource{pages: 1, w: 595, h: 842, fetchGate: make(chan struct{})}
+	s := &gradientSource{pages: 1, w: 595, h: 842, unblockFetch: make(chan struct{})}
 	d := newViewFixture(t, s, fyne.NewSize(1400, 900))
 	d.SetFit(FitWidth)
-	if d.objects.loadingText.Hidden || !d.objects.sharpImage.Hidden {
+	if d.objects.loadingText.Hidden || !d.objects.fullResolutionImage.Hidden {
 		t.Error("an empty sheet has to say that it is loading")
 	}
-	s.fetchGate <- struct{}{}
-	d.runUntil("something is shown", func() bool { return d.objects.loadingText.Hidden && d.PageView.sharpRender.img != nil })
-	if d.isSharp() || d.PageView.sharpRender.sourceWidth != ImageWidthSmall {
-		t.Errorf("first came %d", d.PageView.sharpRender.sourceWidth)
+	s.unblockFetch <- struct{}{}
+	d.runUntil("something is shown", func() bool { return d.objects.loadingText.Hidden && d.PageView.fullResolutionRender.img != nil })
+	if d.isFullyRendered() || d.PageView.fullResolutionRender.sourceWidth != ImageWidthSmall {
+		t.Errorf("first came %d", d.PageView.fullResolutionRender.sourceWidth)
 	}
-	s.fetchGate <- struct{}{}
-	d.runUntil("the page is sharp", d.isSharp)
+	s.unblockFetch <- struct{}{}
+	d.runUntil("the page is sharp", d.isFullyRendered)
 	d.assertPixel(fyne.NewPos(700, 450))
 }
 
 func TestPageTurnShowsPrefetchedPageAtOnce(t *testing.T) {
 	s := &gradientSource{pages: 5, w: 595, h: 842}
 	d := newViewFixture(t, s, fyne.NewSize(900, 700))
-	d.runUntil("the neighbours are ready", func() bool { return d.isSharp() && d.neighboursReady() })
+	d.runUntil("the neighbours are ready", func() bool { return d.isFullyRendered() && d.areAdjacentPagesPrefetched() })
 	d.SetPage(2)
-	if !d.isSharp() {
+	if !d.isFullyRendered() {
 		t.Fatal("page 2 was ready and is not there")
 	}
 	d.assertPixel(fyne.NewPos(450, 350))
 	d.SetPage(1)
-	if !d.isSharp() {
+	if !d.isFullyRendered() {
 		t.Error("the page one came from is not there")
 	}
 	d.SetPage(99)
 	if d.Page() != 5 {
 		t.Errorf("page %d", d.Page())
 	}
-	d.runUntil("the last page is sharp", d.isSharp)
+	d.runUntil("the last page is sharp", d.isFullyRendered)
 	d.assertPixel(fyne.NewPos(450, 350))
 }
 
@@ -239,7 +239,7 @@ func TestFailureIsReportedAndRetried(t *testing.T) {
 	s.failRequests.Store(true)
 	d := newViewFixture(t, s, fyne.NewSize(700, 500))
 	failed := 0
-	d.OnFailed = func(page int, err error) {
+	d.OnLoadFailed = func(page int, err error) {
 		if page != 1 || err == nil {
 			t.Errorf("page %d: %v", page, err)
 		}
@@ -254,14 +254,14 @@ func TestFailureIsReportedAndRetried(t *testing.T) {
 	}
 	s.failRequests.Store(false)
 	d.Retry()
-	d.runUntil("the page is sharp", d.isSharp)
+	d.runUntil("the page is sharp", d.isFullyRendered)
 	if !d.objects.errorPanel.Hidden {
 		t.Error("the failure is still shown")
 	}
 }
 
 func TestCloseStopsRenderer(t *testing.T) {
-	s := &gradientSource{pages: 2, w: 595, h: 842, fetchGate: make(chan struct{})}
+	s := &gradientSource{pages: 2, w: 595, h: 842, unblockFetch: make(chan struct{})}
 	d := newViewFixture(t, s, fyne.NewSize(700, 500))
 	painter := d.renderer
 	ended := make(chan struct{})
@@ -277,7 +277,7 @@ func TestCloseStopsRenderer(t *testing.T) {
 func TestOverscrollTurnsPage(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 5, w: 595, h: 842}, fyne.NewSize(700, 500))
 	var requested []int
-	d.OnTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
+	d.OnPageTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
 	swipe := func(by float32) {
 		for range 10 {
 			d.handleGesture(pointer.Gesture{Kind: pointer.Pan, DY: by / 10})
@@ -302,9 +302,9 @@ func TestGesturesAndKeysNavigate(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 5, w: 595, h: 842}, fyne.NewSize(700, 500))
 	var requested []int
 	taps, moves := 0, 0
-	d.OnTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
+	d.OnPageTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
 	d.OnTapped = func() { taps++ }
-	d.OnMoved = func(PageRect) { moves++ }
+	d.OnViewportMoved = func(PageRect) { moves++ }
 	key := func(n fyne.KeyName) { d.TypedKey(&fyne.KeyEvent{Name: n}) }
 	key(fyne.KeyLeft) // there is no page before the first
 	key(fyne.KeyRight)
@@ -323,9 +323,9 @@ func TestGesturesAndKeysNavigate(t *testing.T) {
 	}
 	d.TypedRune('0')
 	moves = 0
-	x, y := d.PagePoint(fyne.NewPos(400, 200))
+	x, y := d.ToPageCoordinates(fyne.NewPos(400, 200))
 	d.handleGesture(pointer.Gesture{Kind: pointer.DoubleTap, X: 400, Y: 200})
-	if nx, ny := d.PagePoint(fyne.NewPos(400, 200)); abs32(nx-x) > 1 || abs32(ny-y) > 1 || d.Fit() != FitFree || moves == 0 {
+	if nx, ny := d.ToPageCoordinates(fyne.NewPos(400, 200)); abs32(nx-x) > 1 || abs32(ny-y) > 1 || d.Fit() != FitFree || moves == 0 {
 		t.Errorf("double tap at %v,%v went to %v,%v, %d moves", x, y, nx, ny, moves)
 	}
 	requested = nil
@@ -343,7 +343,7 @@ func TestGesturesAndKeysNavigate(t *testing.T) {
 func TestWheelScrollsThenTurnsPage(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 3, w: 595, h: 842}, fyne.NewSize(700, 500))
 	var requested []int
-	d.OnTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
+	d.OnPageTurn = func(page int) { requested = append(requested, page); d.SetPage(page) }
 	d.SetFit(FitWidth)
 	for range 40 {
 		d.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -20)})
@@ -360,10 +360,10 @@ func TestWheelScrollsThenTurnsPage(t *testing.T) {
 	if len(requested) != 1 {
 		t.Error("turned twice within the pause")
 	}
-	x, _ := d.PagePoint(fyne.NewPos(200, 100))
+	x, _ := d.ToPageCoordinates(fyne.NewPos(200, 100))
 	before := d.Zoom()
 	d.handleWheel(pointer.Wheel{X: 200, Y: 100, DY: 50, Zoom: true})
-	if nx, _ := d.PagePoint(fyne.NewPos(200, 100)); abs32(nx-x) > 0.5 || d.Zoom() <= before {
+	if nx, _ := d.ToPageCoordinates(fyne.NewPos(200, 100)); abs32(nx-x) > 0.5 || d.Zoom() <= before {
 		t.Errorf("zoom %v after %v, the point below the cursor went from %v to %v", d.Zoom(), before, x, nx)
 	}
 }
@@ -390,16 +390,16 @@ func abs32(v float32) float32 { return max(v, -v) }
 
 func TestRerendersOnScaleChange(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 1, w: 595, h: 842}, fyne.NewSize(700, 500))
-	d.runUntil("the page is sharp", d.isSharp)
-	before := d.PageView.sharpRender.pageWidth
+	d.runUntil("the page is sharp", d.isFullyRendered)
+	before := d.PageView.fullResolutionRender.pageWidth
 	canvas, ok := d.window.Canvas().(test.WindowlessCanvas)
 	if !ok {
 		t.Skip("this canvas has one scale only")
 	}
 	canvas.SetScale(2)
 	d.Refresh()
-	d.runUntil("the page is sharp again", d.isSharp)
-	if got := d.PageView.sharpRender.pageWidth; got < 2*before-1 || got > 2*before+1 {
+	d.runUntil("the page is sharp again", d.isFullyRendered)
+	if got := d.PageView.fullResolutionRender.pageWidth; got < 2*before-1 || got > 2*before+1 {
 		t.Errorf("%d pixels wide after %d", got, before)
 	}
 }
@@ -416,10 +416,10 @@ func BenchmarkNextPage(b *testing.B) {
 				if d.Page() == 60 {
 					d.SetPage(1)
 				}
-				d.runUntil("the neighbours are ready", func() bool { return d.isSharp() && d.neighboursReady() })
+				d.runUntil("the neighbours are ready", func() bool { return d.isFullyRendered() && d.areAdjacentPagesPrefetched() })
 				b.StartTimer()
 				d.SetPage(d.Page() + 1)
-				if !d.isSharp() {
+				if !d.isFullyRendered() {
 					b.Fatal("the next page is not in the canvas")
 				}
 				if paint {

@@ -113,12 +113,12 @@ func (p *pageRenderer) run() {
 			if o == nil {
 				break
 			}
-			p.serve(*o)
+			p.handleRequest(*o)
 		}
 	}
 }
 
-func (p *pageRenderer) superseded() bool {
+func (p *pageRenderer) isRequestSuperseded() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.pendingRequest != nil || p.ctx.Err() != nil
@@ -127,9 +127,9 @@ func (p *pageRenderer) superseded() bool {
 // yieldInterval is how long rendering may block the browser's thread: half a frame.
 const yieldInterval = 8 * time.Millisecond
 
-// continueFunc returns a function for long work on page to call between steps. That function returns false once
-// another page is requested. In a browser it also yields periodically, so that input and drawing continue.
-func (p *pageRenderer) continueFunc(page int) func() bool {
+// newContinueCheck returns a function that long-running work on page calls between steps. The function returns false
+// once another page is requested. In a browser it also yields periodically, so that input and drawing continue.
+func (p *pageRenderer) newContinueCheck(page int) func() bool {
 	var from time.Time // zero, so the first call yields: earlier work has already used the time slice
 	return func() bool {
 		if time.Since(from) < yieldInterval {
@@ -143,26 +143,26 @@ func (p *pageRenderer) continueFunc(page int) func() bool {
 	}
 }
 
-func (p *pageRenderer) serve(request renderRequest) {
+func (p *pageRenderer) handleRequest(request renderRequest) {
 	request.current = p.rotation.unrotatePlan(request.current)
 	for i := range request.prefetch {
 		request.prefetch[i] = p.rotation.unrotatePlan(request.prefetch[i])
 	}
-	if err := p.render(request.current); err != nil && !p.superseded() {
+	if err := p.render(request.current); err != nil && !p.isRequestSuperseded() {
 		p.onFailed(request.current.page, err)
 		return
 	}
 	for _, plan := range request.prefetch {
-		if p.superseded() {
+		if p.isRequestSuperseded() {
 			return
 		}
-		if isDeepZoom(plan) {
+		if isHighZoom(plan) {
 			if _, err := p.loadImage(imageKey{page: plan.page, width: ImageWidthSmall}); err == nil {
 				p.onRendered(p.preview(plan))
 			}
 			continue
 		}
-		// A neighbour that fails now is fetched again, and the error reported, when the user turns to it.
+		// Ignore a failed prefetch. When the user turns to that page, it is fetched again and any error is reported.
 		if ready, err := p.renderFromImage(plan, p.bestImageWidth(plan)); err == nil {
 			p.onRendered(ready)
 		}
@@ -181,9 +181,9 @@ func (p *pageRenderer) bestImageWidth(plan renderPlan) int {
 // noticeable.
 func isWideEnough(wantWidth, haveWidth int) bool { return wantWidth <= haveWidth+haveWidth/20 }
 
-// isDeepZoom reports whether the zoom is so high that rendering from a whole-page image is pointless. That image is
+// isHighZoom reports whether the zoom is so high that rendering from a whole-page image is pointless. That image is
 // just stretched while tiles load.
-func isDeepZoom(plan renderPlan) bool { return !isWideEnough(plan.pageWidth, TiledWidthLarge) }
+func isHighZoom(plan renderPlan) bool { return !isWideEnough(plan.pageWidth, TiledWidthLarge) }
 
 // preview returns a result that holds only the cached small image, for the view to stretch.
 func (p *pageRenderer) preview(plan renderPlan) renderedPage {
@@ -192,8 +192,8 @@ func (p *pageRenderer) preview(plan renderPlan) renderedPage {
 	return out
 }
 
-// renderDeepZoom shows the preview and then renders from tiles.
-func (p *pageRenderer) renderDeepZoom(plan renderPlan) error {
+// renderAtHighZoom shows the preview and then renders from tiles.
+func (p *pageRenderer) renderAtHighZoom(plan renderPlan) error {
 	now := p.preview(plan)
 	if now.preview == nil {
 		if _, err := p.loadImage(imageKey{page: plan.page, width: ImageWidthSmall}); err != nil {
@@ -202,7 +202,7 @@ func (p *pageRenderer) renderDeepZoom(plan renderPlan) error {
 		now = p.preview(plan)
 	}
 	p.onRendered(now)
-	if p.superseded() {
+	if p.isRequestSuperseded() {
 		return nil
 	}
 	return p.renderFromTiles(plan)
@@ -216,8 +216,8 @@ func (p *pageRenderer) render(plan renderPlan) error {
 		p.lastRender = renderedPage{}
 	case p.lastRender.matches(plan):
 		return p.renderFromTiles(plan)
-	case isDeepZoom(plan):
-		return p.renderDeepZoom(plan)
+	case isHighZoom(plan):
+		return p.renderAtHighZoom(plan)
 	}
 	if best != ImageWidthSmall && !p.images.has(imageKey{page: plan.page, width: best}) {
 		small, err := p.renderFromImage(plan, ImageWidthSmall)
@@ -225,7 +225,7 @@ func (p *pageRenderer) render(plan renderPlan) error {
 			return err
 		}
 		p.onRendered(small)
-		if p.superseded() {
+		if p.isRequestSuperseded() {
 			return nil
 		}
 	}
@@ -234,7 +234,7 @@ func (p *pageRenderer) render(plan renderPlan) error {
 		return err
 	}
 	p.onRendered(ready)
-	if isWideEnough(plan.pageWidth, ImageWidthLarge) || p.superseded() {
+	if isWideEnough(plan.pageWidth, ImageWidthLarge) || p.isRequestSuperseded() {
 		return nil
 	}
 	return p.renderFromTiles(plan)
@@ -246,7 +246,7 @@ func (p *pageRenderer) renderFromImage(plan renderPlan, width int) (renderedPage
 	if err != nil {
 		return renderedPage{}, err
 	}
-	scaled, ok := scaleRegion(img, plan, func() func() bool { return p.continueFunc(plan.page) })
+	scaled, ok := scaleRegion(img, plan, func() func() bool { return p.newContinueCheck(plan.page) })
 	if !ok {
 		return renderedPage{}, context.Canceled
 	}
@@ -277,7 +277,7 @@ func (p *pageRenderer) loadImage(k imageKey) (*image.RGBA, error) {
 	if err != nil {
 		return nil, fmt.Errorf("page %d at %d: %w", k.page, k.width, err)
 	}
-	img, ok := p.colorMode.applyCancellable(img, p.continueFunc(k.page))
+	img, ok := p.colorMode.applyCancellable(img, p.newContinueCheck(k.page))
 	if !ok {
 		return nil, context.Canceled
 	}
@@ -285,7 +285,8 @@ func (p *pageRenderer) loadImage(k imageKey) (*image.RGBA, error) {
 	return img, nil
 }
 
-// scaleRegion renders the plan's region from a whole-page image. It returns false if cancelled (see resample.Region).
+// scaleRegion renders the plan's region from a whole-page image. It returns false if cancelled (see
+// resample.ScaleRegion).
 func scaleRegion(src *image.RGBA, plan renderPlan, newContinueCheck func() func() bool) (*image.RGBA, bool) {
 	region, origin := plan.region, src.Rect.Min
 	dst := image.NewRGBA(image.Rect(0, 0, region.Dx(), region.Dy()))
@@ -295,7 +296,7 @@ func scaleRegion(src *image.RGBA, plan renderPlan, newContinueCheck func() func(
 		imagedraw.Draw(dst, dst.Bounds(), src, region.Min.Add(origin), imagedraw.Src)
 		return dst, true
 	case runtime.GOOS != "js":
-		return dst, resample.Region(resample.ImageRows{Image: src}, plan.size(), region, dst, region.Min, newContinueCheck)
+		return dst, resample.ScaleRegion(resample.ImageRows{Image: src}, plan.size(), region, dst, region.Min, newContinueCheck)
 	}
 	// Map whole source pixels to whole pixels of dst. This stretches the region by at most half a pixel.
 	from := image.Rect(int(float64(region.Min.X)*kx), int(float64(region.Min.Y)*ky),
@@ -303,7 +304,7 @@ func scaleRegion(src *image.RGBA, plan renderPlan, newContinueCheck func() func(
 	local := from.Sub(origin)
 	to := image.Rect(nearestInt(float64(local.Min.X)/kx), nearestInt(float64(local.Min.Y)/ky),
 		nearestInt(float64(local.Max.X)/kx), nearestInt(float64(local.Max.Y)/ky)).Sub(region.Min)
-	return dst, resample.Linear(dst, to, src, from, newContinueCheck())
+	return dst, resample.ScaleLinear(dst, to, src, from, newContinueCheck())
 }
 
 func nearestInt(v float64) int { return int(math.Round(v)) }

@@ -129,7 +129,7 @@ func (v *PageView) SetRotation(quarterTurns int) {
 		return
 	}
 	v.rotation = q
-	for _, l := range v.subviews {
+	for _, l := range v.adjacentViews {
 		l.rotation = q
 	}
 	if v.source != nil {

@@ -46,20 +46,20 @@ func TestRotatedPages(t *testing.T) {
 		over := &recordingOverlay{}
 		d.SetOverlay(over)
 		d.SetRotation(turn)
-		d.runUntil("it is sharp", d.isSharp)
+		d.runUntil("it is sharp", d.isFullyRendered)
 		if d.Rotation() != turn || d.Page() != 1 {
 			t.Fatalf("turned %d, page %d", d.Rotation(), d.Page())
 		}
 		for _, zoom := range []float32{1, 3, 4} {
 			d.ZoomBy(zoom)
-			d.runUntil("it is sharp", d.isSharp)
-			d.Reveal(PageRect{X: 450, Y: 100, W: 40, H: 10})
-			d.runUntil("it is sharp", d.isSharp)
-			at := d.ViewPoint(470, 105)
+			d.runUntil("it is sharp", d.isFullyRendered)
+			d.ScrollIntoView(PageRect{X: 450, Y: 100, W: 40, H: 10})
+			d.runUntil("it is sharp", d.isFullyRendered)
+			at := d.ToViewPosition(470, 105)
 			if at.X < 0 || at.Y < 0 || at.X > 700 || at.Y > 500 {
 				t.Fatalf("turn %d, zoom %v: what was revealed is at %v", turn, zoom, at)
 			}
-			if x, y := d.PagePoint(at); abs32(x-470) > 0.1 || abs32(y-105) > 0.1 {
+			if x, y := d.ToPageCoordinates(at); abs32(x-470) > 0.1 || abs32(y-105) > 0.1 {
 				t.Errorf("turn %d: %v is %v %v", turn, at, x, y)
 			}
 			seen := d.VisibleRect()
@@ -83,22 +83,22 @@ type recordingOverlay struct {
 	placement Placement
 }
 
-func (*recordingOverlay) Object() fyne.CanvasObject                     { return newSubviewLayer() }
+func (*recordingOverlay) Object() fyne.CanvasObject                     { return newAdjacentViewLayer() }
 func (p *recordingOverlay) SetPlacement(placement Placement)            { p.placement = placement }
 func (*recordingOverlay) HandlePointer(e pointer.Event) []pointer.Event { return []pointer.Event{e} }
 
 // checkPixels compares the rendered pixels with the source.
 func (f *viewFixture) checkPixels(t *testing.T, src *gradientSource, quarterTurns int) {
 	t.Helper()
-	s := f.sharpRender
+	s := f.fullResolutionRender
 	if s.img == nil {
 		t.Fatalf("turn %d: nothing is painted", quarterTurns)
 	}
-	img := f.objects.sharpImage
+	img := f.objects.fullResolutionImage
 	for _, share := range []float32{0.2, 0.5, 0.8} {
 		px, py := int(share*float32(s.img.Rect.Dx())), int(share*float32(s.img.Rect.Dy()))
 		at := img.Position().AddXY((float32(px)+0.5)/f.scale(), (float32(py)+0.5)/f.scale())
-		x, y := f.PagePoint(at)
+		x, y := f.ToPageCoordinates(at)
 		got := s.img.RGBAAt(s.img.Rect.Min.X+px, s.img.Rect.Min.Y+py)
 		if want := src.colorAt(1, float64(x/600), float64(y/800)); !colorsClose(got, want) {
 			t.Errorf("turn %d: at %v %v of the page is %v, want %v", quarterTurns, x, y, got, want)
@@ -140,12 +140,12 @@ func TestZoomToColumn(t *testing.T) {
 		{"left", 0.3, 0.6, 0.1, 0.475, true}, {"right", 0.7, 0.6, 0.54, 0.89, true}, {"title", 0.5, 0.09, 0.1, 0.89, true},
 		{"below all", 0.5, 0.99, 0, 0, false},
 	} {
-		left, right, ok := columnAt(img, c.x, c.y)
+		left, right, ok := textColumnAt(img, c.x, c.y)
 		if ok != c.ok || ok && (abs32(left-c.left) > 0.02 || abs32(right-c.right) > 0.02) {
 			t.Errorf("%s: %.3f to %.3f, %t", c.name, left, right, ok)
 		}
 	}
-	if _, _, ok := columnAt(nil, 0.5, 0.5); ok {
+	if _, _, ok := textColumnAt(nil, 0.5, 0.5); ok {
 		t.Error("no picture has a column")
 	}
 }
@@ -162,19 +162,19 @@ func TestExtremePageSizes(t *testing.T) {
 			d.SetLayout(layout)
 			for _, do := range []func(){func() { d.SetFit(FitPage) }, func() { d.SetFit(FitWidth) }, func() { d.ZoomBy(1000) }, func() { d.ZoomBy(0.0001) }, func() { d.ZoomBy(40) }} {
 				do()
-				seen, plan := d.VisibleRect(), d.geometry.plan(1, 2)
+				seen, plan := d.VisibleRect(), d.geometry.newRenderPlan(1, 2)
 				if layout == OnePage && (seen.W <= 0 || seen.H <= 0) {
 					t.Errorf("%s, layout %d: nothing is in view", name, layout)
 				}
 				if px := plan.region.Dx() * plan.region.Dy(); px > 1280*800*4*3 {
 					t.Errorf("%s, layout %d: %d pixels are painted at once", name, layout, px)
 				}
-				if d.geometry.fit == FitFree && d.geometry.zoom > maxZoom+0.01 {
+				if d.geometry.fitMode == FitFree && d.geometry.zoom > maxZoom+0.01 {
 					t.Errorf("%s: zoom %v", name, d.geometry.zoom)
 				}
 			}
 			d.geometry.pan(-1e9, -1e9) // the offset is clamped
-			if d.geometry.offsetX > d.geometry.spreadWidth() || d.geometry.offsetY > d.geometry.height()+d.geometry.extentBelow*d.geometry.zoom {
+			if d.geometry.offsetX > d.geometry.facingPagesWidth() || d.geometry.offsetY > d.geometry.height()+d.geometry.neighboursExtentBelow*d.geometry.zoom {
 				t.Errorf("%s: pushed out to %v %v", name, d.geometry.offsetX, d.geometry.offsetY)
 			}
 		}

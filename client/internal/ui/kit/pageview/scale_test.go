@@ -35,8 +35,8 @@ func noiseImage(w, h int) *image.RGBA {
 	return img
 }
 
-func splitIntoTiles(img *image.RGBA) tileRows {
-	s := tileRows{w: img.Rect.Dx(), h: img.Rect.Dy(), tiles: map[image.Point]*pageTile{}}
+func splitIntoTiles(img *image.RGBA) tiledRowSource {
+	s := tiledRowSource{w: img.Rect.Dx(), h: img.Rect.Dy(), tiles: map[image.Point]*pageTile{}}
 	for y := 0; y < s.h; y += TileSize {
 		for x := 0; x < s.w; x += TileSize {
 			r := image.Rect(x, y, x+TileSize, y+TileSize).Intersect(img.Rect)
@@ -48,8 +48,8 @@ func splitIntoTiles(img *image.RGBA) tileRows {
 	return s
 }
 
-// At any size, rendering in parts from tiles equals rendering at once from one image, pixel for pixel. The tiles
-// listed for a part suffice, and the result looks the same as that of a filter without intermediate rounding.
+// At any size, rendering from tiles gives the same pixels as rendering from one image. A region needs only the tiles
+// listed for it. The result also looks the same as the output of a filter that does not round intermediate values.
 func TestTiledRenderMatchesWholeRender(t *testing.T) {
 	page := noiseImage(700, 620)
 	tiles := splitIntoTiles(page)
@@ -58,10 +58,10 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 		plan.pageHeight = max(plan.pageWidth*620/700, 1)
 		plan.region = image.Rect(0, 0, plan.pageWidth, plan.pageHeight)
 		whole := image.NewRGBA(plan.region)
-		resample.Region(resample.ImageRows{Image: page}, plan.size(), plan.region, whole, image.Point{}, neverCancel)
+		resample.ScaleRegion(resample.ImageRows{Image: page}, plan.size(), plan.region, whole, image.Point{}, neverCancel)
 		x, y := rapid.IntRange(0, plan.pageWidth-1).Draw(t, "x"), rapid.IntRange(0, plan.pageHeight-1).Draw(t, "y")
 		part := image.Rect(x, y, rapid.IntRange(x+1, plan.pageWidth).Draw(t, "right"), rapid.IntRange(y+1, plan.pageHeight).Draw(t, "bottom"))
-		need := tileRows{w: tiles.w, h: tiles.h, tiles: map[image.Point]*pageTile{}}
+		need := tiledRowSource{w: tiles.w, h: tiles.h, tiles: map[image.Point]*pageTile{}}
 		g := need.tilesFor(plan, part)
 		for at, tile := range tiles.tiles {
 			if at.In(g) {
@@ -69,7 +69,7 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 			}
 		}
 		got := image.NewRGBA(image.Rect(0, 0, part.Dx(), part.Dy()))
-		resample.Region(need, plan.size(), part, got, part.Min, neverCancel)
+		resample.ScaleRegion(need, plan.size(), part, got, part.Min, neverCancel)
 		for y := range part.Dy() {
 			at := whole.PixOffset(part.Min.X, part.Min.Y+y)
 			if !bytes.Equal(got.Pix[y*got.Stride:][:4*part.Dx()], whole.Pix[at:][:4*part.Dx()]) {
@@ -81,7 +81,7 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 		plan := renderPlan{pageWidth: w, pageHeight: w * 620 / 700}
 		plan.region = image.Rect(0, 0, plan.pageWidth, plan.pageHeight)
 		got, want := image.NewRGBA(plan.region), image.NewRGBA(plan.region)
-		resample.Region(tiles, plan.size(), plan.region, got, image.Point{}, neverCancel)
+		resample.ScaleRegion(tiles, plan.size(), plan.region, got, image.Point{}, neverCancel)
 		ximage.CatmullRom.Scale(want, want.Rect, page, page.Rect, ximage.Src, nil)
 		sum := 0
 		for i := range got.Pix {
@@ -132,14 +132,14 @@ func TestRenderRegionStopsWhenCancelled(t *testing.T) {
 	plan := renderPlan{page: 1, pageWidth: 40, pageHeight: 400, region: image.Rect(0, 0, 40, 400)}
 	var asked atomic.Int32
 	some := func() func() bool { return func() bool { return asked.Add(1) < 10 } }
-	if resample.Region(resample.ImageRows{Image: src}, plan.size(), plan.region, image.NewRGBA(plan.region), image.Point{}, some) {
+	if resample.ScaleRegion(resample.ImageRows{Image: src}, plan.size(), plan.region, image.NewRGBA(plan.region), image.Point{}, some) {
 		t.Error("it went on to the end")
 	}
 	if n := int(asked.Load()); n > 10+runtime.GOMAXPROCS(0) {
 		t.Errorf("it asked %d times", n)
 	}
 	asked.Store(-1000)
-	if !resample.Region(resample.ImageRows{Image: src}, plan.size(), plan.region, image.NewRGBA(plan.region), image.Point{}, some) {
+	if !resample.ScaleRegion(resample.ImageRows{Image: src}, plan.size(), plan.region, image.NewRGBA(plan.region), image.Point{}, some) {
 		t.Error("it ended without being told")
 	}
 	if n := asked.Load() + 1000; n != 400 {

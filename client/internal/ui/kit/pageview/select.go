@@ -27,18 +27,18 @@ type textSelection struct {
 	drag                selectionDrag
 	pointerID           int // the pointer that drags a handle or continues after a long press
 
-	hover   mouseDetector
-	boxes   []*canvas.Rectangle
-	handles [2]*canvas.Circle
+	mouseDetector mouseDetector
+	boxes         []*canvas.Rectangle
+	handles       [2]*canvas.Circle
 }
 
 // selectionDrag is the kind of drag that is extending the selection.
 type selectionDrag int
 
 const (
-	dragNone   selectionDrag = iota
-	dragHandle               // a pointer held after a long press, or on a handle
-	dragMouse                // a mouse drag that started on a word
+	dragNone              selectionDrag = iota
+	dragBySelectionHandle               // a pointer held after a long press, or on a handle
+	dragByMouse                         // a mouse drag that started on a word
 )
 
 // mouseDetector distinguishes a real mouse from a touch that the system reports as one: a mouse approaches in small
@@ -124,7 +124,7 @@ func (v *PageView) canSelect() bool { return v.selection.page == v.page && len(v
 // wordAt returns the word nearest to a view position, or -1 if none is within maxDistance canvas units. A negative
 // maxDistance means no limit.
 func (v *PageView) wordAt(x, y, maxDistance float32) int {
-	px, py := v.PagePoint(fyne.NewPos(x, y))
+	px, py := v.ToPageCoordinates(fyne.NewPos(x, y))
 	best, at := float32(-1), -1
 	for i, w := range v.selection.words {
 		dx := max(w.Rect.X-px, px-w.Rect.X-w.Rect.W, 0)
@@ -159,13 +159,13 @@ func (v *PageView) startSelection(wordIndex int) {
 	v.extendSelection(wordIndex)
 }
 
-// wordHitSlop is how far from a word a press still hits it, in canvas units.
-const wordHitSlop = 6
+// wordHitTolerance is how far from a word a press still hits it, in canvas units.
+const wordHitTolerance = 6
 
 // handleSelectionGesture reports whether it consumed the gesture for text selection.
 func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
 	c := &v.selection
-	if c.drag == dragMouse {
+	if c.drag == dragByMouse {
 		if g.Kind == pointer.Pan {
 			v.extendSelection(v.wordAt(g.X, g.Y, -1))
 			return true
@@ -176,7 +176,7 @@ func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
 	if !v.canSelect() {
 		return false
 	}
-	mouse := g.PointerKind == pointer.KindMouse && c.hover.isMouse()
+	mouse := g.PointerKind == pointer.KindMouse && c.mouseDetector.isMouse()
 	switch g.Kind {
 	case pointer.Tap:
 		had := c.active()
@@ -185,21 +185,21 @@ func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
 	case pointer.LongPress:
 		return v.selectOnLongPress(g)
 	case pointer.DoubleTap:
-		at := v.wordAt(g.X, g.Y, wordHitSlop)
-		if !mouse && !c.hover.clicked || at < 0 {
+		at := v.wordAt(g.X, g.Y, wordHitTolerance)
+		if !mouse && !c.mouseDetector.clicked || at < 0 {
 			return false
 		}
 		v.startSelection(at)
 		v.focus()
 		return true
 	case pointer.PanStart:
-		at := v.wordAt(g.X, g.Y, wordHitSlop)
+		at := v.wordAt(g.X, g.Y, wordHitTolerance)
 		if !mouse || at < 0 {
 			return false
 		}
 		v.startSelection(at)
 		v.focus()
-		c.drag = dragMouse
+		c.drag = dragByMouse
 		return true
 	}
 	return false
@@ -213,7 +213,7 @@ func (v *PageView) selectOnLongPress(g pointer.Gesture) bool {
 		return false
 	}
 	v.startSelection(at)
-	v.selection.drag, v.selection.pointerID = dragHandle, noPointer
+	v.selection.drag, v.selection.pointerID = dragBySelectionHandle, noPointer
 	return true
 }
 
@@ -221,7 +221,7 @@ func (v *PageView) selectOnLongPress(g pointer.Gesture) bool {
 // recogniser should get the event.
 func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
 	c := &v.selection
-	c.hover.observe(e)
+	c.mouseDetector.observe(e)
 	if !v.canSelect() {
 		c.drag = dragNone
 		return false
@@ -231,19 +231,19 @@ func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
 		if c.drag != dragNone || !c.active() {
 			return false
 		}
-		if !v.grabHandle(e.X, e.Y) {
+		if !v.beginSelectionHandleDrag(e.X, e.Y) {
 			return false
 		}
-		c.drag, c.pointerID = dragHandle, e.ID
+		c.drag, c.pointerID = dragBySelectionHandle, e.ID
 		return true
 	case pointer.Move:
-		if c.drag != dragHandle {
+		if c.drag != dragBySelectionHandle {
 			return false
 		}
-		v.extendSelection(v.wordAt(e.X, e.Y-c.handleOffset(e, v), -1))
+		v.extendSelection(v.wordAt(e.X, e.Y-c.selectionHandleOffset(e, v), -1))
 		return c.pointerID == e.ID
 	case pointer.Up, pointer.Cancel:
-		if c.drag != dragHandle {
+		if c.drag != dragBySelectionHandle {
 			return false
 		}
 		mine := c.pointerID == e.ID
@@ -253,24 +253,25 @@ func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
 	return false
 }
 
-// noPointer matches no pointer, so the gesture recogniser sees all remaining events of a long press.
+// noPointer is a pointer ID that matches no pointer. With it, the gesture recogniser receives all remaining events of a
+// long press.
 const noPointer = -1 << 31
 
-// handleOffset returns the vertical distance from a dragged handle up to its word.
-func (c *textSelection) handleOffset(e pointer.Event, v *PageView) float32 {
+// selectionHandleOffset returns the vertical distance from a dragged handle up to its word.
+func (c *textSelection) selectionHandleOffset(e pointer.Event, v *PageView) float32 {
 	if c.pointerID != e.ID || len(c.words) == 0 {
 		return 0
 	}
-	return theme.Scaled(handleSize)/2 + c.words[c.firstWord].Rect.H*v.geometry.zoom/2
+	return theme.Scaled(selectionHandleSize)/2 + c.words[c.firstWord].Rect.H*v.geometry.zoom/2
 }
 
-const handleSize = 20 // at 100 % scale
+const selectionHandleSize = 20 // at 100 % scale
 
-// grabHandle starts dragging the handle at a view position and reports whether there is one.
-func (v *PageView) grabHandle(x, y float32) bool {
+// beginSelectionHandleDrag starts dragging the handle at a view position and reports whether there is one.
+func (v *PageView) beginSelectionHandleDrag(x, y float32) bool {
 	c := &v.selection
 	reach := theme.Scaled(24)
-	ends := v.handlePositions()
+	ends := v.selectionHandlePositions()
 	for i, end := range ends {
 		if dx, dy := x-end.X, y-end.Y; dx*dx+dy*dy <= reach*reach {
 			c.anchorWord = c.lastWord
@@ -283,13 +284,13 @@ func (v *PageView) grabHandle(x, y float32) bool {
 	return false
 }
 
-// handlePositions returns the handle centres in the view: below the start of the first word and below the end of the
-// last.
-func (v *PageView) handlePositions() [2]fyne.Position {
+// selectionHandlePositions returns the handle centres in the view: below the start of the first word and below the end
+// of the last.
+func (v *PageView) selectionHandlePositions() [2]fyne.Position {
 	c := &v.selection
 	a, b := c.words[c.firstWord].Rect, c.words[c.lastWord].Rect
-	half := theme.Scaled(handleSize) / 2
-	from, to := v.ViewPoint(a.X, a.Y+a.H), v.ViewPoint(b.X+b.W, b.Y+b.H)
+	half := theme.Scaled(selectionHandleSize) / 2
+	from, to := v.ToViewPosition(a.X, a.Y+a.H), v.ToViewPosition(b.X+b.W, b.Y+b.H)
 	return [2]fyne.Position{fyne.NewPos(from.X-half/2, from.Y+half), fyne.NewPos(to.X+half/2, to.Y+half)}
 }
 
@@ -343,7 +344,7 @@ func (v *PageView) placeSelection(pageShown bool) {
 		h.Hidden = len(parts) == 0
 		if !h.Hidden {
 			h.FillColor, h.StrokeColor, h.StrokeWidth = theme.Color(theme.Accent), color.White, 2
-			at, side := v.handlePositions()[i], theme.Scaled(handleSize)
+			at, side := v.selectionHandlePositions()[i], theme.Scaled(selectionHandleSize)
 			h.Move(at.SubtractXY(side/2, side/2))
 			h.Resize(fyne.NewSquareSize(side))
 		}

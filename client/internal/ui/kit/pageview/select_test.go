@@ -30,7 +30,7 @@ func newSelectionFixture(t *testing.T) *selectionFixture {
 
 func (f *selectionFixture) event(kind pointer.Kind, phase pointer.Phase, x, y float32) {
 	f.eventTime += 20 * time.Millisecond
-	p := f.ViewPoint(x, y)
+	p := f.ToViewPosition(x, y)
 	f.input.handleEvents([]pointer.Event{{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Time: f.eventTime}})
 }
 
@@ -112,7 +112,7 @@ func TestSelectWithMouse(t *testing.T) {
 func TestFingerDragDoesNotSelect(t *testing.T) {
 	h := newSelectionFixture(t)
 	turned := 0
-	h.OnTurn = func(int) { turned++ }
+	h.OnPageTurn = func(int) { turned++ }
 	for _, kind := range []pointer.Kind{pointer.KindFinger, pointer.KindMouse} {
 		turned = 0
 		if kind == pointer.KindMouse { // a finger's hover positions are far apart
@@ -147,12 +147,12 @@ func TestSelectWithFinger(t *testing.T) {
 	h.event(pointer.KindFinger, pointer.Move, 110, 110)
 	h.assertSelection("let go", 1, 6)
 
-	end := h.handlePositions()[1]
-	x, y := h.PagePoint(end)
+	end := h.selectionHandlePositions()[1]
+	x, y := h.ToPageCoordinates(end)
 	h.drag(pointer.KindFinger, x, y, 180+(x-380), y+100)
 	h.assertSelection("the end's handle", 1, 8)
-	end = h.handlePositions()[0]
-	x, y = h.PagePoint(end)
+	end = h.selectionHandlePositions()[0]
+	x, y = h.ToPageCoordinates(end)
 	h.drag(pointer.KindFinger, x, y, x+100, y)
 	h.assertSelection("the beginning's handle", 2, 8)
 

@@ -5,8 +5,8 @@ import (
 	"image"
 )
 
-// Page widths in pixels at which a Source renders: whole pages at ImageWidthSmall and ImageWidthLarge, and tiles of
-// TileSize at the two tiled widths. A HighResSource also offers doublings of TiledWidthLargest.
+// These are the page widths in pixels at which a Source renders. It renders whole pages at the two image widths, and
+// tiles of TileSize at the two tiled widths. A HighResSource also offers 2, 4, ... times TiledWidthLargest.
 const (
 	ImageWidthSmall   = 800
 	ImageWidthLarge   = 1600

@@ -5,8 +5,8 @@ import "image"
 // horizontalRange is a horizontal range of a page, in points.
 type horizontalRange struct{ from, to float32 }
 
-// For FitText: the margin on each side of the text, as a fraction of the page width, and the maximum ratio of text
-// width to view height, which keeps about a dozen lines visible.
+// These constants apply to FitText. textSideMargin is the margin beside the text, as a fraction of the page width.
+// maxTextWidthRatio limits the text width relative to the view height, so that about twelve lines stay visible.
 const (
 	textSideMargin    = 0.02
 	maxTextWidthRatio = 1.6
@@ -31,30 +31,30 @@ func (g pageGeometry) textFitZoom() float32 {
 	return min(g.viewWidth, maxTextWidthRatio*g.viewHeight) / (t.to - t.from)
 }
 
-// textSpans maps a page size to the text extent of all such pages seen so far, so that the text size stays constant
-// across pages.
-type textSpans map[[2]float32]horizontalRange
+// textRangesByPageSize maps a page size to the text extent of all such pages seen so far, so that the text size stays
+// constant across pages.
+type textRangesByPageSize map[[2]float32]horizontalRange
 
-func (t textSpans) forPageSize(w, h float32) horizontalRange { return t[[2]float32{w, h}] }
+func (t textRangesByPageSize) forPageSize(w, h float32) horizontalRange { return t[[2]float32{w, h}] }
 
 // updateTextSpan measures the text extent of a page from its small image.
 func (v *PageView) updateTextSpan(page int) {
-	if v.geometry.fit != FitText || v.source == nil || page < 1 || page > v.source.Pages() {
+	if v.geometry.fitMode != FitText || v.source == nil || page < 1 || page > v.source.Pages() {
 		return
 	}
 	w, h := v.pageSize(page)
-	found := findInkSpan(v.previews[page], w)
-	before := v.textSpans.forPageSize(w, h)
+	found := findNonBlankRange(v.previewsByPage[page], w)
+	before := v.textRanges.forPageSize(w, h)
 	if found.to <= found.from || found.from >= before.from && found.to <= before.to {
 		return
 	}
 	if before.to > before.from {
 		found = horizontalRange{min(found.from, before.from), max(found.to, before.to)}
 	}
-	if v.textSpans == nil {
-		v.textSpans = textSpans{}
+	if v.textRanges == nil {
+		v.textRanges = textRangesByPageSize{}
 	}
-	v.textSpans[[2]float32{w, h}] = found
+	v.textRanges[[2]float32{w, h}] = found
 	top := v.geometry.offsetY / max(v.geometry.zoom, 0.01)
 	v.geometry = v.withPageSize(v.geometry, v.page)
 	v.geometry.zoom = v.geometry.fitZoom(FitText)
@@ -62,11 +62,12 @@ func (v *PageView) updateTextSpan(page int) {
 	v.geometryChanged(true)
 }
 
-// blankThreshold is the channel value from which a pixel counts as blank, also on scans.
-const blankThreshold = 0xE0
+// blankPixelThreshold is the lowest colour channel value of a blank pixel. It is low enough for the grey background of
+// scans.
+const blankPixelThreshold = 0xE0
 
-// findInkSpan returns the horizontal range of the page that is not blank.
-func findInkSpan(img *image.RGBA, width float32) horizontalRange {
+// findNonBlankRange returns the horizontal range of the page that is not blank.
+func findNonBlankRange(img *image.RGBA, width float32) horizontalRange {
 	if img == nil || img.Rect.Empty() {
 		return horizontalRange{}
 	}
@@ -78,7 +79,7 @@ func findInkSpan(img *image.RGBA, width float32) horizontalRange {
 			if x >= first && x <= last {
 				continue
 			}
-			if p := row[4*x : 4*x+3]; min(p[0], p[1], p[2]) < blankThreshold {
+			if p := row[4*x : 4*x+3]; min(p[0], p[1], p[2]) < blankPixelThreshold {
 				first, last = min(first, x), max(last, x)
 			}
 		}

@@ -15,16 +15,16 @@ func TestFitTextFillsView(t *testing.T) {
 	ink := func(x, y int) { img.Set(x, y, color.Black) }
 	ink(30, 40)
 	ink(189, 200)
-	got := findInkSpan(img, 595)
+	got := findNonBlankRange(img, 595)
 	if got.from != 30*595/210. || got.to != 190*595/210. {
 		t.Errorf("from %v to %v", got.from, got.to)
 	}
-	g := pageGeometry{viewWidth: 1138, viewHeight: 590, pageWidth: 595, pageHeight: 842, fit: FitText, textExtent: got}
+	g := pageGeometry{viewWidth: 1138, viewHeight: 590, pageWidth: 595, pageHeight: 842, fitMode: FitText, textExtent: got}
 	g.clamp()
 	if g.zoom <= g.fitZoom(FitWidth) {
 		t.Errorf("the letters are no larger than by the page's width: %v", g.zoom)
 	}
-	if v := g.visible(); v.X > got.from || v.X+v.W < got.to {
+	if v := g.visiblePageRect(); v.X > got.from || v.X+v.W < got.to {
 		t.Errorf("text from %v to %v, seen %+v", got.from, got.to, v)
 	}
 	g.pageWidth, g.pageHeight = g.pageHeight, g.pageWidth
@@ -32,7 +32,7 @@ func TestFitTextFillsView(t *testing.T) {
 	if g.zoom != g.fitZoom(FitPage) {
 		t.Error("a lying page is not seen whole")
 	}
-	if findInkSpan(image.NewRGBA(image.Rect(0, 0, 0, 0)), 595) != (horizontalRange{}) {
+	if findNonBlankRange(image.NewRGBA(image.Rect(0, 0, 0, 0)), 595) != (horizontalRange{}) {
 		t.Error("text on no page")
 	}
 }
@@ -43,7 +43,7 @@ func TestFitTextKeepsMarginContent(t *testing.T) {
 	for i := range grey.Pix {
 		grey.Pix[i] = 0xC0
 	}
-	if got := findInkSpan(grey, 595); got != (horizontalRange{0, 595}) {
+	if got := findNonBlankRange(grey, 595); got != (horizontalRange{0, 595}) {
 		t.Errorf("%+v", got)
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"phonghop/client/internal/ui/kit/resample"
 )
 
-// pageTile is a compactly stored tile. Most tiles are a single colour or greyscale, and need almost no memory or a
-// quarter of RGBA.
+// pageTile stores a tile compactly. A single-colour tile needs almost no memory, and a greyscale tile needs a quarter
+// as much as RGBA.
 type pageTile struct {
 	w, h       int
 	solidColor uint32      // colour of the whole tile (R, G, B, A from the lowest byte) if grayPixels and img are nil
@@ -68,16 +68,16 @@ func (t *pageTile) row(y, x int, row []uint32) {
 	}
 }
 
-// tileRows is a resample.Source backed by a sparse set of tiles. Missing tiles are white.
-type tileRows struct {
+// tiledRowSource is a resample.Source backed by a sparse set of tiles. Missing tiles are white.
+type tiledRowSource struct {
 	w, h      int
 	colorMode ColorMode
 	tiles     map[image.Point]*pageTile // by column and row
 }
 
-func (s tileRows) Size() (w, h int) { return s.w, s.h }
+func (s tiledRowSource) Size() (w, h int) { return s.w, s.h }
 
-func (s tileRows) Row(y, x int, row []uint32) {
+func (s tiledRowSource) Row(y, x int, row []uint32) {
 	s.rawRow(y, x, row)
 	if s.colorMode == ColorModeNormal {
 		return
@@ -93,7 +93,7 @@ func (s tileRows) Row(y, x int, row []uint32) {
 }
 
 // rawRow is like Row, without the colour mode.
-func (s tileRows) rawRow(y, x int, row []uint32) {
+func (s tiledRowSource) rawRow(y, x int, row []uint32) {
 	for len(row) > 0 {
 		n := min(TileSize-x%TileSize, len(row))
 		t := s.tiles[image.Pt(x/TileSize, y/TileSize)]
@@ -109,7 +109,7 @@ func (s tileRows) rawRow(y, x int, row []uint32) {
 }
 
 // tilesFor returns the range of tile columns and rows needed to render region.
-func (s tileRows) tilesFor(plan renderPlan, region image.Rectangle) image.Rectangle {
+func (s tiledRowSource) tilesFor(plan renderPlan, region image.Rectangle) image.Rectangle {
 	if region.Empty() {
 		return image.Rectangle{}
 	}
@@ -117,8 +117,8 @@ func (s tileRows) tilesFor(plan renderPlan, region image.Rectangle) image.Rectan
 	return image.Rect(r.Min.X/TileSize, r.Min.Y/TileSize, (r.Max.X-1)/TileSize+1, (r.Max.Y-1)/TileSize+1)
 }
 
-// tileBounds returns the plan pixels that a tile covers.
-func (s tileRows) tileBounds(plan renderPlan, tileCoord image.Point) image.Rectangle {
+// tileBounds returns the pixels of the scaled page that a tile covers.
+func (s tiledRowSource) tileBounds(plan renderPlan, tileCoord image.Point) image.Rectangle {
 	kx, ky := float64(plan.pageWidth)/float64(s.w), float64(plan.pageHeight)/float64(s.h)
 	return image.Rect(int(float64(tileCoord.X*TileSize)*kx), int(float64(tileCoord.Y*TileSize)*ky),
 		int(float64((tileCoord.X+1)*TileSize)*kx)+1, int(float64((tileCoord.Y+1)*TileSize)*ky)+1)

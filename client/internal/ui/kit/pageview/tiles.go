@@ -17,8 +17,8 @@ import (
 
 // Limits for rendering from tiles.
 const (
-	maxTiles       = 96 // per rendering; above this, only the visible area is rendered
-	maxTileFetches = 4  // concurrent fetches
+	maxTiles                 = 96 // per rendering; above this, only the visible area is rendered
+	maxConcurrentTileFetches = 4  // concurrent fetches
 	// Partial results are shown after firstProgressDelay and then every progressInterval.
 	firstProgressDelay = 120 * time.Millisecond
 	progressInterval   = 400 * time.Millisecond
@@ -46,7 +46,7 @@ func (p *pageRenderer) renderFromTiles(plan renderPlan) error {
 	for {
 		width := p.tileWidth(plan)
 		err := p.newTileJob(plan, width).run()
-		if err == nil || p.tileWidth(plan) >= width || p.superseded() {
+		if err == nil || p.tileWidth(plan) >= width || p.isRequestSuperseded() {
 			return err
 		}
 		// The source has lowered its maximum width; retry with coarser tiles.
@@ -57,17 +57,17 @@ func (p *pageRenderer) renderFromTiles(plan renderPlan) error {
 type tileJob struct {
 	renderer        *pageRenderer
 	plan            renderPlan
-	source          tileRows
+	source          tiledRowSource
 	pendingRegions  []image.Rectangle // regions of the plan still to render
 	dst             *image.RGBA
-	dstFilled       bool          // all parts of dst have been filled at least once
+	dstHasContent   bool          // all parts of dst have been filled at least once
 	missingTiles    []image.Point // tiles to fetch, visible ones first
 	hasPlaceholders bool
 }
 
 func (p *pageRenderer) newTileJob(plan renderPlan, width int) *tileJob {
 	pw, ph := p.source.PageSize(plan.page)
-	j := &tileJob{renderer: p, plan: plan, source: tileRows{w: width, h: max(round(float32(width)*ph/pw), 1), colorMode: p.colorMode, tiles: map[image.Point]*pageTile{}}}
+	j := &tileJob{renderer: p, plan: plan, source: tiledRowSource{w: width, h: max(round(float32(width)*ph/pw), 1), colorMode: p.colorMode, tiles: map[image.Point]*pageTile{}}}
 	if g := j.source.tilesFor(plan, plan.region); g.Dx()*g.Dy() > maxTiles && !plan.visible.Empty() {
 		j.plan.region = plan.visible
 	}
@@ -76,7 +76,7 @@ func (p *pageRenderer) newTileJob(plan renderPlan, width int) *tileJob {
 		g := j.source.tilesFor(plan, part)
 		for y := g.Min.Y; y < g.Max.Y; y++ {
 			for x := g.Min.X; x < g.Max.X; x++ {
-				j.requireTile(image.Pt(x, y))
+				j.useOrQueueTile(image.Pt(x, y))
 			}
 		}
 	}
@@ -118,8 +118,8 @@ func (j *tileJob) key(tileCoord image.Point) imageKey {
 	return imageKey{page: j.plan.page, width: j.source.w, x: tileCoord.X, y: tileCoord.Y}
 }
 
-// requireTile takes a tile from the cache or queues it for fetching.
-func (j *tileJob) requireTile(tileCoord image.Point) {
+// useOrQueueTile takes a tile from the cache or queues it for fetching.
+func (j *tileJob) useOrQueueTile(tileCoord image.Point) {
 	if j.source.tiles[tileCoord] != nil || slices.Contains(j.missingTiles, tileCoord) {
 		return
 	}
@@ -131,11 +131,11 @@ func (j *tileJob) requireTile(tileCoord image.Point) {
 }
 
 func (j *tileJob) run() error {
-	if err := j.fetch(); err != nil || j.renderer.superseded() {
+	if err := j.fetch(); err != nil || j.renderer.isRequestSuperseded() {
 		return err
 	}
 	for _, part := range j.pendingRegions {
-		if !resample.Region(j.source, j.plan.size(), part, j.dst, j.plan.region.Min, j.continueFunc) {
+		if !resample.ScaleRegion(j.source, j.plan.size(), part, j.dst, j.plan.region.Min, j.newContinueCheck) {
 			return nil
 		}
 	}
@@ -175,7 +175,7 @@ func (j *tileJob) fetch() error {
 	defer j.renderer.endFetch()
 	todo, results := make(chan image.Point), make(chan tileResult, len(j.missingTiles))
 	var all sync.WaitGroup
-	for range min(maxTileFetches, len(j.missingTiles)) {
+	for range min(maxConcurrentTileFetches, len(j.missingTiles)) {
 		all.Go(func() {
 			for at := range todo {
 				img, err := j.renderer.source.Tile(ctx, j.plan.page, j.source.w, at.X, at.Y)
@@ -201,7 +201,7 @@ func (j *tileJob) collectResults(todo chan<- image.Point, results <-chan tileRes
 	show := time.NewTimer(firstProgressDelay)
 	defer show.Stop()
 	var fresh []image.Point
-	for next, missing := 0, len(j.missingTiles); missing > 0 && !j.renderer.superseded(); {
+	for next, missing := 0, len(j.missingTiles); missing > 0 && !j.renderer.isRequestSuperseded(); {
 		var give chan<- image.Point
 		var at image.Point
 		if next < len(j.missingTiles) {
@@ -252,8 +252,8 @@ func (j *tileJob) showProgress(newTiles []image.Point) {
 	if !ok {
 		return
 	}
-	if !j.dstFilled {
-		j.dstFilled = true
+	if !j.dstHasContent {
+		j.dstHasContent = true
 		newTiles = slices.Collect(maps.Keys(j.source.tiles))
 		for _, at := range j.missingTiles {
 			if j.source.tiles[at] == nil && !j.renderTile(resample.ImageRows{Image: base}, at) {
@@ -274,14 +274,14 @@ func (j *tileJob) showProgress(newTiles []image.Point) {
 // renderTile renders the area of one tile. It returns false if another page has been requested.
 func (j *tileJob) renderTile(source resample.Source, tileCoord image.Point) bool {
 	for _, part := range j.pendingRegions {
-		if !resample.Region(source, j.plan.size(), j.source.tileBounds(j.plan, tileCoord).Intersect(part), j.dst, j.plan.region.Min, j.continueFunc) {
+		if !resample.ScaleRegion(source, j.plan.size(), j.source.tileBounds(j.plan, tileCoord).Intersect(part), j.dst, j.plan.region.Min, j.newContinueCheck) {
 			return false
 		}
 	}
 	return true
 }
 
-func (j *tileJob) continueFunc() func() bool { return j.renderer.continueFunc(j.plan.page) }
+func (j *tileJob) newContinueCheck() func() bool { return j.renderer.newContinueCheck(j.plan.page) }
 
 // beginFetch records that page is being fetched. It returns false if another page has already been requested.
 func (p *pageRenderer) beginFetch(page int, cancel context.CancelFunc) bool {

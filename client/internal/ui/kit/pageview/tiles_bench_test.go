@@ -101,14 +101,14 @@ func panDrawing(b *testing.B, zoom float32) {
 	before := heapMiB()
 	d := newViewFixture(b, newPNGTileSource(b), fyne.NewSize(1180, 820))
 	d.setScale(2)
-	d.geometry.fit, d.geometry.zoom = FitFree, zoom
+	d.geometry.fitMode, d.geometry.zoom = FitFree, zoom
 	d.geometryChanged(true)
-	d.runUntil("it is sharp", d.isSharp)
+	d.runUntil("it is sharp", d.isFullyRendered)
 	crisp := func(dx, dy float32) time.Duration {
 		d.geometry.pan(dx, dy)
 		began := time.Now()
 		d.geometryChanged(true)
-		d.runUntil("it is sharp", d.isSharp)
+		d.runUntil("it is sharp", d.isFullyRendered)
 		return time.Since(began)
 	}
 	source := d.source.(*pngTileSource)
@@ -128,7 +128,7 @@ func panDrawing(b *testing.B, zoom float32) {
 		}
 		crisp(9000, 9000)
 	}
-	picture := float64(len(d.PageView.sharpRender.img.Pix))
+	picture := float64(len(d.PageView.fullResolutionRender.img.Pix))
 	b.ReportMetric(float64(device.Milliseconds())/float64(rests), "ms-crisp-from-device")
 	b.ReportMetric(float64(memory.Milliseconds())/float64(rests), "ms-crisp-from-memory")
 	began := time.Now()
@@ -138,6 +138,6 @@ func panDrawing(b *testing.B, zoom float32) {
 	b.ReportMetric(float64(device)/float64(time.Since(began)), "crisp/decoding")
 	b.ReportMetric(float64(coming)/float64(rests)/float64(frame), "step/frame")
 	b.ReportMetric(limit, "MB")
-	b.ReportMetric(limit*(1<<20)/(float64(cacheBudget())+3*picture), "share-of-bound")
+	b.ReportMetric(limit*(1<<20)/(float64(defaultCacheLimitBytes())+3*picture), "share-of-bound")
 	d.Close()
 }

@@ -43,14 +43,15 @@ func (s *stripedSource) PageImage(_ context.Context, _, width int) (*image.RGBA,
 
 func (s *stripedSource) MaxTileWidth(int) int {
 	finest := protocol.MaxTileWidth(float64(s.w), float64(s.h))
-	if known := int(s.maxTileWidth.Load()); known > 0 && known < finest && s.refusedOnce() {
+	if known := int(s.maxTileWidth.Load()); known > 0 && known < finest && s.hasRefusedTile() {
 		return known
 	}
 	return finest
 }
 
-// refusedOnce reports whether a too-fine tile was requested. Until then a client does not know the limit.
-func (s *stripedSource) refusedOnce() bool {
+// hasRefusedTile reports whether the source has refused a tile because its resolution was too high. A client learns
+// the limit only from such a refusal.
+func (s *stripedSource) hasRefusedTile() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for k := range s.requestCounts {
@@ -121,10 +122,10 @@ func TestTileResolutionMatchesScreen(t *testing.T) {
 		side := rapid.Float32Range(28, 14400)
 		l := &stripedSource{w: side.Draw(t, "w"), h: side.Draw(t, "h")}
 		g := pageGeometry{viewWidth: rapid.Float32Range(200, 2600).Draw(t, "vw"), viewHeight: rapid.Float32Range(200, 1600).Draw(t, "vh"), pageWidth: l.w, pageHeight: l.h,
-			fit: FitFree, zoom: maxZoom * rapid.Float32Range(0, 1).Draw(t, "zoom")}
+			fitMode: FitFree, zoom: maxZoom * rapid.Float32Range(0, 1).Draw(t, "zoom")}
 		g.clamp()
 		density := rapid.Float32Range(1, 3).Draw(t, "density")
-		plan := g.plan(1, density)
+		plan := g.newRenderPlan(1, density)
 		p := &pageRenderer{source: l}
 		if plan.pageWidth <= ImageWidthLarge {
 			return // whole-page images are used instead of tiles
@@ -151,12 +152,12 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
 	d.SetMargin(0)
-	d.geometry.fit, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
+	d.geometry.fitMode, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
 	d.geometryChanged(true)
-	d.runUntil("it is sharp", d.isSharp)
+	d.runUntil("it is sharp", d.isFullyRendered)
 	check := func() {
 		t.Helper()
-		s := d.PageView.sharpRender
+		s := d.PageView.fullResolutionRender
 		if s.sourceWidth != protocol.TileWidthFine || s.pageWidth != protocol.TileWidthFine {
 			t.Fatalf("%d pixels made of tiles of %d", s.pageWidth, s.sourceWidth)
 		}
@@ -172,7 +173,7 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 	for range 6 {
 		d.geometry.pan(-140, 90)
 		d.geometryChanged(true)
-		d.runUntil("it is sharp again", d.isSharp)
+		d.runUntil("it is sharp again", d.isFullyRendered)
 		check()
 	}
 	if limit := l.maxRequestCount(); limit > 1 {
@@ -186,11 +187,11 @@ func TestServerWithoutFinerTiles(t *testing.T) {
 	l.maxTileWidth.Store(TiledWidthLargest)
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
-	d.OnFailed = func(_ int, err error) { t.Errorf("failed: %v", err) }
-	d.geometry.fit, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
+	d.OnLoadFailed = func(_ int, err error) { t.Errorf("failed: %v", err) }
+	d.geometry.fitMode, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
 	d.geometryChanged(true)
-	d.runUntil("it is as sharp as it can be", d.isSharp)
-	if got := d.PageView.sharpRender.sourceWidth; got != TiledWidthLargest {
+	d.runUntil("it is as sharp as it can be", d.isFullyRendered)
+	if got := d.PageView.fullResolutionRender.sourceWidth; got != TiledWidthLargest {
 		t.Errorf("painted from %d", got)
 	}
 }
@@ -201,17 +202,17 @@ func TestPlaceholderTilesAreNotCached(t *testing.T) {
 	l.tilesAvailable.Store(false)
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
-	d.geometry.fit, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
+	d.geometry.fitMode, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
 	d.geometryChanged(true)
-	d.runUntil("something stands in", func() bool { return d.PageView.sharpRender.sourceWidth == protocol.TileWidthFine })
-	if d.PageView.sharpRender.isBestQuality || d.loadErr != nil {
+	d.runUntil("something stands in", func() bool { return d.PageView.fullResolutionRender.sourceWidth == protocol.TileWidthFine })
+	if d.PageView.fullResolutionRender.isBestQuality || d.loadErr != nil {
 		t.Errorf("taken for the best; failure %v", d.loadErr)
 	}
 	l.tilesAvailable.Store(true)
 	d.geometry.pan(1, 1)
 	d.geometryChanged(true)
-	d.runUntil("the tiles are there", d.isSharp)
-	if s := d.PageView.sharpRender; s.img.RGBAAt(0, 0) != stripeColor(s.region.Min.X, s.region.Min.Y) {
+	d.runUntil("the tiles are there", d.isFullyRendered)
+	if s := d.PageView.fullResolutionRender; s.img.RGBAAt(0, 0) != stripeColor(s.region.Min.X, s.region.Min.Y) {
 		t.Error("not the page's own pixels")
 	}
 }
@@ -221,8 +222,8 @@ func TestTilesAreShownProgressively(t *testing.T) {
 	l := newStripedSource(800, 600)
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
-	d.geometry.fit, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
-	seen := d.geometry.plan(1, d.scale()).visible
+	d.geometry.fitMode, d.geometry.zoom, d.geometry.offsetX, d.geometry.offsetY = FitFree, maxZoom, 1000, 900
+	seen := d.geometry.newRenderPlan(1, d.scale()).visible
 	middle := seen.Min.Add(seen.Max).Div(2)
 	first := imageKey{page: 1, width: protocol.TileWidthFine, x: middle.X / TileSize, y: middle.Y / TileSize}
 	rest, asked := make(chan struct{}), make(chan imageKey, maxTiles)
@@ -240,10 +241,10 @@ func TestTilesAreShownProgressively(t *testing.T) {
 	}
 	d.geometryChanged(true)
 	d.runUntil("a part is shown", func() bool {
-		s := d.PageView.sharpRender
+		s := d.PageView.fullResolutionRender
 		return s.img != nil && s.sourceWidth == protocol.TileWidthFine
 	})
-	s := d.PageView.sharpRender
+	s := d.PageView.fullResolutionRender
 	if s.isBestQuality {
 		t.Error("taken for all")
 	}
@@ -252,9 +253,9 @@ func TestTilesAreShownProgressively(t *testing.T) {
 		t.Errorf("in the middle %v, want %v", got, want)
 	}
 	early := []imageKey{<-asked, <-asked, <-asked, <-asked}
-	if len(early) != maxTileFetches || !slices.Contains(early, first) {
+	if len(early) != maxConcurrentTileFetches || !slices.Contains(early, first) {
 		t.Errorf("%v is not among %v", first, early)
 	}
 	close(rest)
-	d.runUntil("all is there", d.isSharp)
+	d.runUntil("all is there", d.isFullyRendered)
 }

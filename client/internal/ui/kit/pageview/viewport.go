@@ -12,7 +12,7 @@ func (v *PageView) Viewport() ViewportState {
 	if v.source == nil || !v.geometry.valid() {
 		return ViewportState{}
 	}
-	return ViewportState{v.page, v.geometry.fit, v.geometry.zoom, v.geometry.offsetX, v.geometry.offsetY}
+	return ViewportState{v.page, v.geometry.fitMode, v.geometry.zoom, v.geometry.offsetX, v.geometry.offsetY}
 }
 
 // RestoreViewport restores a saved state. If the current page is a different one, it applies only the fit or zoom and
@@ -21,7 +21,7 @@ func (v *PageView) RestoreViewport(s ViewportState) {
 	if s.page == 0 || v.source == nil {
 		return
 	}
-	v.geometry.fit, v.geometry.zoom = s.fit, s.zoom
+	v.geometry.fitMode, v.geometry.zoom = s.fit, s.zoom
 	if s.page == v.page {
 		v.geometry.offsetX, v.geometry.offsetY = s.x, s.y
 	} else {

@@ -12,7 +12,7 @@ func (v *PageView) ZoomBy(factor float32) {
 }
 
 // VisibleRect returns the part of the page that can be seen now.
-func (v *PageView) VisibleRect() PageRect { return v.unrotateRect(v.geometry.visible()) }
+func (v *PageView) VisibleRect() PageRect { return v.unrotateRect(v.geometry.visiblePageRect()) }
 
 // ShowRect zooms and scrolls so that area fills the view's width.
 func (v *PageView) ShowRect(area PageRect) {
@@ -24,15 +24,15 @@ func (v *PageView) ShowRect(area PageRect) {
 // visible.
 func (v *PageView) ScrollTo(top float32) {
 	if v.rotation != 0 {
-		v.Reveal(PageRect{Y: top, W: 1, H: 1})
+		v.ScrollIntoView(PageRect{Y: top, W: 1, H: 1})
 		return
 	}
 	v.geometry.offsetY = top * v.geometry.zoom
 	v.geometryChanged(true)
 }
 
-// PagePoint converts a view position to page coordinates, in points.
-func (v *PageView) PagePoint(pos fyne.Position) (x, y float32) {
+// ToPageCoordinates converts a view position to page coordinates, in points.
+func (v *PageView) ToPageCoordinates(pos fyne.Position) (x, y float32) {
 	if v.geometry.zoom <= 0 {
 		return 0, 0
 	}
@@ -40,8 +40,8 @@ func (v *PageView) PagePoint(pos fyne.Position) (x, y float32) {
 	return v.rotation.unrotatePoint((pos.X+v.geometry.offsetX)/v.geometry.zoom, (pos.Y+v.geometry.offsetY)/v.geometry.zoom, w, h)
 }
 
-// ViewPoint is the inverse of PagePoint.
-func (v *PageView) ViewPoint(x, y float32) fyne.Position {
+// ToViewPosition is the inverse of ToPageCoordinates.
+func (v *PageView) ToViewPosition(x, y float32) fyne.Position {
 	w, h := v.unrotatedSize()
 	x, y = v.rotation.rotatePoint(x, y, w, h)
 	return fyne.NewPos(x*v.geometry.zoom-v.geometry.offsetX, y*v.geometry.zoom-v.geometry.offsetY)

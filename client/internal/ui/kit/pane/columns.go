@@ -56,7 +56,7 @@ func (c *Columns) arrange(breakpoint int) {
 	c.activeBreakpoint = breakpoint
 	// Detach the objects from the old columns before adding them to the new ones.
 	for _, s := range c.scrolls {
-		s.SetColumn(widget.Column(0))
+		s.SetContentAndScrollToTop(widget.Column(0))
 	}
 	c.scrolls, c.separators = nil, nil
 	for i, parts := range c.breakpoints[breakpoint].Columns {
@@ -96,8 +96,8 @@ func (c *Columns) hasContent(column int) bool {
 	return slices.ContainsFunc(c.breakpoints[c.activeBreakpoint].Columns[column], fyne.CanvasObject.Visible)
 }
 
-// Reveal scrolls a column so that offset y is near the top. It does nothing in the single-column layout.
-func (c *Columns) Reveal(column int, y float32) {
+// ScrollColumnTo scrolls a column so that offset y is near the top. It does nothing in the single-column layout.
+func (c *Columns) ScrollColumnTo(column int, y float32) {
 	if c.activeBreakpoint < 0 || c.IsNarrowest() {
 		return
 	}

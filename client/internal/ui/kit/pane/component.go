@@ -41,10 +41,10 @@ func NewFillComponent() *Component { return &Component{container: container.New(
 // Object returns the component's canvas object, which needs to be added to the screen only once.
 func (p *Component) Object() fyne.CanvasObject { return p.container }
 
-// Show rebuilds the component if the model, language or text scale has changed, and reports whether it did. The model
-// must contain everything that build uses. If build returns nil, the component is hidden.
-func (p *Component) Show(model any, build func() fyne.CanvasObject) bool {
-	now := renderKey{model, i18n.Current(), theme.Scale()}
+// RebuildIfChanged rebuilds the component if the model, language or text scale has changed, and reports whether it
+// did. The model must contain everything that build uses. If build returns nil, the component is hidden.
+func (p *Component) RebuildIfChanged(model any, build func() fyne.CanvasObject) bool {
+	now := renderKey{model, i18n.CurrentLanguage(), theme.Scale()}
 	if reflect.DeepEqual(p.lastKey, now) {
 		return false
 	}
@@ -74,4 +74,6 @@ type DisplaySettings struct {
 }
 
 // CurrentDisplaySettings returns a value for models that must change with the language and the text scale.
-func CurrentDisplaySettings() DisplaySettings { return DisplaySettings{i18n.Current(), theme.Scale()} }
+func CurrentDisplaySettings() DisplaySettings {
+	return DisplaySettings{i18n.CurrentLanguage(), theme.Scale()}
+}

@@ -51,8 +51,8 @@ func NewDraft(store DraftStore, name string, fields ...*input.TextField) *Draft 
 	return t
 }
 
-// Prefill fills a single empty field with text that may change elsewhere during editing. After a restart the user's
-// draft is restored, whatever that text is by then.
+// Prefill puts an initial text into the draft's only field if that field is empty. After a restart, the user's draft is
+// restored even if the initial text has changed.
 func (t *Draft) Prefill(text string) {
 	t.prefill = text
 	if f := t.fields[0]; f.Text() != "" {

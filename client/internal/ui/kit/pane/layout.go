@@ -28,8 +28,8 @@ func ButtonFooter(buttons []fyne.CanvasObject) fyne.CanvasObject {
 	return widget.Inset(16, 12, widget.Column(10, buttons...))
 }
 
-// Labelled places the text of a translation key above o.
-func Labelled(labelKey string, o fyne.CanvasObject) fyne.CanvasObject {
+// WithLabelAbove places the text of a translation key above o.
+func WithLabelAbove(labelKey string, o fyne.CanvasObject) fyne.CanvasObject {
 	return widget.Inset(0, 6, widget.Column(8, widget.NewText(i18n.T(labelKey), widget.StyleStrong), o))
 }
 
@@ -47,7 +47,7 @@ func Paragraphs(text string, style widget.Style) fyne.CanvasObject {
 // SetScrollContent replaces the content of a scroll container and keeps its offset.
 func SetScrollContent(s *widget.Scroll, content fyne.CanvasObject) {
 	at := s.Offset
-	s.SetColumn(content)
+	s.SetContentAndScrollToTop(content)
 	s.Offset = at
 	s.Refresh()
 }
@@ -102,8 +102,8 @@ func (a *responsiveWidget) CreateRenderer() fyne.WidgetRenderer {
 	return fynewidget.NewSimpleRenderer(a.container)
 }
 
-// RowForDominantHand builds a toolbar row with the page buttons on the side of the user's dominant hand.
-func RowForDominantHand(pageButtons fyne.CanvasObject, tools ...fyne.CanvasObject) fyne.CanvasObject {
+// ToolbarRowForDominantHand builds a toolbar row with the page buttons on the side of the user's dominant hand.
+func ToolbarRowForDominantHand(pageButtons fyne.CanvasObject, tools ...fyne.CanvasObject) fyne.CanvasObject {
 	if theme.LeftHanded() {
 		return widget.Row(4, 1, append([]fyne.CanvasObject{pageButtons, widget.Column(0)}, tools...)...)
 	}
@@ -131,9 +131,9 @@ func (l *sidebarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	objects[1].Resize(fyne.NewSize(w, size.Height))
 }
 
-// NewFirstFit returns a container that shows the first object that fits its width, or else the last. Pass the objects
-// from widest to narrowest. They are measured once, so rebuild the container if their sizes change.
-func NewFirstFit(objects ...fyne.CanvasObject) fyne.CanvasObject {
+// NewFirstThatFits returns a container that shows the first object that fits its width, or else the last. Pass the
+// objects from widest to narrowest. They are measured once, so rebuild the container if their sizes change.
+func NewFirstThatFits(objects ...fyne.CanvasObject) fyne.CanvasObject {
 	return container.New(&firstFitLayout{}, objects...)
 }
 
@@ -158,7 +158,7 @@ func (l *firstFitLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 }
 
 func (l *firstFitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
-	show := FirstFitting(l.measure(objects), size.Width)
+	show := IndexOfFirstFittingSize(l.measure(objects), size.Width)
 	for i, o := range objects {
 		if i != show {
 			o.Hide()
@@ -171,8 +171,8 @@ func (l *firstFitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 // MinSizes returns the minimum size of each object.
 func MinSizes(objects []fyne.CanvasObject) []fyne.Size { return (&firstFitLayout{}).measure(objects) }
 
-// FirstFitting returns the index of the first size that fits width, or the last index if none does.
-func FirstFitting(sizes []fyne.Size, width float32) int {
+// IndexOfFirstFittingSize returns the index of the first size that fits width, or the last index if none does.
+func IndexOfFirstFittingSize(sizes []fyne.Size, width float32) int {
 	for i, least := range sizes {
 		if least.Width <= width {
 			return i

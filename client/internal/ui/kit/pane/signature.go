@@ -27,7 +27,7 @@ func SignatureSummary(signatures []protocol.Signature) string {
 	}
 	who := strings.Join(named, ", ")
 	if len(named) > 2 {
-		who = i18n.T("signed.and_more", named[0], i18n.Number(len(named)-1))
+		who = i18n.T("signed.and_more", named[0], i18n.FormatNumber(len(named)-1))
 	}
 	by := i18n.T("signed.in_name_of", who)
 	if known {
@@ -36,7 +36,7 @@ func SignatureSummary(signatures []protocol.Signature) string {
 	if who == "" {
 		by = i18n.T("signed.somebody")
 	}
-	return i18n.JoinDots(by, formatSigningTime(last.At), i18n.T(verdictKey(signatures)))
+	return i18n.JoinWithDots(by, formatSigningTime(last.At), i18n.T(verificationResultKey(signatures)))
 }
 
 func formatSigningTime(signedAt time.Time) string {
@@ -44,14 +44,15 @@ func formatSigningTime(signedAt time.Time) string {
 		return ""
 	}
 	signedAt = signedAt.Local()
-	return i18n.ShortDate(signedAt) + " " + i18n.Clock(signedAt)
+	return i18n.FormatShortDate(signedAt) + " " + i18n.FormatTimeOfDay(signedAt)
 }
 
-// verdictKey returns the translation key of the overall result. The last signature covers everything before it.
-func verdictKey(signatures []protocol.Signature) string {
+// verificationResultKey returns the translation key of the overall verification result. The last signature also covers
+// all earlier content and signatures.
+func verificationResultKey(signatures []protocol.Signature) string {
 	has := map[string]bool{}
 	for _, s := range signatures {
-		has[knownState(s)] = true
+		has[signatureStateOrUnchecked(s)] = true
 	}
 	switch {
 	case has[protocol.SignatureInvalid]:
@@ -68,7 +69,7 @@ func verdictKey(signatures []protocol.Signature) string {
 
 // SignatureIcon returns the icon for SignatureSummary: a warning if the document is invalid or changed after signing.
 func SignatureIcon(signatures []protocol.Signature) icons.Name {
-	switch verdictKey(signatures) {
+	switch verificationResultKey(signatures) {
 	case "signed.invalid", "signed.changed":
 		return icons.TriangleAlert
 	case "signed.unchecked":
@@ -92,7 +93,7 @@ func SignatureDetails(signatures []protocol.Signature) []fyne.CanvasObject {
 			}
 		}
 		add(s.Unit, widget.StyleSecondary)
-		add(i18n.T(stateKeys[knownState(s)]), widget.StyleBody)
+		add(i18n.T(labelKeysBySignatureState[signatureStateOrUnchecked(s)]), widget.StyleBody)
 		if !s.At.IsZero() {
 			add(i18n.T("signed.at", formatSigningTime(s.At)), widget.StyleSecondary)
 		}
@@ -110,15 +111,15 @@ func SignatureDetails(signatures []protocol.Signature) []fyne.CanvasObject {
 	return append(out, widget.NewText(i18n.T("signed.offline"), widget.StyleSecondary))
 }
 
-// stateKeys maps signature states to translation keys.
-var stateKeys = map[string]string{
+// labelKeysBySignatureState maps signature states to translation keys.
+var labelKeysBySignatureState = map[string]string{
 	protocol.SignatureIntact: "signed.says_whole", protocol.SignatureChanged: "signed.says_changed", protocol.SignatureInvalid: "signed.says_invalid",
 	protocol.SignatureUnchecked: "signed.says_unchecked",
 }
 
-// knownState returns the signature's state. Unknown states from a newer server count as unchecked.
-func knownState(s protocol.Signature) string {
-	if stateKeys[s.State] == "" {
+// signatureStateOrUnchecked returns the signature's state. Unknown states from a newer server count as unchecked.
+func signatureStateOrUnchecked(s protocol.Signature) string {
+	if labelKeysBySignatureState[s.State] == "" {
 		return protocol.SignatureUnchecked
 	}
 	return s.State

@@ -13,8 +13,8 @@ import (
 type Page struct {
 	// Object fills the screen.
 	Object fyne.CanvasObject
-	// Focus is focused when the page appears. It may be nil.
-	Focus fyne.Focusable
+	// InitialFocus is focused when the page appears. It may be nil.
+	InitialFocus fyne.Focusable
 	// OnBack, if set, handles Escape and the system back key instead of closing the page. Use it when closing would lose
 	// data.
 	OnBack func()
@@ -31,13 +31,13 @@ type Page struct {
 // Stack is a navigation stack of pages over a base screen. Only the top page is visible.
 type Stack struct {
 	container *fyne.Container
-	base      Page
+	basePage  Page
 	pages     []Page
 }
 
 // NewStack creates a stack that shows base.
 func NewStack(base fyne.CanvasObject) *Stack {
-	return &Stack{container: container.New(FillLayout{}, base), base: Page{Object: base}}
+	return &Stack{container: container.New(FillLayout{}, base), basePage: Page{Object: base}}
 }
 
 // Object returns the stack's canvas object.
@@ -53,7 +53,7 @@ func (s *Stack) top() *Page {
 	if n := len(s.pages); n > 0 {
 		return &s.pages[n-1]
 	}
-	return &s.base
+	return &s.basePage
 }
 
 // Push shows p on top of the stack.
@@ -71,7 +71,7 @@ func (s *Stack) PushModel(model func() (any, bool), build func() fyne.CanvasObje
 	refresh := func() bool {
 		m, there := model()
 		if there {
-			part.Show(m, build)
+			part.RebuildIfChanged(m, build)
 		}
 		return there
 	}
@@ -90,9 +90,9 @@ func (s *Stack) Back() bool {
 	return true
 }
 
-// Escape handles Escape and the system back key: it calls the top page's OnBack, or removes the page. It reports
+// HandleEscape handles Escape and the system back key: it calls the top page's OnBack, or removes the page. It reports
 // whether there was a page.
-func (s *Stack) Escape() bool {
+func (s *Stack) HandleEscape() bool {
 	if n := len(s.pages); n > 0 && s.pages[n-1].OnBack != nil {
 		s.pages[n-1].OnBack()
 		return true
@@ -146,8 +146,8 @@ func (s *Stack) show() {
 	switch {
 	case top.hadFocus && !fyne.CurrentDevice().IsMobile(): // do not open the on-screen keyboard unasked
 		top.savedFocus.restore(s.container)
-	case top.Focus != nil:
-		Focus(s.container, top.Focus)
+	case top.InitialFocus != nil:
+		Focus(s.container, top.InitialFocus)
 	}
 	top.hadFocus = false
 }

@@ -27,8 +27,8 @@ func NewRenderer(w fyne.Widget, layout func(fyne.Size), minSize func() fyne.Size
 	return d.Init()
 }
 
-// Init completes a new renderer. Fyne discards a renderer a minute after its widget was last visible and does not pass
-// the widget's size to the next one, so it must be laid out now or it would appear empty.
+// Init lays out a new renderer. Fyne discards a renderer a minute after its widget was last visible, and does not give
+// the replacement a size. Without this layout the widget would appear empty.
 func (d *Renderer) Init() *Renderer {
 	d.OnRefresh()
 	if size := d.Size(); size.Width > 0 {

@@ -56,9 +56,9 @@ func linearTaps(srcLen, dstLen, from, until int) []filterTaps {
 	return out
 }
 
-// Linear scales srcRect of src onto dstRect of dst. It calls shouldContinue after each line and, if that returns
+// ScaleLinear scales srcRect of src onto dstRect of dst. It calls shouldContinue after each line and, if that returns
 // false, returns false and leaves dst incomplete.
-func Linear(dst *image.RGBA, dstRect image.Rectangle, src *image.RGBA, srcRect image.Rectangle, shouldContinue func() bool) bool {
+func ScaleLinear(dst *image.RGBA, dstRect image.Rectangle, src *image.RGBA, srcRect image.Rectangle, shouldContinue func() bool) bool {
 	seen := dstRect.Intersect(dst.Bounds())
 	if seen.Empty() || srcRect.Empty() || !srcRect.In(src.Bounds()) {
 		return true

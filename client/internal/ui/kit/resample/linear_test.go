@@ -9,8 +9,8 @@ import (
 	ximage "golang.org/x/image/draw"
 )
 
-// speckledImage returns a random image that every filter changes.
-func speckledImage(r image.Rectangle) *image.RGBA {
+// randomNoiseImage returns a random image that every filter changes.
+func randomNoiseImage(r image.Rectangle) *image.RGBA {
 	random := rand.New(rand.NewPCG(1, 2)) //nolint:gosec // deterministic
 	img := image.NewRGBA(r)
 	for y := r.Min.Y; y < r.Max.Y; y++ {
@@ -29,7 +29,7 @@ func alwaysProceed() bool { return true }
 
 // The integer scaler matches x/image/draw at every size and edge.
 func TestScaleLines(t *testing.T) {
-	src := speckledImage(image.Rect(10, 20, 170, 240))
+	src := randomNoiseImage(image.Rect(10, 20, 170, 240))
 	for _, x := range []struct {
 		from image.Rectangle
 		to   image.Rectangle
@@ -48,7 +48,7 @@ func TestScaleLines(t *testing.T) {
 		bounds := image.Rect(0, 0, 100, 130)
 		want, got := image.NewRGBA(bounds), image.NewRGBA(bounds)
 		ximage.BiLinear.Scale(want, x.to, src, x.from, ximage.Src, nil)
-		if !Linear(got, x.to, src, x.from, alwaysProceed) {
+		if !ScaleLinear(got, x.to, src, x.from, alwaysProceed) {
 			t.Fatal("it was told to go on")
 		}
 		worst := 0
@@ -67,7 +67,7 @@ func TestScaleLinesPreservesSolidColors(t *testing.T) {
 		ximage.Draw(src, src.Bounds(), image.NewUniform(c), image.Point{}, ximage.Src)
 		for w := 1; w < 330; w += 3 {
 			dst := image.NewRGBA(image.Rect(0, 0, w, w*226/160+1))
-			Linear(dst, dst.Bounds(), src, src.Bounds(), alwaysProceed)
+			ScaleLinear(dst, dst.Bounds(), src, src.Bounds(), alwaysProceed)
 			for i := 0; i < len(dst.Pix); i += 4 {
 				if got := (color.RGBA{dst.Pix[i], dst.Pix[i+1], dst.Pix[i+2], dst.Pix[i+3]}); got != c {
 					t.Fatalf("%d wide: %v became %v", w, c, got)
@@ -78,9 +78,9 @@ func TestScaleLinesPreservesSolidColors(t *testing.T) {
 }
 
 func TestScaleLinesStops(t *testing.T) {
-	src, dst := speckledImage(image.Rect(0, 0, 40, 40)), image.NewRGBA(image.Rect(0, 0, 20, 20))
+	src, dst := randomNoiseImage(image.Rect(0, 0, 40, 40)), image.NewRGBA(image.Rect(0, 0, 20, 20))
 	lines := 0
-	if Linear(dst, dst.Bounds(), src, src.Bounds(), func() bool { lines++; return lines < 5 }) {
+	if ScaleLinear(dst, dst.Bounds(), src, src.Bounds(), func() bool { lines++; return lines < 5 }) {
 		t.Error("it was told to stop")
 	}
 	if lines != 5 {
@@ -90,7 +90,7 @@ func TestScaleLinesStops(t *testing.T) {
 
 // BenchmarkScaleLines compares scaling a page to tablet size with x/image/draw.
 func BenchmarkScaleLines(b *testing.B) {
-	src, dst := speckledImage(image.Rect(0, 0, 1600, 2263)), image.NewRGBA(image.Rect(0, 0, 760, 1075))
+	src, dst := randomNoiseImage(image.Rect(0, 0, 1600, 2263)), image.NewRGBA(image.Rect(0, 0, 760, 1075))
 	var library float64
 	b.Run("library", func(b *testing.B) {
 		for b.Loop() {
@@ -100,7 +100,7 @@ func BenchmarkScaleLines(b *testing.B) {
 	})
 	b.Run("lines", func(b *testing.B) {
 		for b.Loop() {
-			Linear(dst, dst.Bounds(), src, src.Bounds(), alwaysProceed)
+			ScaleLinear(dst, dst.Bounds(), src, src.Bounds(), alwaysProceed)
 		}
 		if library > 0 {
 			b.ReportMetric(float64(b.Elapsed())/float64(b.N)/library, "of-library")

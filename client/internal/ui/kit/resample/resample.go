@@ -85,10 +85,10 @@ type Source interface {
 	Row(y, x int, row []uint32)
 }
 
-// Region scales src to size and writes the given region of the result into dst, whose corner is at origin in the
+// ScaleRegion scales src to size and writes the given region of the result into dst, whose corner is at origin in the
 // scaled image. Each worker goroutine gets its own check from newContinueCheck and calls it after each line. It
 // returns false if any worker was cancelled.
-func Region(src Source, size image.Point, region image.Rectangle, dst *image.RGBA, origin image.Point, newContinueCheck func() func() bool) bool {
+func ScaleRegion(src Source, size image.Point, region image.Rectangle, dst *image.RGBA, origin image.Point, newContinueCheck func() func() bool) bool {
 	if region.Empty() {
 		return true
 	}
@@ -100,7 +100,7 @@ func Region(src Source, size image.Point, region image.Rectangle, dst *image.RGB
 	for b := range bands {
 		from, to := region.Dy()*b/bands, region.Dy()*(b+1)/bands
 		wait.Go(func() {
-			p, on := newBandScaler(src, across, down), newContinueCheck()
+			p, on := newRowRangeScaler(src, across, down), newContinueCheck()
 			for y := from; y < to; y++ {
 				at := dst.PixOffset(region.Min.X-origin.X+dst.Rect.Min.X, region.Min.Y+y-origin.Y+dst.Rect.Min.Y)
 				p.renderLine(y, dst.Pix[at:at+4*region.Dx()])
@@ -115,21 +115,21 @@ func Region(src Source, size image.Point, region image.Rectangle, dst *image.RGB
 	return !ended.Load()
 }
 
-// SourceBounds returns the pixels of a source of size src that Region reads to render region, which must not be empty.
+// SourceBounds returns the pixels of a source of size src that ScaleRegion reads for a non-empty region.
 func SourceBounds(src, size image.Point, region image.Rectangle) image.Rectangle {
 	x, y := newAxisFilter(size.X, src.X, region.Min.X, region.Max.X), newAxisFilter(size.Y, src.Y, region.Min.Y, region.Max.Y)
 	return image.Rect(x.firstSourcePixel[0], y.firstSourcePixel[0], x.firstSourcePixel[len(x.firstSourcePixel)-1]+x.tapsPerPixel, y.firstSourcePixel[len(y.firstSourcePixel)-1]+y.tapsPerPixel)
 }
 
-// bandScaler renders consecutive lines and caches the source rows that the next line also needs.
-type bandScaler struct {
+// rowRangeScaler renders consecutive lines and caches the source rows that the next line also needs.
+type rowRangeScaler struct {
 	src                              Source
 	horizontalFilter, verticalFilter axisFilter
 	firstColumn                      int // first source column
 	sourceRow, previousRow           []uint32
 	previousY                        int
 	rows                             []scaledRow // ring buffer indexed by row number
-	tapRows                          [][]uint32  // rows used by the current line
+	filterInputRows                  [][]uint32  // rows used by the current line
 }
 
 // scaledRow is a source row scaled to the output width. Identical rows have the same contentID.
@@ -138,20 +138,20 @@ type scaledRow struct {
 	pix          []uint32
 }
 
-func newBandScaler(src Source, horizontal, vertical axisFilter) *bandScaler {
+func newRowRangeScaler(src Source, horizontal, vertical axisFilter) *rowRangeScaler {
 	left, right := horizontal.firstSourcePixel[0], slices.Max(horizontal.firstSourcePixel)+horizontal.tapsPerPixel
-	p := &bandScaler{src: src, horizontalFilter: horizontal, verticalFilter: vertical, firstColumn: left, previousY: -1}
+	p := &rowRangeScaler{src: src, horizontalFilter: horizontal, verticalFilter: vertical, firstColumn: left, previousY: -1}
 	p.sourceRow, p.previousRow = make([]uint32, right-left), make([]uint32, right-left)
-	p.rows, p.tapRows = make([]scaledRow, vertical.tapsPerPixel+1), make([][]uint32, vertical.tapsPerPixel)
+	p.rows, p.filterInputRows = make([]scaledRow, vertical.tapsPerPixel+1), make([][]uint32, vertical.tapsPerPixel)
 	for i := range p.rows {
 		p.rows[i] = scaledRow{y: -1, pix: make([]uint32, len(horizontal.firstSourcePixel))}
 	}
 	return p
 }
 
-func (p *bandScaler) renderLine(y int, out []byte) {
+func (p *rowRangeScaler) renderLine(y int, out []byte) {
 	n := p.verticalFilter.tapsPerPixel
-	rows, first := p.tapRows, p.verticalFilter.firstSourcePixel[y]
+	rows, first := p.filterInputRows, p.verticalFilter.firstSourcePixel[y]
 	kind, same := 0, true
 	for k := range n {
 		r := p.scaledRowAt(first + k)
@@ -207,7 +207,7 @@ func packPixel(r, g, b int32) uint32 {
 func clampToByte(v int32) uint32 { return uint32(min(max((v+fixedPointOne/2)>>14, 0), 255)) } //nolint:gosec // 0 to 255
 
 // scaledRowAt returns source row y scaled to the output width.
-func (p *bandScaler) scaledRowAt(y int) scaledRow {
+func (p *rowRangeScaler) scaledRowAt(y int) scaledRow {
 	r := &p.rows[y%len(p.rows)]
 	if r.y == y {
 		return *r
@@ -229,7 +229,7 @@ func (p *bandScaler) scaledRowAt(y int) scaledRow {
 //
 //go:norace
 //go:nocheckptr
-func (p *bandScaler) scaleRow(out []uint32) {
+func (p *rowRangeScaler) scaleRow(out []uint32) {
 	n := p.horizontalFilter.tapsPerPixel
 	for x := range out {
 		from := p.horizontalFilter.firstSourcePixel[x] - p.firstColumn

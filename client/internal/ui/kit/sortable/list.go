@@ -1,5 +1,5 @@
-// Package sortable provides List, a virtualised list of cards that the user can reorder, and the functions that compute
-// where a moved row goes (Target, StepTarget, PositionOf).
+// Package sortable provides List, a virtualised list of cards that the user can reorder, and the functions that
+// compute where a moved row goes (DropTarget, TargetOneStepAway, PositionOf).
 package sortable
 
 import (
@@ -30,7 +30,7 @@ type List struct {
 	fynewidget.BaseWidget
 	// OnTap is called with the ID of a tapped row and may be nil. OnMove is called with the new position of a row.
 	OnTap  func(id string)
-	OnMove func(id string, to Target)
+	OnMove func(id string, to DropTarget)
 	// pageScroll is the enclosing scroll container when the list is on its own page; findScroll returns it elsewhere.
 	// It is nil until known.
 	pageScroll *widget.Scroll
@@ -40,14 +40,14 @@ type List struct {
 	// parent.
 	reorderable, AllowNesting, KeepParent bool
 
-	rows          []Row
-	heights       map[string]rowHeight // cache of measured rows
-	offsets       []float32            // top of each row, then the bottom of the last
-	width         float32              // width for which offsets were computed
-	scale         float32
-	rendered      map[string]*rowWidgets
-	dropIndicator *canvas.Rectangle // transparent rather than hidden when idle, because Fyne loses track of a hidden object's canvas
-	drag          *dragState
+	rows           []Row
+	heightsByRowID map[string]rowHeight // cache of measured rows
+	rowOffsets     []float32            // top of each row, then the bottom of the last
+	width          float32              // width for which offsets were computed
+	scale          float32
+	widgetsByRowID map[string]*rowWidgets
+	dropIndicator  *canvas.Rectangle // transparent rather than hidden when idle, because Fyne loses track of a hidden object's canvas
+	drag           *dragState
 }
 
 // rowHeight caches the height of a row at one width and scale. Measuring long texts is the most expensive part of a
@@ -70,7 +70,7 @@ type dragState struct {
 	rowID         string
 	startPos      fyne.Position // initial pointer position on the canvas
 	pointerPos    fyne.Position
-	target        Target
+	target        DropTarget
 	hasTarget     bool
 	autoScrolling bool
 }
@@ -84,7 +84,7 @@ const (
 
 // NewList creates an empty list. findScroll may be nil if the list is directly on a pane.FormLayout page.
 func NewList(lifecycle *pane.Lifecycle, findScroll func() *widget.Scroll) *List {
-	l := &List{lifecycle: lifecycle, findScroll: findScroll, rendered: map[string]*rowWidgets{}, dropIndicator: canvas.NewRectangle(color.Transparent)}
+	l := &List{lifecycle: lifecycle, findScroll: findScroll, widgetsByRowID: map[string]*rowWidgets{}, dropIndicator: canvas.NewRectangle(color.Transparent)}
 	l.ExtendBaseWidget(l)
 	return l
 }
@@ -105,7 +105,7 @@ func (l *List) Scroll() *widget.Scroll {
 
 // SetRows replaces the rows. Rows that remain keep their focus and any press in progress.
 func (l *List) SetRows(rows []Row, reorderable, keepParent bool) {
-	l.rows, l.reorderable, l.KeepParent, l.offsets = rows, reorderable, keepParent, nil
+	l.rows, l.reorderable, l.KeepParent, l.rowOffsets = rows, reorderable, keepParent, nil
 	if l.drag != nil && !l.hasRow(l.drag.rowID) {
 		l.cancelDrag()
 	}
@@ -141,30 +141,30 @@ func (l *List) cardX(r Row) float32 {
 
 // measure computes the row offsets for a width.
 func (l *List) measure(width float32) {
-	if l.offsets != nil && l.width == width && l.scale == theme.Scale() {
+	if l.rowOffsets != nil && l.width == width && l.scale == theme.Scale() {
 		return
 	}
 	l.width, l.scale = width, theme.Scale()
-	l.offsets = make([]float32, 0, len(l.rows)+1)
+	l.rowOffsets = make([]float32, 0, len(l.rows)+1)
 	y := float32(0)
-	old := l.heights
-	l.heights = make(map[string]rowHeight, len(l.rows))
+	old := l.heightsByRowID
+	l.heightsByRowID = make(map[string]rowHeight, len(l.rows))
 	for _, r := range l.rows {
-		l.offsets = append(l.offsets, y)
+		l.rowOffsets = append(l.rowOffsets, y)
 		h, wide := old[r.ID], max(width-l.cardX(r), 1)
 		if h.width != wide || h.scale != l.scale || !sameLayout(h.row, r) {
 			h = rowHeight{r, wide, l.scale, r.Card.HeightFor(wide)}
 		}
-		l.heights[r.ID] = h
+		l.heightsByRowID[r.ID] = h
 		y += h.height + theme.Scaled(rowGap)
 	}
-	l.offsets = append(l.offsets, max(y-theme.Scaled(rowGap), 0))
+	l.rowOffsets = append(l.rowOffsets, max(y-theme.Scaled(rowGap), 0))
 }
 
 // HeightFor implements widget.Wrapping.
 func (l *List) HeightFor(width float32) float32 {
 	l.measure(width)
-	return l.offsets[len(l.rows)]
+	return l.rowOffsets[len(l.rows)]
 }
 
 // visibleRange returns the visible vertical range, in list coordinates.
@@ -181,7 +181,7 @@ func (l *List) visibleRange() (from, to float32) {
 
 // UpdateVisibleRows creates and releases row widgets to match the viewport. Call it after scrolling.
 func (l *List) UpdateVisibleRows() {
-	if l.offsets == nil || l.width <= 0 {
+	if l.rowOffsets == nil || l.width <= 0 {
 		return
 	}
 	from, to := l.visibleRange()
@@ -189,15 +189,15 @@ func (l *List) UpdateVisibleRows() {
 	keep := map[string]bool{}
 	for i, r := range l.rows {
 		held := l.drag != nil && l.drag.rowID == r.ID // keep the dragged row, because its handle delivers the drag events
-		if !held && (l.offsets[i+1] < from-room || l.offsets[i] > to+room) {
+		if !held && (l.rowOffsets[i+1] < from-room || l.rowOffsets[i] > to+room) {
 			continue
 		}
 		keep[r.ID] = true
 		l.layoutRow(i, r)
 	}
-	for id, w := range l.rendered {
+	for id, w := range l.widgetsByRowID {
 		if !keep[id] && !l.hasFocus(w) {
-			delete(l.rendered, id)
+			delete(l.widgetsByRowID, id)
 		}
 	}
 }
@@ -209,20 +209,20 @@ func (l *List) hasFocus(w *rowWidgets) bool {
 }
 
 func (l *List) layoutRow(i int, r Row) {
-	w, ok := l.rendered[r.ID]
+	w, ok := l.widgetsByRowID[r.ID]
 	if !ok {
 		w = l.newRowWidgets(r)
-		l.rendered[r.ID] = w
+		l.widgetsByRowID[r.ID] = w
 	} else if !sameAppearance(w.row, r) {
 		w.card.Set(r.Card)
 	}
 	w.row = r
 	x := l.cardX(r)
-	h := l.heights[r.ID].height
-	w.card.Move(fyne.NewPos(x, l.offsets[i]))
+	h := l.heightsByRowID[r.ID].height
+	w.card.Move(fyne.NewPos(x, l.rowOffsets[i]))
 	w.card.Resize(fyne.NewSize(l.width-x, h))
 	w.handle.Hidden = !l.reorderable
-	w.handle.Move(fyne.NewPos(x-theme.Scaled(dragHandleWidth), l.offsets[i]))
+	w.handle.Move(fyne.NewPos(x-theme.Scaled(dragHandleWidth), l.rowOffsets[i]))
 	w.handle.Resize(fyne.NewSize(theme.Scaled(dragHandleWidth), h))
 }
 
@@ -233,15 +233,15 @@ func (l *List) newRowWidgets(r Row) *rowWidgets {
 	}
 	keys := func(s fyne.Shortcut) bool { return l.handleShortcut(r.ID, s) }
 	w.card.OnShortcut, w.handle.OnShortcut = keys, keys
-	w.card.OnFocus(func() { l.reveal(w.card) })
-	w.handle.OnFocus(func() { l.reveal(w.handle) })
+	w.card.OnFocus(func() { l.scrollIntoView(w.card) })
+	w.handle.OnFocus(func() { l.scrollIntoView(w.handle) })
 	w.handle.OnDrag = func(at fyne.Position) { l.dragTo(r.ID, at) }
-	w.handle.OnDrop = l.drop
+	w.handle.OnDrop = l.dropDraggedRow
 	w.handle.OnCancel = l.cancelDrag
 	return w
 }
 
-func (l *List) reveal(o fyne.CanvasObject) {
+func (l *List) scrollIntoView(o fyne.CanvasObject) {
 	if s := l.Scroll(); s != nil && l.drag == nil {
 		s.KeepVisible(o)
 	}
@@ -259,7 +259,7 @@ func sameLayout(a, b Row) bool {
 		return false
 	}
 	for i, c := range a.Card.Chips {
-		if !c.LooksLike(b.Card.Chips[i]) {
+		if !c.HasSameAppearance(b.Card.Chips[i]) {
 			return false
 		}
 	}
@@ -276,7 +276,7 @@ func (l *List) handleShortcut(id string, s fyne.Shortcut) bool {
 	if !ok || !l.AllowNesting && (dir == Indent || dir == Outdent) {
 		return false
 	}
-	if to, ok := StepTarget(l.Nodes(), id, dir, l.KeepParent); ok {
+	if to, ok := TargetOneStepAway(l.Nodes(), id, dir, l.KeepParent); ok {
 		l.OnMove(id, to)
 	}
 	return true
@@ -309,7 +309,7 @@ func (l *List) updateDropTarget() {
 		if moving[r.ID] {
 			continue
 		}
-		if y > (l.offsets[i]+l.offsets[i+1])/2 {
+		if y > (l.rowOffsets[i]+l.rowOffsets[i+1])/2 {
 			at = index + 1
 		}
 		index++
@@ -330,11 +330,11 @@ func (l *List) updateDropTarget() {
 // drawDropIndicator draws a line at the drop target.
 func (l *List) drawDropIndicator(otherRows []Node) {
 	to := l.drag.target
-	y := l.offsets[len(l.rows)]
+	y := l.rowOffsets[len(l.rows)]
 	if to.index < len(otherRows) {
 		for i, r := range l.rows {
 			if r.ID == otherRows[to.index].ID {
-				y = l.offsets[i]
+				y = l.rowOffsets[i]
 			}
 		}
 	}
@@ -391,8 +391,8 @@ func (l *List) autoScroll(d *dragState) {
 	})
 }
 
-// drop moves the dragged row to the drop target.
-func (l *List) drop() {
+// dropDraggedRow moves the dragged row to the drop target.
+func (l *List) dropDraggedRow() {
 	d := l.drag
 	l.cancelDrag()
 	if d != nil && d.hasTarget {
@@ -434,7 +434,7 @@ func (r *listRenderer) MinSize() fyne.Size {
 func (l *List) Parts() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, row := range l.rows {
-		if w, ok := l.rendered[row.ID]; ok {
+		if w, ok := l.widgetsByRowID[row.ID]; ok {
 			out = append(out, w.handle, w.card)
 		}
 	}

@@ -6,17 +6,17 @@ type Node struct {
 	Level int
 }
 
-// Target is the destination of a moved row: under ParentID ("" for the top level) and before the sibling BeforeID (""
-// for the end). index is the position among the remaining rows, and level is the row's new level.
-type Target struct {
+// DropTarget is the destination of a moved row: under ParentID ("" for the top level) and before the sibling BeforeID
+// ("" for the end). index is the position among the remaining rows, and level is the row's new level.
+type DropTarget struct {
 	ParentID, BeforeID string
 	index, level       int
 }
 
-// findDropTarget returns where a row and its children go when dropped above the given index of the remaining rows. The
-// requested level is used if the position allows it. If keepParent is set, the row keeps its parent. ok is false if
-// there is no such row.
-func findDropTarget(rows []Node, id string, index, level int, keepParent bool) (target Target, ok bool) {
+// findDropTarget returns where row id and its children go when they are dropped at index, which counts only the other
+// rows. It uses the requested level if the position allows it. If keepParent is true, the row keeps its parent. ok is
+// false if the row does not exist.
+func findDropTarget(rows []Node, id string, index, level int, keepParent bool) (target DropTarget, ok bool) {
 	block, rest := splitSubtree(rows, id)
 	if len(block) == 0 {
 		return target, false
@@ -35,9 +35,9 @@ func findDropTarget(rows []Node, id string, index, level int, keepParent bool) (
 		for index < len(rest) && rest[index].Level == 1 {
 			index++
 		}
-		return Target{BeforeID: idAt(rest, index), index: index}, true
+		return DropTarget{BeforeID: idAt(rest, index), index: index}, true
 	}
-	target = Target{ParentID: parentAt(rest, index), index: index, level: 1}
+	target = DropTarget{ParentID: parentAt(rest, index), index: index, level: 1}
 	if inside {
 		target.BeforeID = rest[index].ID
 	}
@@ -45,12 +45,12 @@ func findDropTarget(rows []Node, id string, index, level int, keepParent bool) (
 }
 
 // findSiblingDropTarget is findDropTarget for a row that must keep its parent.
-func findSiblingDropTarget(rows, otherRows, subtree []Node, index int) (Target, bool) {
+func findSiblingDropTarget(rows, otherRows, subtree []Node, index int) (DropTarget, bool) {
 	if subtree[0].Level == 0 {
 		for index < len(otherRows) && otherRows[index].Level == 1 {
 			index++
 		}
-		return Target{BeforeID: idAt(otherRows, index), index: index}, true
+		return DropTarget{BeforeID: idAt(otherRows, index), index: index}, true
 	}
 	parent := parentOf(rows, subtree[0].ID)
 	first := 0
@@ -63,7 +63,7 @@ func findSiblingDropTarget(rows, otherRows, subtree []Node, index int) (Target, 
 		last++
 	}
 	index = min(max(index, first), last)
-	target := Target{ParentID: parent, index: index, level: 1}
+	target := DropTarget{ParentID: parent, index: index, level: 1}
 	if index < last {
 		target.BeforeID = otherRows[index].ID
 	}
@@ -131,8 +131,8 @@ const (
 	Outdent // becomes the next sibling of its parent
 )
 
-// StepTarget returns where a row goes when moved one step. ok is false if it cannot move.
-func StepTarget(rows []Node, id string, dir Direction, keepParent bool) (target Target, ok bool) {
+// TargetOneStepAway returns where a row goes when moved one step. ok is false if it cannot move.
+func TargetOneStepAway(rows []Node, id string, dir Direction, keepParent bool) (target DropTarget, ok bool) {
 	block, rest := splitSubtree(rows, id)
 	if len(block) == 0 {
 		return target, false
@@ -157,12 +157,12 @@ func StepTarget(rows []Node, id string, dir Direction, keepParent bool) (target 
 		if at == 0 {
 			return target, false
 		}
-		return Target{ParentID: parent, BeforeID: siblings[at-1], level: level}, true
+		return DropTarget{ParentID: parent, BeforeID: siblings[at-1], level: level}, true
 	case Down:
 		if at == len(siblings)-1 {
 			return target, false
 		}
-		target = Target{ParentID: parent, level: level}
+		target = DropTarget{ParentID: parent, level: level}
 		if at+2 < len(siblings) {
 			target.BeforeID = siblings[at+2]
 		}
@@ -171,12 +171,12 @@ func StepTarget(rows []Node, id string, dir Direction, keepParent bool) (target 
 		if keepParent || level == 1 || len(block) > 1 || at == 0 {
 			return target, false
 		}
-		return Target{ParentID: siblings[at-1], level: 1}, true
+		return DropTarget{ParentID: siblings[at-1], level: 1}, true
 	default:
 		if keepParent || level == 0 {
 			return target, false
 		}
-		return Target{BeforeID: idAfter(rest, parent)}, true
+		return DropTarget{BeforeID: idAfter(rest, parent)}, true
 	}
 }
 
@@ -192,13 +192,13 @@ func idAfter(otherRows []Node, id string) string {
 	return ""
 }
 
-// PositionOf returns the current position of a row as a Target.
-func PositionOf(rows []Node, id string) (target Target) {
+// PositionOf returns the current position of a row as a DropTarget.
+func PositionOf(rows []Node, id string) (target DropTarget) {
 	parent := parentOf(rows, id)
 	seen := false
 	for _, r := range rows {
 		if r.ID == id {
-			target = Target{ParentID: parent, level: r.Level}
+			target = DropTarget{ParentID: parent, level: r.Level}
 			seen = true
 		} else if seen && r.Level <= target.level {
 			if r.Level == target.level {

@@ -22,7 +22,7 @@ func parseNodes(s string) []Node {
 	return out
 }
 
-func (target Target) String() string {
+func (target DropTarget) String() string {
 	return fmt.Sprintf("in %q before %q", target.ParentID, target.BeforeID)
 }
 
@@ -71,7 +71,7 @@ func TestStepTarget(t *testing.T) {
 		{"1a", Indent, false, ""}, {"1a", Outdent, false, `in "" before "2"`}, {"3a", Outdent, true, ""}, {"2", Outdent, false, ""},
 	} {
 		got := ""
-		if target, ok := StepTarget(rows, c.id, c.n, c.fixed); ok {
+		if target, ok := TargetOneStepAway(rows, c.id, c.n, c.fixed); ok {
 			got = target.String()
 		}
 		if got != c.want {
@@ -89,8 +89,8 @@ func TestPositionOf(t *testing.T) {
 	}
 }
 
-// applyDrop moves a row to the drop target, as the meeting would.
-func applyDrop(rows []Node, id string, target Target) []Node {
+// applyDrop moves a row to the drop target, as the server does with an agenda item.
+func applyDrop(rows []Node, id string, target DropTarget) []Node {
 	block, rest := splitSubtree(rows, id)
 	at := len(rest)
 	if target.ParentID != "" {

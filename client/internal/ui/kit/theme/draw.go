@@ -43,7 +43,8 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 
 func premultiplied(v uint8, a float64) uint8 { return uint8(float64(v)*a/255 + 0.5) }
 
-// updateDistances lowers the distance field around the segment from (x1, y1) to (x2, y2).
+// updateDistances lowers each pixel's entry in distances to its distance from the line segment (x1, y1)-(x2, y2), if
+// that is smaller.
 func updateDistances(distances []float64, width, height int, maxDistance, x1, y1, x2, y2 float64) {
 	fromX, toX := max(int(min(x1, x2)-maxDistance), 0), min(int(max(x1, x2)+maxDistance)+1, width)
 	fromY, toY := max(int(min(y1, y2)-maxDistance), 0), min(int(max(y1, y2)+maxDistance)+1, height)

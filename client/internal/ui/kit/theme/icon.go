@@ -24,7 +24,7 @@ type iconResource struct {
 
 // Name includes the colour and scale, because Fyne caches rendered icons by name.
 func (r iconResource) Name() string {
-	return fmt.Sprintf("%s-%s-%g.svg", r.name, hexOf(Color(r.color)), Scale())
+	return fmt.Sprintf("%s-%s-%g.svg", r.name, colorToHex(Color(r.color)), Scale())
 }
 
 // Content returns SVG with straight lines only, because Fyne misreads some arcs. The stroke width is already scaled,
@@ -32,7 +32,7 @@ func (r iconResource) Name() string {
 func (r iconResource) Content() []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %g %g" fill="none" stroke="%s" stroke-width="%g" stroke-linecap="round" stroke-linejoin="round">`,
-		icons.GridSize, icons.GridSize, hexOf(Color(r.color)), icons.StrokeWidth*Scale())
+		icons.GridSize, icons.GridSize, colorToHex(Color(r.color)), icons.StrokeWidth*Scale())
 	for _, stroke := range icons.Strokes(r.name) {
 		b.WriteString(`<path d="`)
 		for i, p := range stroke {
@@ -44,7 +44,7 @@ func (r iconResource) Content() []byte {
 	return b.Bytes()
 }
 
-func hexOf(c color.Color) string {
+func colorToHex(c color.Color) string {
 	n, _ := color.NRGBAModel.Convert(c).(color.NRGBA)
 	return fmt.Sprintf("#%02x%02x%02x", n.R, n.G, n.B)
 }

@@ -33,7 +33,7 @@ func contrast(a, b color.NRGBA) float64 {
 }
 
 func TestContrast(t *testing.T) {
-	grounds := []fyne.ThemeColorName{Background, Surface, AccentSoft, Muted, PositiveSoft, NegativeSoft, GreySoft, NoticeSoft, SharedInkSoft}
+	grounds := []fyne.ThemeColorName{Background, Surface, AccentBackground, Muted, PositiveBackground, NegativeBackground, GreyBackground, NoticeBackground, SharedAnnotationBackground}
 	for mode, p := range map[string]palette{"light": lightPalette, "dark": darkPalette} {
 		atLeast := func(text, ground fyne.ThemeColorName, want float64) {
 			t.Helper()
@@ -42,14 +42,14 @@ func TestContrast(t *testing.T) {
 			}
 		}
 		for _, g := range grounds {
-			for _, text := range []fyne.ThemeColorName{Foreground, Secondary, Accent, Positive, Negative, Abstain, Notice, SharedInk} {
+			for _, text := range []fyne.ThemeColorName{Foreground, Secondary, Accent, Positive, Negative, AbstainColor, NoticeColor, SharedAnnotationColor} {
 				atLeast(text, g, 7)
 			}
 		}
-		for _, filled := range []fyne.ThemeColorName{Accent, Positive, Negative, Abstain, Notice, SharedInk} {
-			atLeast(OnAccent, filled, 7)
+		for _, filled := range []fyne.ThemeColorName{Accent, Positive, Negative, AbstainColor, NoticeColor, SharedAnnotationColor} {
+			atLeast(TextOnAccent, filled, 7)
 		}
-		atLeast(OnPage, PageBackground, 7)
+		atLeast(TextOnPage, PageBackground, 7)
 		for _, g := range []fyne.ThemeColorName{Background, Surface} {
 			atLeast(Border, g, 3)
 		}
@@ -57,7 +57,7 @@ func TestContrast(t *testing.T) {
 }
 
 func TestHighContrast(t *testing.T) {
-	grounds := []fyne.ThemeColorName{Background, Surface, AccentSoft, Muted, PositiveSoft, NegativeSoft, GreySoft, NoticeSoft, SharedInkSoft}
+	grounds := []fyne.ThemeColorName{Background, Surface, AccentBackground, Muted, PositiveBackground, NegativeBackground, GreyBackground, NoticeBackground, SharedAnnotationBackground}
 	for mode, p := range map[string]palette{"light": lightHighContrast, "dark": darkHighContrast} {
 		atLeast := func(text, ground fyne.ThemeColorName, want float64) {
 			t.Helper()
@@ -66,12 +66,12 @@ func TestHighContrast(t *testing.T) {
 			}
 		}
 		for _, g := range grounds {
-			for _, text := range []fyne.ThemeColorName{Foreground, Secondary, Accent, Positive, Negative, Abstain, Notice, SharedInk} {
+			for _, text := range []fyne.ThemeColorName{Foreground, Secondary, Accent, Positive, Negative, AbstainColor, NoticeColor, SharedAnnotationColor} {
 				atLeast(text, g, 10)
 			}
 		}
-		for _, filled := range []fyne.ThemeColorName{Accent, Positive, Negative, Abstain, Notice, SharedInk} {
-			atLeast(OnAccent, filled, 10)
+		for _, filled := range []fyne.ThemeColorName{Accent, Positive, Negative, AbstainColor, NoticeColor, SharedAnnotationColor} {
+			atLeast(TextOnAccent, filled, 10)
 		}
 		for _, g := range []fyne.ThemeColorName{Background, Surface} {
 			atLeast(Border, g, 10)
@@ -162,13 +162,13 @@ func TestIconsAreColouredAndDrawn(t *testing.T) {
 		img := canvas.NewImageFromResource(Icon(n, Foreground))
 		img.Resize(fyne.NewSize(48, 48))
 		img.Refresh()
-		if img.Image == nil || !imageHasInk(img) {
+		if img.Image == nil || !imageHasVisiblePixels(img) {
 			t.Errorf("%s draws nothing", n)
 		}
 	}
 }
 
-func imageHasInk(img *canvas.Image) bool { return hasOpaquePixel(img.Image) }
+func imageHasVisiblePixels(img *canvas.Image) bool { return hasOpaquePixel(img.Image) }
 
 func hasOpaquePixel(img image.Image) bool {
 	b := img.Bounds()

@@ -9,34 +9,34 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// Tone is the meaning of a ballot answer, shown by both colour and icon.
-type Tone int
+// VoteAppearance selects the colour and icon of a ballot answer, such as "for" or "against".
+type VoteAppearance int
 
-// Ballot answer tones.
+// These are the appearances of ballot answers.
 const (
-	TonePlain   Tone = iota // one of several choices
-	ToneFor                 // a vote for the proposal
-	ToneAgainst             // a vote against the proposal
-	ToneNeutral             // neither for nor against
+	VoteAppearancePlain   VoteAppearance = iota // one of several choices
+	VoteAppearanceFor                           // a vote for the proposal
+	VoteAppearanceAgainst                       // a vote against the proposal
+	VoteAppearanceNeutral                       // neither for nor against
 )
 
-// Icon returns the icon for the tone.
-func (t Tone) Icon() icons.Name {
+// Icon returns the icon of the ballot answer.
+func (t VoteAppearance) Icon() icons.Name {
 	return [...]icons.Name{icons.Vote, icons.Check, icons.X, icons.Circle}[t]
 }
 
-// Colors returns the tone's foreground colour and its pale background colour.
-func (t Tone) Colors() (foreground, background fyne.ThemeColorName) {
+// Colors returns the foreground colour and the pale background colour of the ballot answer.
+func (t VoteAppearance) Colors() (foreground, background fyne.ThemeColorName) {
 	switch t {
-	case ToneFor:
-		return theme.Positive, theme.PositiveSoft
-	case ToneAgainst:
-		return theme.Negative, theme.NegativeSoft
-	case ToneNeutral:
-		return theme.Abstain, theme.GreySoft
-	case TonePlain:
+	case VoteAppearanceFor:
+		return theme.Positive, theme.PositiveBackground
+	case VoteAppearanceAgainst:
+		return theme.Negative, theme.NegativeBackground
+	case VoteAppearanceNeutral:
+		return theme.AbstainColor, theme.GreyBackground
+	case VoteAppearancePlain:
 	}
-	return theme.Accent, theme.AccentSoft
+	return theme.Accent, theme.AccentBackground
 }
 
 // BallotButton is a large button for one ballot answer. The icon is above the label if the button is wide enough,
@@ -46,7 +46,7 @@ type BallotButton struct {
 	// OnTapped is called on a press.
 	OnTapped func()
 
-	tone            Tone
+	appearance      VoteAppearance
 	icon            icons.Name
 	label           string
 	subtitle        string
@@ -55,24 +55,24 @@ type BallotButton struct {
 	iconBesideLabel bool
 }
 
-// NewBallotButton creates an answer button with the icon of its tone.
-func NewBallotButton(tone Tone, label string, onTapped func()) *BallotButton {
-	b := &BallotButton{tone: tone, icon: tone.Icon(), label: label, OnTapped: onTapped}
+// NewBallotButton creates the button for one ballot answer.
+func NewBallotButton(tone VoteAppearance, label string, onTapped func()) *BallotButton {
+	b := &BallotButton{appearance: tone, icon: tone.Icon(), label: label, OnTapped: onTapped}
 	b.OnPress = func() { render.CallIfSet(b.OnTapped) }
 	b.ExtendBaseWidget(b)
 	return b
 }
 
-// AsRow styles the button as a list row, at least 72 units high, with a smaller second line and a circle that is
+// AsListRow styles the button as a list row, at least 72 units high, with a smaller second line and a circle that is
 // checked when selected.
-func (b *BallotButton) AsRow(subtitle string) *BallotButton {
+func (b *BallotButton) AsListRow(subtitle string) *BallotButton {
 	b.asListRow, b.subtitle, b.icon = true, subtitle, icons.Circle
 	b.Refresh()
 	return b
 }
 
-// WithIconBeside puts the icon beside the label at any width. The minimum height becomes 88.
-func (b *BallotButton) WithIconBeside() *BallotButton {
+// WithIconBesideLabel puts the icon beside the label at any width. The minimum height becomes 88.
+func (b *BallotButton) WithIconBesideLabel() *BallotButton {
 	b.iconBesideLabel = true
 	b.Refresh()
 	return b
@@ -104,7 +104,7 @@ type ballotMetrics struct {
 }
 
 func (b *BallotButton) styles() (label, subtitle Style) {
-	strong, _ := b.tone.Colors()
+	strong, _ := b.appearance.Colors()
 	label = Style{Size: theme.Heading, Bold: true, Color: strong, Align: fyne.TextAlignCenter}
 	if b.asListRow {
 		label.Size = theme.LeadText
@@ -161,7 +161,7 @@ func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 	layout := func(size fyne.Size) {
 		p := b.measure(size.Width, word, below)
 		render.Place(background, 0, 0, size.Width, size.Height)
-		PlaceRing(ring, size)
+		PlaceFocusRing(ring, size)
 		align := fyne.TextAlignCenter
 		top := (size.Height - p.textHeight) / 2
 		if p.iconBesideLabel {
@@ -180,20 +180,20 @@ func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(below, p.textX, top+p.labelHeight, p.textWidth, p.subtitleHeight)
 	}
 	refresh := func() {
-		strong, soft := b.tone.Colors()
+		strong, soft := b.appearance.Colors()
 		edge, stroke := strong, float32(2)
 		if b.asListRow {
 			edge, soft = theme.Border, theme.Surface
 			if b.selected {
-				_, soft = b.tone.Colors()
+				_, soft = b.appearance.Colors()
 				edge, stroke = strong, 3
 			}
 		}
-		if b.hovered && b.active() {
+		if b.hovered && b.canBePressed() {
 			stroke = 3
 		}
 		render.StyleRect(background, soft, edge, stroke, theme.Radius)
-		b.PaintFocus(ring, theme.Radius+3)
+		b.PaintFocusRing(ring, theme.Radius+3)
 		icon.Set(b.icon, strong)
 	}
 	minimum := func() fyne.Size {
@@ -202,18 +202,18 @@ func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 	return render.NewRenderer(b, layout, minimum, refresh, ring, background, icon.Raster, word, below)
 }
 
-// EqualOrStacked lays out objects side by side with equal width and height if each gets the minimum width (at 100 %
-// scale), and stacks them otherwise.
-func EqualOrStacked(gap, minWidth float32, objects ...fyne.CanvasObject) *fyne.Container {
-	return container.New(&equalOrStackedLayout{gap: gap, minWidth: minWidth}, objects...)
+// EqualColumnsOrStack lays out objects side by side with equal width and height if each gets the minimum width (at 100
+// % scale), and stacks them otherwise.
+func EqualColumnsOrStack(gap, minWidth float32, objects ...fyne.CanvasObject) *fyne.Container {
+	return container.New(&equalColumnsOrStackLayout{gap: gap, minWidth: minWidth}, objects...)
 }
 
-type equalOrStackedLayout struct {
+type equalColumnsOrStackLayout struct {
 	gap, minWidth float32
 	width         float32
 }
 
-func (l *equalOrStackedLayout) itemWidth(n int, width float32) (each float32, sideBySide bool) {
+func (l *equalColumnsOrStackLayout) itemWidth(n int, width float32) (each float32, sideBySide bool) {
 	gap := theme.Scaled(l.gap)
 	each = (width - gap*float32(n-1)) / float32(max(n, 1))
 	if each >= theme.Scaled(l.minWidth) {
@@ -222,7 +222,7 @@ func (l *equalOrStackedLayout) itemWidth(n int, width float32) (each float32, si
 	return width, false
 }
 
-func (l *equalOrStackedLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (l *equalColumnsOrStackLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
 	each, sideBySide := l.itemWidth(len(objects), width)
 	total, highest := theme.Scaled(l.gap)*float32(max(len(objects)-1, 0)), float32(0)
 	for _, o := range objects {
@@ -235,7 +235,7 @@ func (l *equalOrStackedLayout) heightFor(objects []fyne.CanvasObject, width floa
 	return total
 }
 
-func (l *equalOrStackedLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+func (l *equalColumnsOrStackLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	width := l.width
 	if width == 0 {
 		width = MinWrapWidth
@@ -243,7 +243,7 @@ func (l *equalOrStackedLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	return fyne.NewSize(theme.Scaled(120), l.heightFor(objects, width))
 }
 
-func (l *equalOrStackedLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+func (l *equalColumnsOrStackLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	l.width = size.Width
 	each, sideBySide := l.itemWidth(len(objects), size.Width)
 	x, y := float32(0), float32(0)

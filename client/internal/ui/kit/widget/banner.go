@@ -60,13 +60,13 @@ func (b *Banner) SetAction(label string) {
 func (b *Banner) appearance() (fill, foreground fyne.ThemeColorName, icon icons.Name) {
 	switch b.kind {
 	case BannerNotice:
-		return theme.NoticeSoft, theme.Notice, icons.Info
+		return theme.NoticeBackground, theme.NoticeColor, icons.Info
 	case BannerReturnToPresenter:
-		return theme.AccentSoft, theme.Accent, icons.BookOpen
+		return theme.AccentBackground, theme.Accent, icons.BookOpen
 	case BannerError:
-		return theme.NegativeSoft, theme.Negative, icons.TriangleAlert
+		return theme.NegativeBackground, theme.Negative, icons.TriangleAlert
 	default:
-		return theme.GreySoft, theme.Abstain, icons.CloudOff
+		return theme.GreyBackground, theme.AbstainColor, icons.CloudOff
 	}
 }
 
@@ -160,7 +160,7 @@ type roundIcon struct {
 }
 
 func newRoundIcon(icon icons.Name) *roundIcon {
-	p := &roundIcon{icon: icon, fill: theme.AccentSoft, foreground: theme.Accent}
+	p := &roundIcon{icon: icon, fill: theme.AccentBackground, foreground: theme.Accent}
 	p.ExtendBaseWidget(p)
 	return p
 }

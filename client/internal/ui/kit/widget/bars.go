@@ -14,14 +14,14 @@ import (
 // would get less than half the width, it moves to its own line below.
 type TopBar struct {
 	fynewidget.BaseWidget
-	back     *IconButton
-	title    *Text
-	trailing []fyne.CanvasObject
+	back            *IconButton
+	title           *Text
+	trailingObjects []fyne.CanvasObject
 }
 
 // NewTopBar creates a top bar. A nil onBack omits the back button; backLabel names its destination.
 func NewTopBar(backLabel string, onBack func(), title string, trailing ...fyne.CanvasObject) *TopBar {
-	b := &TopBar{title: NewText(title, StyleLead), trailing: trailing}
+	b := &TopBar{title: NewText(title, StyleLead), trailingObjects: trailing}
 	if onBack != nil {
 		b.back = NewIconButton(icons.ChevronLeft, backLabel, onBack).WithLabelBeside()
 	}
@@ -37,7 +37,7 @@ func (b *TopBar) SetTitle(title string) {
 
 // SetTrailing replaces the trailing controls.
 func (b *TopBar) SetTrailing(objects ...fyne.CanvasObject) {
-	b.trailing = objects
+	b.trailingObjects = objects
 	b.Refresh()
 }
 
@@ -59,8 +59,8 @@ func (b *TopBar) measure(width float32) topBarMetrics {
 		p.titleX = theme.Scaled(8) + p.backWidth + gap
 	}
 	flow := &flowLayout{gap: theme.Gap}
-	p.trailingWidth = min(naturalFlowWidth(b.trailing, gap), width-2*pad)
-	p.trailingHeight = flow.heightFor(b.trailing, p.trailingWidth)
+	p.trailingWidth = min(naturalFlowWidth(b.trailingObjects, gap), width-2*pad)
+	p.trailingHeight = flow.heightFor(b.trailingObjects, p.trailingWidth)
 	p.titleWidth = width - p.titleX - pad
 	if p.trailingWidth > 0 {
 		p.titleWidth -= p.trailingWidth + gap
@@ -115,7 +115,7 @@ func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 		}
 		render.Place(b.title, p.titleX, p.titleY, p.titleWidth, p.titleHeight)
 		flow := &flowLayout{gap: theme.Gap}
-		flow.arrange(b.trailing, p.trailingWidth+1, func(o fyne.CanvasObject, x, y, w, h float32) {
+		flow.arrange(b.trailingObjects, p.trailingWidth+1, func(o fyne.CanvasObject, x, y, w, h float32) {
 			render.Place(o, p.trailingX+x, p.trailingY+y, w, h)
 		})
 		line.Position1, line.Position2 = fyne.NewPos(0, size.Height-0.5), fyne.NewPos(size.Width, size.Height-0.5)
@@ -126,7 +126,7 @@ func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 		if b.back != nil {
 			d.Children = append(d.Children, b.back)
 		}
-		d.Children = append(d.Children, b.trailing...)
+		d.Children = append(d.Children, b.trailingObjects...)
 	}
 	d.OnMinSize = func() fyne.Size {
 		w := float32(MinWrapWidth)
@@ -153,8 +153,8 @@ func NewPanel(content fyne.CanvasObject) *Panel {
 	return p
 }
 
-// Colored sets the background and border colours and returns the panel. An empty border name omits the border.
-func (p *Panel) Colored(fill, border fyne.ThemeColorName) *Panel {
+// WithColors sets the background and border colours and returns the panel. An empty border name omits the border.
+func (p *Panel) WithColors(fill, border fyne.ThemeColorName) *Panel {
 	p.fill, p.border = fill, border
 	p.Refresh()
 	return p

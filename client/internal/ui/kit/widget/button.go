@@ -29,21 +29,21 @@ const (
 	HeightExtraLarge = 72
 )
 
-// PressGuardDelay is how long a guarded button ignores presses after its label changes, so that a second press meant
-// for the old label does not trigger the new action.
-const PressGuardDelay = time.Second
+// DoubleTapGuardDelay is how long a button with double-tap protection ignores presses after its label changes. A
+// second press meant for the old label then cannot trigger the new action.
+const DoubleTapGuardDelay = time.Second
 
 // Button is a button with a label and an optional leading icon. Long labels wrap.
 type Button struct {
 	Pressable
-	// OnTapped is called on a press, unless the button is disabled or within its press guard delay.
+	// OnTapped is called on a press, unless the button is disabled or its double-tap protection is active.
 	OnTapped func()
 
 	label              string
 	icon               icons.Name
 	kind               ButtonKind
 	height             float32
-	hasPressGuard      bool
+	hasDoubleTapGuard  bool
 	ignorePressesUntil time.Time
 	labelText          *Text
 }
@@ -70,20 +70,20 @@ func (b *Button) WithHeight(height float32) *Button {
 	return b
 }
 
-// WithPressGuard makes the button ignore presses for PressGuardDelay after each label change, and returns it.
-func (b *Button) WithPressGuard() *Button {
-	b.hasPressGuard = true
+// WithDoubleTapGuard makes the button ignore presses for DoubleTapGuardDelay after each label change, and returns it.
+func (b *Button) WithDoubleTapGuard() *Button {
+	b.hasDoubleTapGuard = true
 	return b
 }
 
-// SetLabel changes the label. On a guarded button this starts the press guard delay.
+// SetLabel changes the label. If the button has double-tap protection, it then ignores presses briefly.
 func (b *Button) SetLabel(label string) {
 	if b.label == label {
 		return
 	}
 	b.label = label
-	if b.hasPressGuard {
-		b.ignorePressesUntil = time.Now().Add(PressGuardDelay)
+	if b.hasDoubleTapGuard {
+		b.ignorePressesUntil = time.Now().Add(DoubleTapGuardDelay)
 	}
 	b.Refresh()
 }
@@ -132,7 +132,7 @@ func (b *Button) colors() (fill, border, foreground fyne.ThemeColorName) {
 	case b.disabled:
 		return theme.Muted, "", theme.Secondary
 	case b.kind == Filled:
-		return theme.Accent, "", theme.OnAccent
+		return theme.Accent, "", theme.TextOnAccent
 	case b.kind == Danger:
 		return theme.Surface, theme.Negative, theme.Negative
 	case b.kind == Plain && b.hovered:
@@ -140,7 +140,7 @@ func (b *Button) colors() (fill, border, foreground fyne.ThemeColorName) {
 	case b.kind == Plain:
 		return "", "", theme.Accent
 	case b.hovered:
-		return theme.AccentSoft, theme.Border, theme.Foreground
+		return theme.AccentBackground, theme.Border, theme.Foreground
 	default:
 		return theme.Surface, theme.Border, theme.Foreground
 	}
@@ -193,7 +193,7 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 	b.labelText = NewText(b.label, b.style())
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
-		PlaceRing(ring, size)
+		PlaceFocusRing(ring, size)
 		iconWidth := b.iconWidthAt(size.Width)
 		icon.Hidden = iconWidth == 0
 		available := max(size.Width-iconWidth-2*b.paddingAt(size.Width), 1)
@@ -210,7 +210,7 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 	refresh := func() {
 		fill, border, ink := b.colors()
 		render.StyleRect(background, fill, border, 1.5, theme.Radius)
-		b.PaintFocus(ring, theme.Radius+3)
+		b.PaintFocusRing(ring, theme.Radius+3)
 		icon.Set(b.icon, ink)
 		icon.Hidden = b.iconWidthAt(b.Size().Width) == 0
 		b.labelText.SetStyle(b.style())

@@ -70,7 +70,7 @@ func (c *Card) Set(data CardData) {
 }
 
 // Disabled implements fyne.Disableable, so that Tab skips a card that cannot be pressed.
-func (c *Card) Disabled() bool { return c.OnTapped == nil || !c.active() }
+func (c *Card) Disabled() bool { return c.OnTapped == nil || !c.canBePressed() }
 
 // TypedShortcut implements fyne.Shortcutable. Unhandled shortcuts are forwarded to the canvas.
 func (c *Card) TypedShortcut(s fyne.Shortcut) {
@@ -118,8 +118,8 @@ type cardMetrics struct {
 	height       float32
 }
 
-// Text widths (not scaled) below which chips move under the text, and the badge and chevron above it, so that words do
-// not break.
+// If the text is narrower than these unscaled widths, the chips move below it, and then the badge and chevron move
+// above it. This avoids breaking words.
 const (
 	minTextWidthBesideChips = 120
 	minTextWidth            = 160
@@ -215,7 +215,7 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 	d.OnLayout = func(size fyne.Size) {
 		p := c.measure(size.Width)
 		render.Place(background, 0, 0, size.Width, size.Height)
-		PlaceRing(ring, size)
+		PlaceFocusRing(ring, size)
 		middle := size.Height / 2
 		if p.headerHeight > 0 {
 			middle = theme.Scaled(12) + (p.headerHeight-theme.Scaled(8))/2
@@ -262,7 +262,7 @@ func (c *Card) placeText(p cardMetrics, size fyne.Size) {
 
 func (c *Card) paint(background, ring *canvas.Rectangle) {
 	fill, border, stroke := theme.Surface, theme.Separator, float32(1)
-	if c.hovered && c.active() && c.OnTapped != nil {
+	if c.hovered && c.canBePressed() && c.OnTapped != nil {
 		border = theme.Border
 	}
 	if c.data.Compact {
@@ -273,12 +273,12 @@ func (c *Card) paint(background, ring *canvas.Rectangle) {
 	}
 	switch {
 	case c.data.Selected && c.data.Compact:
-		fill = theme.AccentSoft
+		fill = theme.AccentBackground
 	case c.data.Selected:
 		border, stroke = theme.Accent, 2.5
 	}
 	render.StyleRect(background, fill, border, stroke, theme.Radius)
-	c.PaintFocus(ring, theme.Radius+3)
+	c.PaintFocusRing(ring, theme.Radius+3)
 }
 
 func paintBadge(badge Badge, circle *canvas.Circle, number *canvas.Text, icon render.IconRaster) {
@@ -286,11 +286,11 @@ func paintBadge(badge Badge, circle *canvas.Circle, number *canvas.Text, icon re
 	name := badge.Icon
 	switch {
 	case badge.Done:
-		fill, border, ink, name = theme.PositiveSoft, "", theme.Positive, icons.Check
+		fill, border, ink, name = theme.PositiveBackground, "", theme.Positive, icons.Check
 	case badge.Current:
-		fill, border, ink = theme.Accent, "", theme.OnAccent
+		fill, border, ink = theme.Accent, "", theme.TextOnAccent
 	case badge.Icon != "":
-		fill, border, ink = theme.AccentSoft, "", theme.Accent
+		fill, border, ink = theme.AccentBackground, "", theme.Accent
 	}
 	circle.FillColor, circle.StrokeColor, circle.StrokeWidth = theme.Color(fill), nil, 0
 	if border != "" {

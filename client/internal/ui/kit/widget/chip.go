@@ -15,12 +15,12 @@ type ChipKind int
 
 // Chip kinds. Each has its own colour; those that indicate a state also have a dot or an icon.
 const (
-	ChipNeutral ChipKind = iota
-	ChipLive             // in session: green with a dot
-	ChipAccent           // the current item
-	ChipNotice           // restricted, secret or missing
-	ChipOffline          // no connection: grey, with a cloud icon
-	ChipShared           // visible to everyone
+	ChipNeutral          ChipKind = iota
+	ChipLive                      // in session: green with a dot
+	ChipAccent                    // the current item
+	ChipNotice                    // restricted, secret or missing
+	ChipOffline                   // no connection: grey, with a cloud icon
+	ChipSharedAnnotation          // visible to everyone
 )
 
 // Chip is a small rounded status label, 34 units high. It cannot be pressed.
@@ -53,23 +53,23 @@ func (c *Chip) Set(text string, kind ChipKind) {
 	}
 }
 
-// LooksLike reports whether both chips look the same.
-func (c *Chip) LooksLike(o *Chip) bool {
+// HasSameAppearance reports whether both chips look the same.
+func (c *Chip) HasSameAppearance(o *Chip) bool {
 	return c.text == o.text && c.kind == o.kind && c.icon == o.icon
 }
 
 func (c *Chip) colors() (fill, border, foreground fyne.ThemeColorName) {
 	switch c.kind {
 	case ChipLive:
-		return theme.PositiveSoft, "", theme.Positive
+		return theme.PositiveBackground, "", theme.Positive
 	case ChipAccent:
-		return theme.AccentSoft, "", theme.Accent
+		return theme.AccentBackground, "", theme.Accent
 	case ChipNotice:
-		return theme.NoticeSoft, "", theme.Notice
+		return theme.NoticeBackground, "", theme.NoticeColor
 	case ChipOffline:
-		return theme.GreySoft, "", theme.Abstain
-	case ChipShared:
-		return theme.SharedInkSoft, "", theme.SharedInk
+		return theme.GreyBackground, "", theme.AbstainColor
+	case ChipSharedAnnotation:
+		return theme.SharedAnnotationBackground, "", theme.SharedAnnotationColor
 	default:
 		return theme.Surface, theme.Separator, theme.Foreground
 	}

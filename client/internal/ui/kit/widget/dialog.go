@@ -11,7 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// Dialog is a modal dialog: a scrim over the whole canvas and a centred panel with content. Nothing behind it can be
+// Dialog is a modal dialog: a centred panel on a dark backdrop that covers the whole canvas. Nothing behind it can be
 // pressed.
 type Dialog struct {
 	fynewidget.BaseWidget
@@ -55,7 +55,7 @@ type Confirmation struct {
 }
 
 // NewConfirmDialog creates a confirmation dialog; onYes runs after it closes. The Yes button ignores presses for the
-// first PressGuardDelay, so that a press meant for the previous screen confirms nothing.
+// first DoubleTapGuardDelay, so that a press meant for the previous screen confirms nothing.
 func NewConfirmDialog(q Confirmation, onYes func()) *Dialog {
 	s := &Dialog{width: 520}
 	kind := Filled
@@ -67,7 +67,7 @@ func NewConfirmDialog(q Confirmation, onYes func()) *Dialog {
 		if onYes != nil {
 			onYes()
 		}
-	}).WithHeight(HeightLarge).WithPressGuard()
+	}).WithHeight(HeightLarge).WithDoubleTapGuard()
 	yes.SetLabel(q.YesLabel)
 	no := NewButton(q.NoLabel, Outlined, s.dismiss).WithHeight(HeightLarge)
 	objects := []fyne.CanvasObject{NewText(q.Title, StyleHeading)}
@@ -175,7 +175,8 @@ func (s *Dialog) Hide() {
 	}
 	c := s.canvas
 	s.canvas = nil
-	// Unfocus while the focused widget can still be found: in a browser an HTML input covers it.
+	// Remove the focus before removing the dialog. In a browser, an HTML input covers the focused widget and must be
+	// released.
 	for top := c.Overlays().Top(); top != nil && top != fyne.CanvasObject(s); top = c.Overlays().Top() {
 		c.Unfocus()
 		c.Overlays().Remove(top)
@@ -190,15 +191,15 @@ func (s *Dialog) Hide() {
 	s.BaseWidget.Hide()
 }
 
-// Shown reports whether the dialog is open.
-func (s *Dialog) Shown() bool { return s.canvas != nil }
+// IsShown reports whether the dialog is open.
+func (s *Dialog) IsShown() bool { return s.canvas != nil }
 
 func (s *Dialog) dismiss() {
 	s.Hide()
 	render.CallIfSet(s.OnDismissed)
 }
 
-// Tapped implements fyne.Tappable. A tap on the scrim dismisses the dialog; a tap on the panel does nothing.
+// Tapped implements fyne.Tappable. A tap outside the panel dismisses the dialog; a tap on the panel does nothing.
 func (s *Dialog) Tapped(e *fyne.PointEvent) {
 	x, y, w, h := s.panelBounds(s.Size())
 	if e.Position.X >= x && e.Position.X < x+w && e.Position.Y >= y && e.Position.Y < y+h {
@@ -236,7 +237,7 @@ func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
 		}
 	}
 	refresh := func() {
-		scrim.FillColor = theme.Color(theme.Scrim)
+		scrim.FillColor = theme.Color(theme.DialogBackdrop)
 		render.StyleRect(panel, theme.Background, theme.Separator, 1, theme.Radius)
 	}
 	// On the narrowest canvas the panel has a margin of 12 and a padding of 14 on each side.

@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2/test"
 )
 
-// Content that scrolls on a short canvas is fully visible when there is space.
+// A dialog scrolls its content only if the window is too short to show all of it.
 func TestDialogFitsScrollContent(t *testing.T) {
 	w := test.NewTempWindow(t, nil)
 	column := Column(10, NewButton("Nhắn", Outlined, func() {}), NewButton("Đổi hạn", Outlined, func() {}), NewButton("Thu hồi", Outlined, func() {}))

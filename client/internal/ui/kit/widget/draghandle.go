@@ -19,9 +19,9 @@ type DragHandle struct {
 	// OnShortcut receives shortcuts while the handle has focus and reports whether it handled them. It may be nil.
 	OnShortcut func(fyne.Shortcut) bool
 
-	dragged, cancelled bool
-	// origin is the canvas position of the handle's parent when the drag began.
-	origin fyne.Position
+	isDragging, cancelled bool
+	// parentPosAtDragStart is the canvas position of the handle's parent when the drag began.
+	parentPosAtDragStart fyne.Position
 }
 
 // NewDragHandle creates a drag handle.
@@ -37,9 +37,9 @@ func (g *DragHandle) Dragged(e *fyne.DragEvent) {
 	if g.cancelled {
 		return
 	}
-	if !g.dragged {
-		g.dragged = true
-		g.origin = fyne.CurrentApp().Driver().AbsolutePositionForObject(g).Subtract(g.Position())
+	if !g.isDragging {
+		g.isDragging = true
+		g.parentPosAtDragStart = fyne.CurrentApp().Driver().AbsolutePositionForObject(g).Subtract(g.Position())
 		g.takeFocus()
 		g.Refresh()
 	}
@@ -63,15 +63,15 @@ func (g *DragHandle) takeFocus() {
 // was when the drag began, ignoring later scrolling.
 func (g *DragHandle) dragPosition(e *fyne.DragEvent) fyne.Position {
 	if render.IsMobileDriver() {
-		return g.origin.Add(g.Position()).Add(e.Position)
+		return g.parentPosAtDragStart.Add(g.Position()).Add(e.Position)
 	}
 	return e.AbsolutePosition
 }
 
 // DragEnd implements fyne.Draggable.
 func (g *DragHandle) DragEnd() {
-	dropped := g.dragged
-	g.dragged, g.cancelled = false, false
+	dropped := g.isDragging
+	g.isDragging, g.cancelled = false, false
 	g.Refresh()
 	if dropped {
 		render.CallIfSet(g.OnDrop)
@@ -80,8 +80,8 @@ func (g *DragHandle) DragEnd() {
 
 // TypedKey implements fyne.Focusable.
 func (g *DragHandle) TypedKey(e *fyne.KeyEvent) {
-	if e.Name == fyne.KeyEscape && g.dragged {
-		g.dragged, g.cancelled = false, true
+	if e.Name == fyne.KeyEscape && g.isDragging {
+		g.isDragging, g.cancelled = false, true
 		g.Refresh()
 		render.CallIfSet(g.OnCancel)
 		return
@@ -101,20 +101,20 @@ func (g *DragHandle) CreateRenderer() fyne.WidgetRenderer {
 	background, ring, icon := render.NewRect(), render.NewRect(), render.NewIconRaster()
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
-		PlaceRing(ring, size)
+		PlaceFocusRing(ring, size)
 		side := theme.Scaled(theme.IconSize)
 		render.Place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
 	}
 	refresh := func() {
 		fill := fyne.ThemeColorName("")
 		switch {
-		case g.dragged:
-			fill = theme.AccentSoft
+		case g.isDragging:
+			fill = theme.AccentBackground
 		case g.hovered:
 			fill = theme.Muted
 		}
 		render.StyleRect(background, fill, "", 0, theme.RadiusSmall)
-		g.PaintFocus(ring, theme.RadiusSmall+3)
+		g.PaintFocusRing(ring, theme.RadiusSmall+3)
 		icon.Set(icons.GripVertical, theme.Secondary)
 	}
 	return render.NewRenderer(g, layout, func() fyne.Size { return fyne.NewSize(theme.Scaled(40), theme.Scaled(theme.MinTouchTarget)) }, refresh, ring, background, icon.Raster)

@@ -11,16 +11,16 @@ import (
 // EqualWidths lays out objects side by side with equal widths, up to the given limit (at 100 % scale), and the height
 // of the tallest.
 func EqualWidths(maxWidth float32, objects ...fyne.CanvasObject) *fyne.Container {
-	return container.New(&equalLayout{maxWidth: maxWidth}, objects...)
+	return container.New(&equalWidthsLayout{maxWidth: maxWidth}, objects...)
 }
 
-type equalLayout struct{ maxWidth, width float32 }
+type equalWidthsLayout struct{ maxWidth, width float32 }
 
-func (l *equalLayout) itemWidth(objects []fyne.CanvasObject, width float32) float32 {
+func (l *equalWidthsLayout) itemWidth(objects []fyne.CanvasObject, width float32) float32 {
 	return min(width/float32(max(len(objects), 1)), theme.Scaled(l.maxWidth))
 }
 
-func (l *equalLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+func (l *equalWidthsLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
 	height := float32(0)
 	for _, o := range objects {
 		height = max(height, HeightFor(o, l.itemWidth(objects, width)))
@@ -28,7 +28,7 @@ func (l *equalLayout) heightFor(objects []fyne.CanvasObject, width float32) floa
 	return height
 }
 
-func (l *equalLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+func (l *equalWidthsLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	if l.width > 0 {
 		return fyne.NewSize(MinWrapWidth, l.heightFor(objects, l.width))
 	}
@@ -39,7 +39,7 @@ func (l *equalLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	return fyne.NewSize(MinWrapWidth, height)
 }
 
-func (l *equalLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+func (l *equalWidthsLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	l.width = size.Width
 	w := l.itemWidth(objects, size.Width)
 	for i, o := range objects {

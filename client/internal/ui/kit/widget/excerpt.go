@@ -113,7 +113,7 @@ func (e *Excerpt) CreateRenderer() fyne.WidgetRenderer {
 	d := &render.Renderer{Size: e.Size}
 	d.OnLayout = func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
-		PlaceRing(ring, size)
+		PlaceFocusRing(ring, size)
 		if available := e.textWidth(size.Width); e.lines == nil || available != e.width || e.fontSize != theme.Size(theme.Body) {
 			e.lines = e.wrapLines(available)
 			e.width, e.fontSize = available, theme.Size(theme.Body)
@@ -127,12 +127,12 @@ func (e *Excerpt) CreateRenderer() fyne.WidgetRenderer {
 		fill := fyne.ThemeColorName("")
 		switch {
 		case e.selected:
-			fill = theme.AccentSoft
+			fill = theme.AccentBackground
 		case e.hovered:
 			fill = theme.Muted
 		}
 		render.StyleRect(background, fill, "", 0, theme.RadiusSmall)
-		e.PaintFocus(ring, theme.RadiusSmall+3)
+		e.PaintFocusRing(ring, theme.RadiusSmall+3)
 		SetCanvasText(number, e.pageNumber, Style{Size: theme.SubText, Bold: true, Color: theme.Accent, Align: fyne.TextAlignTrailing})
 		d.Children = append([]fyne.CanvasObject{background, ring, number}, e.buildRuns()...)
 	}
@@ -149,13 +149,13 @@ func (e *Excerpt) buildRuns() (out []fyne.CanvasObject) {
 		for _, p := range line {
 			if p.highlighted {
 				box := render.NewRect()
-				render.StyleRect(box, theme.NoticeSoft, theme.Notice, 1, 4)
+				render.StyleRect(box, theme.NoticeBackground, theme.NoticeColor, 1, 4)
 				out = append(out, box)
 			}
 			t := &canvas.Text{}
 			s := e.style(p.highlighted)
 			if p.highlighted {
-				s = s.Colored(theme.Notice)
+				s = s.Colored(theme.NoticeColor)
 			}
 			SetCanvasText(t, p.text, s)
 			out = append(out, t)

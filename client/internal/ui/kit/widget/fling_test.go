@@ -30,50 +30,50 @@ func (s *Scroll) drag(dy float32) bool {
 	return s.Offset.Y != before
 }
 
-func TestFlingScrollsList(t *testing.T) {
+func TestInertialScrollMovesList(t *testing.T) {
 	s := newLongList(t, 60)
-	startFling(s, -60, s.drag)
+	startInertialScrollAtSpeed(s, -60, s.drag)
 	if s.Offset.Y != 0 {
 		t.Errorf("what was put down went on by %v", s.Offset.Y)
 	}
-	startFling(s, -1500, s.drag)
+	startInertialScrollAtSpeed(s, -1500, s.drag)
 	g, _ := pointer.NewFling(-1500)
 	if want := -g.Distance(g.Duration()); s.Offset.Y < want-1 || s.Offset.Y > want+1 {
 		t.Errorf("it went on by %v, want %v", s.Offset.Y, want)
 	}
-	if activeFling.Load() != nil {
+	if activeInertialScroll.Load() != nil {
 		t.Error("it glides on for ever")
 	}
-	startFling(s, 6000, s.drag)
-	if s.Offset.Y != 0 || activeFling.Load() != nil {
+	startInertialScrollAtSpeed(s, 6000, s.drag)
+	if s.Offset.Y != 0 || activeInertialScroll.Load() != nil {
 		t.Errorf("thrown to its top it is at %v", s.Offset.Y)
 	}
 }
 
 // A touch stops only the list under it; replacing the content also stops it.
-func TestTouchStopsFling(t *testing.T) {
+func TestTouchStopsInertialScroll(t *testing.T) {
 	s := newLongList(t, 20)
-	begin := func() *flingState {
-		g := &flingState{list: s, origin: fyne.NewPos(10, 20), size: fyne.NewSize(100, 200)}
-		activeFling.Store(g)
-		t.Cleanup(func() { activeFling.Store(nil) })
+	begin := func() *inertialScroll {
+		g := &inertialScroll{list: s, origin: fyne.NewPos(10, 20), size: fyne.NewSize(100, 200)}
+		activeInertialScroll.Store(g)
+		t.Cleanup(func() { activeInertialScroll.Store(nil) })
 		return g
 	}
 	g := begin()
 	for _, sideBySide := range []fyne.Position{{X: 5, Y: 100}, {X: 50, Y: 10}, {X: 110, Y: 100}, {X: 50, Y: 220}} {
-		if stopFlingAt(sideBySide.X, sideBySide.Y) || g.stopped.Load() {
+		if stopInertialScrollAt(sideBySide.X, sideBySide.Y) || g.stopped.Load() {
 			t.Errorf("a finger at %v stopped it", sideBySide)
 		}
 	}
-	if !stopFlingAt(50, 100) || !g.stopped.Load() {
+	if !stopInertialScrollAt(50, 100) || !g.stopped.Load() {
 		t.Error("a finger on it did not stop it")
 	}
-	if stopFlingAt(50, 100) {
+	if stopInertialScrollAt(50, 100) {
 		t.Error("what rests was stopped again: the next finger would press nothing")
 	}
 	g = begin()
-	s.SetColumn(Column(0))
-	if !g.stopped.Load() || stopFlingAt(50, 100) {
+	s.SetContentAndScrollToTop(Column(0))
+	if !g.stopped.Load() || stopInertialScrollAt(50, 100) {
 		t.Error("another content glides on")
 	}
 }

@@ -111,7 +111,7 @@ type flowLayout struct {
 	width float32
 }
 
-// arrange calls put for each visible object and returns the height used.
+// arrange calls place for each visible object and returns the height used.
 func (l *flowLayout) arrange(objects []fyne.CanvasObject, width float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	gap := theme.Scaled(l.gap)
 	x, y := float32(0), float32(0)

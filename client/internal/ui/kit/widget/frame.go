@@ -12,7 +12,7 @@ import (
 // may be nil. If that leaves middle too small (large text on a small phone), first top and then bottom shrinks and
 // becomes scrollable.
 func Frame(top, middle, bottom fyne.CanvasObject) *fyne.Container {
-	l := &frameLayout{top: &frameEdge{object: top}, middle: middle, bottom: &frameEdge{object: bottom}}
+	l := &frameLayout{top: &frameTopOrBottom{object: top}, middle: middle, bottom: &frameTopOrBottom{object: bottom}}
 	l.container = container.New(l)
 	l.updateObjects()
 	return l.container
@@ -21,29 +21,29 @@ func Frame(top, middle, bottom fyne.CanvasObject) *fyne.Container {
 // WithNotices puts notices below a scroll area, so that their appearance does not shift its content. notices may be
 // nil; they shrink like the top of a Frame.
 func WithNotices(middle, notices fyne.CanvasObject) *fyne.Container {
-	l := &frameLayout{top: &frameEdge{}, middle: middle, bottom: &frameEdge{object: notices}, bottomShrinks: true}
+	l := &frameLayout{top: &frameTopOrBottom{}, middle: middle, bottom: &frameTopOrBottom{object: notices}, bottomShrinks: true}
 	l.container = container.New(l)
 	l.updateObjects()
 	return l.container
 }
 
-// frameEdge is the top or bottom part of a frame.
-type frameEdge struct {
+// frameTopOrBottom is the top or bottom part of a frame.
+type frameTopOrBottom struct {
 	object fyne.CanvasObject // nil if absent
 	scroll *Scroll           // wraps the object while it has less height than it needs
 }
 
-func (e *frameEdge) visible() bool { return e.object != nil && e.object.Visible() }
+func (e *frameTopOrBottom) visible() bool { return e.object != nil && e.object.Visible() }
 
-// displayed returns the object to put in the frame: the scroll wrapper, if any.
-func (e *frameEdge) displayed() fyne.CanvasObject {
+// displayedObject returns the object to put in the frame: the scroll wrapper, if any.
+func (e *frameTopOrBottom) displayedObject() fyne.CanvasObject {
 	if e.scroll != nil {
 		return e.scroll
 	}
 	return e.object
 }
 
-func (e *frameEdge) height(width float32) float32 {
+func (e *frameTopOrBottom) height(width float32) float32 {
 	if !e.visible() {
 		return 0
 	}
@@ -51,12 +51,12 @@ func (e *frameEdge) height(width float32) float32 {
 }
 
 // setScrollable wraps the object in a Scroll or unwraps it, and reports whether anything changed.
-func (e *frameEdge) setScrollable(scrollable bool) bool {
+func (e *frameTopOrBottom) setScrollable(scrollable bool) bool {
 	if scrollable == (e.scroll != nil) {
 		return false
 	}
 	if !scrollable {
-		e.scroll.SetColumn(Column(0)) // release the object
+		e.scroll.SetContentAndScrollToTop(Column(0)) // release the object
 		e.scroll = nil
 		return true
 	}
@@ -66,7 +66,7 @@ func (e *frameEdge) setScrollable(scrollable bool) bool {
 
 type frameLayout struct {
 	container     *fyne.Container
-	top, bottom   *frameEdge
+	top, bottom   *frameTopOrBottom
 	middle        fyne.CanvasObject
 	bottomShrinks bool // the bottom has no buttons that must stay visible
 }
@@ -74,16 +74,16 @@ type frameLayout struct {
 // updateObjects rebuilds the container's object list.
 func (l *frameLayout) updateObjects() {
 	l.container.Objects = []fyne.CanvasObject{l.middle}
-	for _, e := range []*frameEdge{l.top, l.bottom} {
+	for _, e := range []*frameTopOrBottom{l.top, l.bottom} {
 		if e.object != nil {
-			l.container.Objects = append(l.container.Objects, e.displayed())
+			l.container.Objects = append(l.container.Objects, e.displayedObject())
 		}
 	}
 }
 
-// If the middle would get less than minMiddleHeight, the top shrinks, down to minTopHeight, until the middle has
-// preferredMiddleHeight or nearly half the height. The bottom holds the buttons and shrinks only to give the middle
-// minMiddleHeight. Values are at 100 % scale.
+// These heights are at 100 % scale. If the middle part would be lower than minMiddleHeight, the top part shrinks, at
+// most to minTopHeight. It shrinks until the middle has preferredMiddleHeight or nearly half of the frame. The bottom
+// part holds the buttons, so it shrinks only enough to give the middle minMiddleHeight.
 const (
 	minMiddleHeight       = 120
 	preferredMiddleHeight = 260
@@ -91,8 +91,8 @@ const (
 	minNestedMiddleHeight = 80 // not scaled; in nested frames, half the height is very little
 )
 
-// edgeHeights returns the heights of the top and bottom, reduced if the frame is too small.
-func (l *frameLayout) edgeHeights(size fyne.Size) (top, bottom float32) {
+// topAndBottomHeights returns the heights of the top and bottom, reduced if the frame is too small.
+func (l *frameLayout) topAndBottomHeights(size fyne.Size) (top, bottom float32) {
 	top, bottom = l.top.height(size.Width), l.bottom.height(size.Width)
 	tight := min(theme.Scaled(minMiddleHeight), size.Height*0.3)
 	if top+bottom <= size.Height-tight {
@@ -108,7 +108,7 @@ func (l *frameLayout) edgeHeights(size fyne.Size) (top, bottom float32) {
 
 func (l *frameLayout) MinSize([]fyne.CanvasObject) fyne.Size {
 	m := l.middle.MinSize()
-	for _, e := range []*frameEdge{l.top, l.bottom} {
+	for _, e := range []*frameTopOrBottom{l.top, l.bottom} {
 		if e.visible() {
 			s := e.object.MinSize()
 			m = fyne.NewSize(max(m.Width, s.Width), m.Height+s.Height)
@@ -118,7 +118,7 @@ func (l *frameLayout) MinSize([]fyne.CanvasObject) fyne.Size {
 }
 
 func (l *frameLayout) Layout(_ []fyne.CanvasObject, size fyne.Size) {
-	top, bottom := l.edgeHeights(size)
+	top, bottom := l.topAndBottomHeights(size)
 	// Do not shrink anything before the frame has a height.
 	high := size.Height > 0
 	changed := l.top.setScrollable(high && top < l.top.height(size.Width)-0.5)
@@ -129,10 +129,10 @@ func (l *frameLayout) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 		top, bottom = l.top.height(size.Width), l.bottom.height(size.Width)
 	}
 	if l.top.object != nil {
-		render.Place(l.top.displayed(), 0, 0, size.Width, top)
+		render.Place(l.top.displayedObject(), 0, 0, size.Width, top)
 	}
 	if l.bottom.object != nil {
-		render.Place(l.bottom.displayed(), 0, size.Height-bottom, size.Width, bottom)
+		render.Place(l.bottom.displayedObject(), 0, size.Height-bottom, size.Width, bottom)
 	}
 	render.Place(l.middle, 0, top, size.Width, max(size.Height-top-bottom, 0))
 }

@@ -51,9 +51,9 @@ func TestGallery(t *testing.T) {
 			if !reflect.DeepEqual(w.Canvas().Capture(), before) {
 				t.Error("what was out of sight for a minute comes back as another picture")
 			}
-			for len(openViews) > 0 {
-				openViews[0].Close()
-				openViews = openViews[1:]
+			for len(pageViewsToClose) > 0 {
+				pageViewsToClose[0].Close()
+				pageViewsToClose = pageViewsToClose[1:]
 			}
 		})
 	}
@@ -70,7 +70,7 @@ func rowsGallery() fyne.CanvasObject {
 	running.OnCancel = tap
 	running.Set(widget.Running, 0.62, sampleText("Đang xử lý, trang 17/27", "Processing, page 17 of 27"))
 	done := widget.NewProgressRow(icons.FileText, "Báo cáo kinh tế - xã hội.pdf")
-	done.Set(widget.Done, 1, i18n.T("desk.pages_size", 64, i18n.Bytes(4_200_000)))
+	done.Set(widget.Done, 1, i18n.T("desk.pages_size", 64, i18n.FormatFileSize(4_200_000)))
 	return widget.NewScroll(widget.Column(0,
 		widget.NewTopBar(i18n.T("agenda.title"), tap, "Phiên họp thường kỳ tháng 11",
 			widget.NewChip(i18n.T("meetings.open"), widget.ChipLive),
@@ -128,7 +128,7 @@ func controlsGallery() fyne.CanvasObject {
 			widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), tap).WithLabelBeside(),
 			widget.NewIconButton(icons.ChevronRight, "", tap),
 			input.NewChoice([]string{i18n.T("reader.private_layer"), i18n.T("reader.shared_layer")}, 0, nil),
-			widget.NewChip(i18n.T("reader.shared_note"), widget.ChipShared)),
+			widget.NewChip(i18n.T("reader.shared_note"), widget.ChipSharedAnnotation)),
 		widget.Row(24, 1, widget.MaxWidth(340, pad), widget.Column(14, wrong, help,
 			widget.NewPanel(widget.Column(8, widget.NewText(i18n.T("vote.chair.present"), widget.StyleSecondary),
 				widget.Row(10, 1, widget.NewText("17", widget.StyleLargeNumber), widget.NewText(sampleText("/ 19 thành viên", "of 19 members"), widget.StyleLead.Colored(theme.Secondary))),
@@ -137,7 +137,7 @@ func controlsGallery() fyne.CanvasObject {
 	)))
 }
 
-// readerGallery shows a document that is still loading beside its agenda, with a confirmation over the side.
+// readerGallery shows a loading document beside its agenda, and a confirmation dialog.
 func readerGallery() fyne.CanvasObject {
 	tap := func() {}
 	view := pageview.NewPageView()
@@ -154,12 +154,12 @@ func readerGallery() fyne.CanvasObject {
 		widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), tap)))
 	frame := widget.Frame(widget.NewTopBar(i18n.T("agenda.title"), tap, longTitle, widget.NewChip(i18n.T("state.reading_alone"), widget.ChipNeutral)), column, bar)
 	view.SetSource(blockingSource{}, 4)
-	openViews = append(openViews, view)
+	pageViewsToClose = append(pageViewsToClose, view)
 	return frame
 }
 
-// openViews lists the views that the gallery must close.
-var openViews []*pageview.PageView
+// pageViewsToClose lists the views that the gallery must close.
+var pageViewsToClose []*pageview.PageView
 
 // blockingSource is a Source whose images never arrive.
 type blockingSource struct{}
@@ -176,7 +176,7 @@ func (s blockingSource) Tile(ctx context.Context, page, width, _, _ int) (*image
 	return s.PageImage(ctx, page, width)
 }
 
-// The golden image shows the scrim, the panel and the red button of a destructive confirmation.
+// The golden image shows the dark backdrop, the panel and the red button of a destructive confirmation.
 func TestConfirmDialogGolden(t *testing.T) {
 	app := test.NewTempApp(t)
 	theme.Apply(app, theme.Options{Mode: theme.Light})
@@ -191,7 +191,7 @@ func TestConfirmDialogGolden(t *testing.T) {
 
 // sampleText returns sample text in the current language.
 func sampleText(vietnamese, english string) string {
-	if i18n.Current() == i18n.English {
+	if i18n.CurrentLanguage() == i18n.English {
 		return english
 	}
 	return vietnamese

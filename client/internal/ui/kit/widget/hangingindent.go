@@ -10,26 +10,26 @@ import (
 
 // HangingIndent puts a marker, such as a list number, beside the first line of an object. gap is at 100 % scale.
 func HangingIndent(gap float32, marker, content fyne.CanvasObject) *fyne.Container {
-	return container.New(&hangingLayout{gap: gap}, marker, content)
+	return container.New(&hangingIndentLayout{gap: gap}, marker, content)
 }
 
-type hangingLayout struct {
+type hangingIndentLayout struct {
 	gap   float32
 	width float32
 }
 
-func (l *hangingLayout) split(objects []fyne.CanvasObject, width float32) (markerWidth, indent, contentWidth float32) {
+func (l *hangingIndentLayout) splitWidth(objects []fyne.CanvasObject, width float32) (markerWidth, indent, contentWidth float32) {
 	markerWidth = min(naturalWidth(objects[0]), width/2)
 	indent = markerWidth + theme.Scaled(l.gap)
 	return markerWidth, indent, max(width-indent, 0)
 }
 
-func (l *hangingLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
-	mark, _, rest := l.split(objects, width)
+func (l *hangingIndentLayout) heightFor(objects []fyne.CanvasObject, width float32) float32 {
+	mark, _, rest := l.splitWidth(objects, width)
 	return max(HeightFor(objects[0], mark), HeightFor(objects[1], rest))
 }
 
-func (l *hangingLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+func (l *hangingIndentLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	a, b := objects[0].MinSize(), objects[1].MinSize()
 	m := fyne.NewSize(min(a.Width+theme.Scaled(l.gap)+b.Width, MinWrapWidth), max(a.Height, b.Height))
 	if l.width > 0 {
@@ -38,9 +38,9 @@ func (l *hangingLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	return m
 }
 
-func (l *hangingLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+func (l *hangingIndentLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	l.width = size.Width
-	mark, left, rest := l.split(objects, size.Width)
+	mark, left, rest := l.splitWidth(objects, size.Width)
 	render.Place(objects[0], 0, 0, mark, HeightFor(objects[0], mark))
 	render.Place(objects[1], left, 0, rest, HeightFor(objects[1], rest))
 }

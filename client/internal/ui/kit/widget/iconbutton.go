@@ -90,8 +90,8 @@ func (b *IconButton) foreground() fyne.ThemeColorName {
 func (b *IconButton) background() fyne.ThemeColorName {
 	switch {
 	case b.selected:
-		return theme.AccentSoft
-	case b.hovered && b.active():
+		return theme.AccentBackground
+	case b.hovered && b.canBePressed():
 		return theme.Muted
 	default:
 		return ""
@@ -133,7 +133,7 @@ func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
 	word := NewText(b.label, b.style())
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
-		PlaceRing(ring, size)
+		PlaceFocusRing(ring, size)
 		side := theme.Scaled(theme.IconSize)
 		w := b.style().Measure(b.label)
 		switch {
@@ -155,7 +155,7 @@ func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
 	}
 	refresh := func() {
 		render.StyleRect(background, b.background(), "", 0, theme.RadiusSmall)
-		b.PaintFocus(ring, theme.RadiusSmall+3)
+		b.PaintFocusRing(ring, theme.RadiusSmall+3)
 		icon.Set(b.icon, b.foreground())
 		word.SetStyle(b.style())
 		word.SetText(b.label)

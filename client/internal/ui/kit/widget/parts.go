@@ -7,9 +7,9 @@ import "fyne.io/fyne/v2"
 // Parts returns the back button and the trailing controls.
 func (b *TopBar) Parts() []fyne.CanvasObject {
 	if b.back == nil {
-		return b.trailing
+		return b.trailingObjects
 	}
-	return append([]fyne.CanvasObject{b.back}, b.trailing...)
+	return append([]fyne.CanvasObject{b.back}, b.trailingObjects...)
 }
 
 // Parts returns the panel's content.

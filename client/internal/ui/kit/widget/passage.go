@@ -57,19 +57,19 @@ func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
 		y := (size.Height - text - note) / 2
 		render.Place(background, 0, 0, size.Width, size.Height)
 		render.Place(bar, 0, theme.Scaled(4), theme.Scaled(4), size.Height-2*theme.Scaled(4))
-		PlaceRing(ring, size)
+		PlaceFocusRing(ring, size)
 		render.Place(p.text, side, y, size.Width-2*side, text)
 		render.Place(p.note, side, y+text, size.Width-2*side, note)
 	}
 	refresh := func() {
 		fill := fyne.ThemeColorName("")
-		if p.hovered && p.active() {
+		if p.hovered && p.canBePressed() {
 			fill = theme.Muted
 		}
 		render.StyleRect(background, fill, "", 0, theme.Radius)
 		render.StyleRect(bar, theme.Accent, "", 0, 2)
 		bar.Hidden, p.note.Hidden = !p.isEdited, !p.isEdited
-		p.PaintFocus(ring, theme.Radius+3)
+		p.PaintFocusRing(ring, theme.Radius+3)
 	}
 	minimum := func() fyne.Size {
 		if p.Size().Width <= 0 { // the parent asks for the height once it knows the width

@@ -32,11 +32,11 @@ var (
 	_ fyne.Disableable   = (*Pressable)(nil)
 )
 
-func (p *Pressable) active() bool { return p.OnPress != nil && !p.disabled }
+func (p *Pressable) canBePressed() bool { return p.OnPress != nil && !p.disabled }
 
 // Tapped implements fyne.Tappable.
 func (p *Pressable) Tapped(*fyne.PointEvent) {
-	if p.active() {
+	if p.canBePressed() {
 		p.OnPress()
 	}
 }
@@ -113,7 +113,7 @@ func (p *Pressable) MouseOut() {
 
 // Cursor implements desktop.Cursorable.
 func (p *Pressable) Cursor() desktop.Cursor {
-	if p.active() {
+	if p.canBePressed() {
 		return desktop.PointerCursor
 	}
 	return desktop.DefaultCursor
@@ -138,11 +138,11 @@ func (p *Pressable) Enable() { p.SetEnabled(true) }
 func (p *Pressable) Disable() { p.SetEnabled(false) }
 
 // Disabled implements fyne.Disableable, so that Tab skips widgets that cannot be pressed.
-func (p *Pressable) Disabled() bool { return !p.active() }
+func (p *Pressable) Disabled() bool { return !p.canBePressed() }
 
-// PaintFocus shows or hides the focus ring.
-func (p *Pressable) PaintFocus(ring *canvas.Rectangle, radius float32) {
-	if p.HasFocus && p.active() {
+// PaintFocusRing shows or hides the focus ring.
+func (p *Pressable) PaintFocusRing(ring *canvas.Rectangle, radius float32) {
+	if p.HasFocus && p.canBePressed() {
 		render.StyleRect(ring, "", theme.Accent, 3, radius)
 		ring.Show()
 		return
@@ -150,8 +150,8 @@ func (p *Pressable) PaintFocus(ring *canvas.Rectangle, radius float32) {
 	ring.Hide()
 }
 
-// PlaceRing positions the focus ring just outside an object of the given size.
-func PlaceRing(ring *canvas.Rectangle, size fyne.Size) {
+// PlaceFocusRing positions the focus ring just outside an object of the given size.
+func PlaceFocusRing(ring *canvas.Rectangle, size fyne.Size) {
 	const out = 3
 	render.Place(ring, -out, -out, size.Width+2*out, size.Height+2*out)
 }

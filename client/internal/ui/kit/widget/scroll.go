@@ -13,33 +13,33 @@ import (
 type Scroll struct {
 	container.Scroll
 	column fyne.CanvasObject
-	// keptVisible is kept visible while trackedFocus has focus.
-	keptVisible  fyne.CanvasObject
-	trackedFocus fyne.Focusable
+	// objectToKeepVisible is the object that the Scroll keeps in view while trackedFocus has the focus.
+	objectToKeepVisible fyne.CanvasObject
+	trackedFocus        fyne.Focusable
 }
 
 // NewScroll creates a Scroll. The content is usually a Column.
 func NewScroll(content fyne.CanvasObject) *Scroll {
 	s := &Scroll{column: content}
 	s.Direction = container.ScrollVerticalOnly
-	s.Content = container.New(&scrolledLayout{}, content)
+	s.Content = container.New(&scrollContentLayout{}, content)
 	s.ExtendBaseWidget(s)
 	return s
 }
 
-// SetColumn replaces the content and scrolls to the top.
-func (s *Scroll) SetColumn(content fyne.CanvasObject) {
-	stopFling(s)
+// SetContentAndScrollToTop replaces the content and scrolls to the top.
+func (s *Scroll) SetContentAndScrollToTop(content fyne.CanvasObject) {
+	stopInertialScroll(s)
 	s.column = content
-	s.Content = container.New(&scrolledLayout{width: s.Size().Width}, content)
+	s.Content = container.New(&scrollContentLayout{width: s.Size().Width}, content)
 	s.Offset = fyne.NewPos(0, 0)
 	s.Refresh()
 }
 
-// Reveal scrolls the minimum distance that makes o visible, with a small margin.
-func (s *Scroll) Reveal(o fyne.CanvasObject) {
-	stopFling(s)
-	above, below := s.overflow(o)
+// ScrollIntoView scrolls the minimum distance that makes o visible, with a small margin.
+func (s *Scroll) ScrollIntoView(o fyne.CanvasObject) {
+	stopInertialScroll(s)
+	above, below := s.distanceOutsideViewport(o)
 	switch {
 	case above > 0:
 		s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, above)})
@@ -48,8 +48,8 @@ func (s *Scroll) Reveal(o fyne.CanvasObject) {
 	}
 }
 
-// overflow returns how far o, with its margin, extends above and below the viewport.
-func (s *Scroll) overflow(o fyne.CanvasObject) (above, below float32) {
+// distanceOutsideViewport returns how far o, with its margin, extends above and below the viewport.
+func (s *Scroll) distanceOutsideViewport(o fyne.CanvasObject) (above, below float32) {
 	d := fyne.CurrentApp().Driver()
 	available := theme.Scaled(theme.Gap)
 	above = d.AbsolutePositionForObject(s).Y - d.AbsolutePositionForObject(o).Y + available
@@ -59,38 +59,38 @@ func (s *Scroll) overflow(o fyne.CanvasObject) (above, below float32) {
 // KeepVisible reveals an object that just gained focus and keeps it visible when the viewport shrinks, as it does when
 // the on-screen keyboard opens shortly after a tap.
 func (s *Scroll) KeepVisible(o fyne.CanvasObject) {
-	s.keptVisible, s.trackedFocus = o, nil
+	s.objectToKeepVisible, s.trackedFocus = o, nil
 	if c := fyne.CurrentApp().Driver().CanvasForObject(s); c != nil {
 		s.trackedFocus = c.Focused()
 	}
-	s.Reveal(o)
+	s.ScrollIntoView(o)
 }
 
-// isTracking reports whether the tracked object is still focused and visible. If the user scrolled it away, it is left
-// there.
-func (s *Scroll) isTracking() bool {
+// isKeepingObjectVisible reports whether the tracked object is still focused and visible. If the user scrolled it
+// away, it is left there.
+func (s *Scroll) isKeepingObjectVisible() bool {
 	if s.trackedFocus == nil {
 		return false
 	}
 	if c := fyne.CurrentApp().Driver().CanvasForObject(s); c == nil || c.Focused() != s.trackedFocus {
 		return false
 	}
-	above, below := s.overflow(s.keptVisible)
-	high := s.keptVisible.Size().Height
+	above, below := s.distanceOutsideViewport(s.objectToKeepVisible)
+	high := s.objectToKeepVisible.Size().Height
 	return above < high && below < high
 }
 
 // Resize implements fyne.CanvasObject.
 func (s *Scroll) Resize(size fyne.Size) {
-	reveal := size.Height < s.Size().Height && s.isTracking()
+	reveal := size.Height < s.Size().Height && s.isKeepingObjectVisible()
 	if c, ok := s.Content.(*fyne.Container); ok {
-		if l, ok := c.Layout.(*scrolledLayout); ok {
+		if l, ok := c.Layout.(*scrollContentLayout); ok {
 			l.width = size.Width
 		}
 	}
 	s.Scroll.Resize(size)
 	if reveal {
-		s.Reveal(s.keptVisible)
+		s.ScrollIntoView(s.objectToKeepVisible)
 	}
 }
 
@@ -105,7 +105,7 @@ func (s *Scroll) Dragged(e *fyne.DragEvent) {
 
 // DragEnd implements fyne.Draggable and starts inertial scrolling.
 func (s *Scroll) DragEnd() {
-	Fling(s, func(by float32) bool {
+	StartInertialScroll(s, func(by float32) bool {
 		before := s.Offset.Y
 		s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, by)})
 		return s.Offset.Y != before
@@ -117,10 +117,11 @@ func (s *Scroll) MinSize() fyne.Size {
 	return fyne.NewSize(min(s.column.MinSize().Width, MinWrapWidth), 64)
 }
 
-// scrolledLayout reports the height that its only object needs at the Scroll's width, before the object is resized.
-type scrolledLayout struct{ width float32 }
+// scrollContentLayout reports the height that its only object needs at the Scroll's width, before the object is
+// resized.
+type scrollContentLayout struct{ width float32 }
 
-func (l *scrolledLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
+func (l *scrollContentLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	if l.width <= 0 {
 		return objects[0].MinSize()
 	}
@@ -128,7 +129,7 @@ func (l *scrolledLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	return fyne.NewSize(min(MinWrapWidth, l.width), HeightFor(objects[0], l.width))
 }
 
-func (l *scrolledLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+func (l *scrollContentLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	l.width = size.Width
 	render.Place(objects[0], 0, 0, size.Width, max(size.Height, HeightFor(objects[0], size.Width)))
 }

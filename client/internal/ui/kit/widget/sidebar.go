@@ -51,14 +51,14 @@ func (c *Sidebar) Collapsed() bool {
 	return c.collapsed || !c.collapsedSetExplicitly && c.overlapsMain(c.Size().Width)
 }
 
-// SetSide replaces the panel's content.
-func (c *Sidebar) SetSide(side fyne.CanvasObject) {
+// SetSideContent replaces the panel's content.
+func (c *Sidebar) SetSideContent(side fyne.CanvasObject) {
 	c.side = side
 	c.Refresh()
 }
 
-// SetMain replaces the main content.
-func (c *Sidebar) SetMain(main fyne.CanvasObject) {
+// SetMainContent replaces the main content.
+func (c *Sidebar) SetMainContent(main fyne.CanvasObject) {
 	c.main = main
 	c.Refresh()
 }

@@ -211,8 +211,8 @@ func wrap(text string, s Style, width float32) []string {
 	return lines
 }
 
-// wrapTolerance is how much a line's width can differ from the sum of its word widths. Only lines within this distance
-// of the limit are measured whole, which is expensive because words repeat but lines do not.
+// wrapTolerance is how much a line's width can differ from the sum of its word widths. Word widths are cached, but
+// measuring a whole line is slow, so that is done only within this distance of the limit.
 const wrapTolerance = 4
 
 // fits reports whether text fits on one line.

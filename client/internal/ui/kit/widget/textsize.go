@@ -6,14 +6,14 @@ import (
 	"fyne.io/fyne/v2"
 )
 
-// textSizes caches text measurements. Fyne's own cache is several times slower, and screens measure the same few
+// textSizeCache caches text measurements. Fyne's own cache is several times slower, and screens measure the same few
 // hundred strings on every frame.
-var textSizes = struct {
+var textSizeCache = struct {
 	sync.Mutex
-	known map[textKey]fyne.Size
-}{known: map[textKey]fyne.Size{}}
+	known map[textSizeCacheKey]fyne.Size
+}{known: map[textSizeCacheKey]fyne.Size{}}
 
-type textKey struct {
+type textSizeCacheKey struct {
 	text string
 	font fontSpec
 }
@@ -26,10 +26,10 @@ const (
 
 // Measure returns the size of text on one line.
 func (s Style) Measure(text string) fyne.Size {
-	key := textKey{text, s.font()}
-	textSizes.Lock()
-	size, ok := textSizes.known[key]
-	textSizes.Unlock()
+	key := textSizeCacheKey{text, s.font()}
+	textSizeCache.Lock()
+	size, ok := textSizeCache.known[key]
+	textSizeCache.Unlock()
 	if ok {
 		return size
 	}
@@ -37,11 +37,11 @@ func (s Style) Measure(text string) fyne.Size {
 	if len(text) > maxCachedTextBytes {
 		return size
 	}
-	textSizes.Lock()
-	defer textSizes.Unlock()
-	if len(textSizes.known) >= maxCachedTexts {
-		clear(textSizes.known)
+	textSizeCache.Lock()
+	defer textSizeCache.Unlock()
+	if len(textSizeCache.known) >= maxCachedTexts {
+		clear(textSizeCache.known)
 	}
-	textSizes.known[key] = size
+	textSizeCache.known[key] = size
 	return size
 }

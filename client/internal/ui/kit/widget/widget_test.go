@@ -25,11 +25,11 @@ func TestGuardedButtonIgnoresPressAfterLabelChange(t *testing.T) {
 	theme.Apply(test.NewTempApp(t), theme.Options{})
 	synctest.Test(t, func(t *testing.T) {
 		pressed := 0
-		b := NewButton("Bắt đầu biểu quyết", Filled, func() { pressed++ }).WithPressGuard()
+		b := NewButton("Bắt đầu biểu quyết", Filled, func() { pressed++ }).WithDoubleTapGuard()
 		b.Tapped(nil)
 		b.SetLabel("Kết thúc biểu quyết")
 		b.Tapped(nil)
-		time.Sleep(PressGuardDelay - time.Millisecond)
+		time.Sleep(DoubleTapGuardDelay - time.Millisecond)
 		b.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 		if pressed != 1 {
 			t.Errorf("pressed %d times within the dead time", pressed)
@@ -51,16 +51,16 @@ func TestDialogBlocksInputBehindIt(t *testing.T) {
 	s.OnDismissed = func() { gone++ }
 	s.ShowOn(w.Canvas())
 	test.TapCanvas(w.Canvas(), fyne.NewPos(400, 300)) // on the panel
-	if !s.Shown() || below != 0 {
-		t.Errorf("shown %v, pressed below %d", s.Shown(), below)
+	if !s.IsShown() || below != 0 {
+		t.Errorf("shown %v, pressed below %d", s.IsShown(), below)
 	}
 	test.TapCanvas(w.Canvas(), fyne.NewPos(10, 10)) // on the scrim
-	if s.Shown() || gone != 1 || below != 0 || yes != 0 {
-		t.Errorf("shown %v, dismissed %d, below %d, yes %d", s.Shown(), gone, below, yes)
+	if s.IsShown() || gone != 1 || below != 0 || yes != 0 {
+		t.Errorf("shown %v, dismissed %d, below %d, yes %d", s.IsShown(), gone, below, yes)
 	}
 	s.ShowOn(w.Canvas())
 	w.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape})
-	if s.Shown() || gone != 2 {
+	if s.IsShown() || gone != 2 {
 		t.Error("Escape does not leave the sheet")
 	}
 }

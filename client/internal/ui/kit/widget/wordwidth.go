@@ -6,14 +6,14 @@ import (
 	"fyne.io/fyne/v2"
 )
 
-// wordWidths caches word widths. Fyne's own cache is several times slower, and a long list measures thousands of
+// wordWidthCache caches word widths. Fyne's own cache is several times slower, and a long list measures thousands of
 // mostly repeated words.
-var wordWidths = struct {
+var wordWidthCache = struct {
 	sync.Mutex
-	known map[wordKey]float32
-}{known: map[wordKey]float32{}}
+	known map[wordWidthCacheKey]float32
+}{known: map[wordWidthCacheKey]float32{}}
 
-type wordKey struct {
+type wordWidthCacheKey struct {
 	word string
 	font fontSpec
 }
@@ -31,19 +31,19 @@ const maxCachedWords = 20_000
 
 // wordWidth returns the cached width of one word.
 func (t fontSpec) wordWidth(word string) float32 {
-	key := wordKey{word, t}
-	wordWidths.Lock()
-	width, ok := wordWidths.known[key]
-	wordWidths.Unlock()
+	key := wordWidthCacheKey{word, t}
+	wordWidthCache.Lock()
+	width, ok := wordWidthCache.known[key]
+	wordWidthCache.Unlock()
 	if ok {
 		return width
 	}
 	width = fyne.MeasureText(word, t.size, fyne.TextStyle{Bold: t.bold}).Width
-	wordWidths.Lock()
-	defer wordWidths.Unlock()
-	if len(wordWidths.known) >= maxCachedWords {
-		clear(wordWidths.known)
+	wordWidthCache.Lock()
+	defer wordWidthCache.Unlock()
+	if len(wordWidthCache.known) >= maxCachedWords {
+		clear(wordWidthCache.known)
 	}
-	wordWidths.known[key] = width
+	wordWidthCache.known[key] = width
 	return width
 }
