@@ -51,7 +51,7 @@ func main() {
 		os.Exit(2)
 	}
 	// Show times in the room's zone, because borrowed tablets may be set to any zone.
-	time.Local = workday.Zone
+	time.Local = workday.VietnamTimeZone
 	if settings.Version {
 		fmt.Println("phonghop", version)
 		return

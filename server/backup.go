@@ -227,7 +227,7 @@ func describeBackup(b *backup.Backup, locked bool, now time.Time) string {
 		when = "Its last event happened"
 	}
 	if !b.Created.IsZero() {
-		fmt.Fprintf(&s, "%s at %s. Its age is %s.\n", when, b.Created.In(workday.Zone).Format("2006-01-02 15:04 -07:00"), formatAge(now.Sub(b.Created)))
+		fmt.Fprintf(&s, "%s at %s. Its age is %s.\n", when, b.Created.In(workday.VietnamTimeZone).Format("2006-01-02 15:04 -07:00"), formatAge(now.Sub(b.Created)))
 	}
 	return s.String()
 }

@@ -212,7 +212,7 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 		return err
 	}
 	made.Host, made.Port = host, port
-	_, err = fmt.Fprintf(out, "  Địa chỉ (address)      %s\n  Mã phòng (room's code) %s\n  %s\n", made.URL(), made.Fingerprint.Code(), made.JoinURL())
+	_, err = fmt.Fprintf(out, "  Địa chỉ (address)      %s\n  Mã phòng (room's code) %s\n  %s\n", made.URL(), made.Fingerprint.ShortCode(), made.JoinURL())
 	return err
 }
 

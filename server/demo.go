@@ -29,7 +29,7 @@ var errRoomExists = errors.New("this data folder has a room already: the sample 
 // Run creates a room with the sample meeting.
 func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (err error) {
 	if c.MeetingDay.IsZero() {
-		c.MeetingDay = time.Now().In(workday.Zone) // the time zone that clients use
+		c.MeetingDay = time.Now().In(workday.VietnamTimeZone) // the time zone that clients use
 	}
 	f, err := app.Open(ctx, app.Location{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}, log)
 	if err != nil {

@@ -35,16 +35,16 @@ func TestDoctor(t *testing.T) {
 	}
 	running := runDoctor()
 	for id, want := range map[string]string{"port": "The server is serving “Phòng họp số 1”", "backup": "the server will make the first one soon", "certificate": "its own certificate", "database": "passed its last integrity check", "multicast": "discovery is turned off"} {
-		if c := running[id]; c.State != protocol.CheckGood || !strings.Contains(c.Summary, want) {
+		if c := running[id]; c.State != protocol.HealthCheckGood || !strings.Contains(c.Summary, want) {
 			t.Errorf("%s: %+v", id, c)
 		}
 	}
 	p.kill()
 	stopped := runDoctor()
-	if c := stopped["port"]; c.State != protocol.CheckWarning || !strings.Contains(c.Summary, "is not running") {
+	if c := stopped["port"]; c.State != protocol.HealthCheckWarning || !strings.Contains(c.Summary, "is not running") {
 		t.Errorf("%+v", c)
 	}
-	if c := stopped["backup"]; c.State != protocol.CheckWarning || !strings.Contains(c.Summary, "no backup") {
+	if c := stopped["backup"]; c.State != protocol.HealthCheckWarning || !strings.Contains(c.Summary, "no backup") {
 		t.Errorf("%+v", c)
 	}
 }

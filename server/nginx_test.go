@@ -51,8 +51,8 @@ func newNginx(t *testing.T) *nginx {
 	if runtime.GOOS != "linux" {
 		t.Skip("needs several loopback addresses")
 	}
-	prereq.FullTier(t, "nginx")
-	prereq.Programs(t, nginxPath)
+	prereq.SkipInQuickTier(t, "nginx")
+	prereq.RequirePrograms(t, nginxPath)
 	n := &nginx{t: t, dir: t.TempDir(), port: freePortOnBothIPs(t)}
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	n.must(err)
@@ -141,12 +141,12 @@ func (n *nginx) checkLocalOnlyPathsAreDenied(paths ...string) {
 
 // obtainSignedBallot opens a secret vote in the meeting of attachDocument, and returns a ballot for it.
 func (a *apiClient) obtainSignedBallot(t *testing.T) protocol.SecretBallot {
-	rule, _ := poll.BuiltinRule(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	for i, c := range []meeting.Command{
 		meeting.SetParticipant{Participant: meeting.Participant{Person: firstSecretaryID, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair, meeting.Secretary}}},
 		meeting.Publish{}, meeting.OpenSitting{}, meeting.SetItemState{Item: "i", To: meeting.Running},
 		meeting.PrepareVote{Item: "i", Vote: "v", Plan: meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
-			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}},
+			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}},
 		meeting.OpenVote{Item: "i", Vote: "v"},
 	} {
 		mustSubmitCommand(t, a, fmt.Sprint("vote-", i), c)
@@ -166,8 +166,8 @@ func (a *apiClient) obtainSignedBallot(t *testing.T) protocol.SecretBallot {
 		t.Fatal(err)
 	}
 	var answer protocol.CredentialResponse
-	status, _ := a.call("POST", "/v1/meetings/m/items/i/votes/v/credential", protocol.CredentialRequest{Blinded: request.Blinded()}, &answer)
-	signature, err := request.Finish(answer.Signature)
+	status, _ := a.call("POST", "/v1/meetings/m/items/i/votes/v/credential", protocol.CredentialRequest{Blinded: request.BlindedToken()}, &answer)
+	signature, err := request.UnblindSignature(answer.Signature)
 	if err != nil {
 		t.Fatal("credential:", status, err)
 	}

@@ -241,7 +241,7 @@ func printJoinInfo(out io.Writer, name string, s *app.Server) error {
 	if port := s.PlainHTTPPort(); port != 0 {
 		fmt.Fprintf(&b, "  Không mã hóa (not encrypted) cổng (port) %d: http://…:%d\n", port, port)
 	}
-	fmt.Fprintf(&b, "  Mã phòng (room's code) %s\n", s.Fingerprint().Code())
+	fmt.Fprintf(&b, "  Mã phòng (room's code) %s\n", s.Fingerprint().ShortCode())
 	fmt.Fprintf(&b, "  Khóa (key fingerprint) %s\n\n", s.Fingerprint())
 	if f, ok := out.(*os.File); ok && len(addresses) > 0 && term.IsTerminal(int(f.Fd())) { //nolint:gosec // as above
 		code, err := discovery.TerminalQR(addresses[0].JoinURL(), discovery.Colored)

@@ -48,7 +48,7 @@ func (c verifyVoteCommand) Run(out io.Writer) (err error) {
 		return err
 	}
 	for i, o := range r.Options {
-		name, _ := text.CleanLine(l.Poll.Options[i].Label, 0, poll.MaxLabel)
+		name, _ := text.CleanLine(l.Poll.Options[i].Label, 0, poll.MaxOptionLabelLen)
 		if name == "" {
 			name = l.Poll.Options[i].Key
 		}

@@ -27,9 +27,9 @@ func secretBallotList(t *testing.T) protocol.BallotList {
 		t.Fatal(err)
 	}
 	l := protocol.BallotList{Format: protocol.BallotFormat, Vote: "m/i/v", Question: "Thông qua?\x1b[2J", Taken: 1,
-		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false)},
+		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false)},
 		Roll: poll.Roll{Members: []poll.PersonID{"an"}, Voters: []poll.PersonID{"an"}}}
-	l.Poll.Rule, _ = poll.BuiltinRule(poll.SetCommittee)
+	l.Poll.Rule, _ = poll.BuiltinRule(poll.RuleSetCommittee)
 	if l.Key, err = x509.MarshalPKIXPublicKey(&k.PublicKey); err != nil {
 		t.Fatal(err)
 	}
@@ -37,17 +37,17 @@ func secretBallotList(t *testing.T) protocol.BallotList {
 	if err != nil {
 		t.Fatal(err)
 	}
-	answer, err := blindrsa.NewSigner(k).BlindSign(r.Blinded())
+	answer, err := blindrsa.NewSigner(k).BlindSign(r.BlindedToken())
 	if err != nil {
 		t.Fatal(err)
 	}
-	signature, err := r.Finish(answer)
+	signature, err := r.UnblindSignature(answer)
 	if err != nil {
 		t.Fatal(err)
 	}
 	token := r.Token()
 	l.Ballots = []protocol.SecretBallot{{Token: hex.EncodeToString(token[:]), Signature: signature, Marks: []int{0}}}
-	l.Digest = poll.Digest(l.Vote, []poll.ListedBallot{{Token: token, Marks: []int{0}}})
+	l.Digest = poll.BallotListDigest(l.Vote, []poll.ListedBallot{{Token: token, Marks: []int{0}}})
 	l.Result = poll.Tally(l.Poll, l.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{0}}}, BallotsIssued: 1})
 	return l
 }

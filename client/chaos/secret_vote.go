@@ -85,13 +85,13 @@ func (v *secretVote) cast(ctx context.Context, p person, key, seed []byte, optio
 	}
 	var signature []byte
 	err = retry(ctx, func() (err error) {
-		signature, err = server.Credential(ctx, secretVoteRef, request.Blinded())
+		signature, err = server.Credential(ctx, secretVoteRef, request.BlindedToken())
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	if signature, err = request.Finish(signature); err != nil {
+	if signature, err = request.UnblindSignature(signature); err != nil {
 		return err
 	}
 	token := request.Token()

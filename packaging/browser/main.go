@@ -21,9 +21,9 @@ import (
 	"github.com/andybalholm/brotli"
 )
 
-// maxWasmBytes limits the uncompressed size of the client, which a device must hold and compile in full. Before
-// raising it, think twice and note the reason here. Growth beyond 35 MB came from e-mail, search across meetings,
-// editing documents in place, and tasks, without a new library.
+// maxWasmBytes limits the uncompressed size of the client, because a device must load and compile all of it. If you
+// raise the limit, write the reason here. The client grew beyond 35 MB through new features, not new libraries: e-mail,
+// search across meetings, editing documents in place, and tasks.
 const maxWasmBytes = 39e6
 
 func main() {
@@ -33,20 +33,20 @@ func main() {
 		fmt.Fprintln(os.Stderr, "browser [-quality N] PROGRAM.wasm WASM_EXEC.js FOLDER")
 		os.Exit(2)
 	}
-	if err := writeFiles(flag.Arg(0), flag.Arg(1), flag.Arg(2), *quality); err != nil {
+	if err := writeWebClientFiles(flag.Arg(0), flag.Arg(1), flag.Arg(2), *quality); err != nil {
 		fmt.Fprintln(os.Stderr, "browser:", err)
 		os.Exit(1)
 	}
 }
 
-// writeFiles writes built.json last, so that an interrupted build does not look complete.
-func writeFiles(wasmPath, wasmExecPath, outputDir string, quality int) error {
+// writeWebClientFiles writes built.json last, so that an interrupted build does not look complete.
+func writeWebClientFiles(wasmPath, wasmExecPath, outputDir string, quality int) error {
 	data, err := os.ReadFile(wasmPath) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
 	}
 	if len(data) > maxWasmBytes {
-		return fmt.Errorf("the client is %.1f MB, over the limit of %.1f MB: check its dependencies with go list -deps and the rules in imports_test.go", megabytes(len(data)), megabytes(maxWasmBytes))
+		return fmt.Errorf("the client is %.1f MB, over the limit of %.1f MB: check its dependencies with go list -deps and the rules in imports_test.go", bytesToMegabytes(len(data)), bytesToMegabytes(maxWasmBytes))
 	}
 	exec, err := os.ReadFile(wasmExecPath) //nolint:gosec // the path comes from the command line
 	if err != nil {
@@ -73,11 +73,11 @@ func writeFiles(wasmPath, wasmExecPath, outputDir string, quality int) error {
 			return err
 		}
 	}
-	_, err = fmt.Printf("browser client: %.1f MB, as brotli %.2f MB, as gzip %.2f MB\n", megabytes(len(data)), megabytes(len(br)), megabytes(len(gz)))
+	_, err = fmt.Printf("browser client: %.1f MB, as brotli %.2f MB, as gzip %.2f MB\n", bytesToMegabytes(len(data)), bytesToMegabytes(len(br)), bytesToMegabytes(len(gz)))
 	return err
 }
 
-func megabytes(n int) float64 { return float64(n) / 1e6 }
+func bytesToMegabytes(n int) float64 { return float64(n) / 1e6 }
 
 // compressBrotliAndGzip runs brotli and gzip concurrently, because brotli takes a minute.
 func compressBrotliAndGzip(data []byte, quality int) (br, gz []byte, err error) {

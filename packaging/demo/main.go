@@ -20,14 +20,14 @@ import (
 	"phonghop/test/harness"
 )
 
-// The windows that open at the start, and one that joins later.
+// initialWindows open when the demo starts. lateDelegateWindow opens later.
 var (
 	initialWindows = []harness.WindowSpec{
 		{Name: "chair", Role: "chair", Width: 1280, Height: 800},
 		{Name: "delegate", Role: "delegate", Width: 1280, Height: 800},
 		{Name: "projector", Role: "projector", Width: 1920, Height: 1080},
 	}
-	lateWindow = harness.WindowSpec{Name: "late-delegate", Role: "delegate", Index: 1, Width: 800, Height: 1280}
+	lateDelegateWindow = harness.WindowSpec{Name: "late-delegate", Role: "delegate", Index: 1, Width: 800, Height: 1280}
 )
 
 // options holds the command-line flags.
@@ -70,7 +70,7 @@ func run(ctx context.Context, o options) (err error) {
 	defer h.StopAll()
 
 	logf("creating the sample meeting")
-	if err := h.CreateSample(ctx); err != nil {
+	if err := h.CreateSampleData(ctx); err != nil {
 		return err
 	}
 	if o.headless {

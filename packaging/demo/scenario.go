@@ -12,11 +12,11 @@ import (
 	"phonghop/test/harness"
 )
 
-// Thresholds as shares of a screen's pixels. A running clock changes a few digits; a page turn changes much of the
-// screen.
+// These thresholds are fractions of a screen's pixels. They distinguish a page turn, which changes many pixels, from a
+// running clock, which changes few.
 const (
-	minChangedRatio = 0.005
-	maxStableRatio  = 0.002
+	minChangedPixelRatio = 0.005
+	maxStablePixelRatio  = 0.002
 )
 
 // scenario is the state of the scripted meeting.
@@ -49,10 +49,10 @@ func runScenario(ctx context.Context, testEnv *harness.Env, screenshotDir string
 		{"the chair, a delegate and the projector open their windows", s.openWindows},
 		{"the chair opens the meeting and starts the first item", s.openMeeting},
 		{"the chair and the delegate open the presented page", s.openPresentedPage},
-		{"the chair turns to page 2", s.turnTo(2)},
-		{"the chair turns to page 3", s.turnTo(3)},
-		{"a delegate joins late and sees the same page", s.joinLate},
-		{"the chair turns to page 4, and all four windows follow", s.turnTo(4)},
+		{"the chair turns to page 2", s.newPageTurnStep(2)},
+		{"the chair turns to page 3", s.newPageTurnStep(3)},
+		{"a delegate joins late and sees the same page", s.addLateDelegate},
+		{"the chair turns to page 4, and all four windows follow", s.newPageTurnStep(4)},
 		{"the delegate has the floor, and the projector shows their name", s.giveFloor},
 		{"saving screenshots", func(ctx context.Context) error { return s.saveScreenshots(ctx, "") }},
 		{"the chair closes the meeting", s.closeMeeting},
@@ -102,8 +102,8 @@ func (s *scenario) openMeeting(ctx context.Context) error {
 	}
 	for _, id := range m.Agenda {
 		for _, d := range m.Contents[id].Documents {
-			if s.item == "" && d.Latest().Pages >= 4 {
-				s.item, s.presentedPage = id, meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
+			if s.item == "" && d.LatestVersion().Pages >= 4 {
+				s.item, s.presentedPage = id, meeting.PageRef{Document: d.ID, Version: d.LatestVersion().Number, Page: 1}
 			}
 		}
 	}
@@ -117,7 +117,7 @@ func (s *scenario) openMeeting(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return s.waitFollowers(ctx, 1)
+	return s.waitForFollowerCount(ctx, 1)
 }
 
 // openPresentedPage taps the primary button on every screen except the projector, which shows the presented page by
@@ -131,7 +131,7 @@ func (s *scenario) openPresentedPage(ctx context.Context) error {
 			return err
 		}
 	}
-	return s.waitFollowers(ctx, 1)
+	return s.waitForFollowerCount(ctx, 1)
 }
 
 // tapPrimaryButton taps a screen's primary button and waits until the screen changes.
@@ -149,8 +149,8 @@ func (s *scenario) tapPrimaryButton(ctx context.Context, sc *harness.Screen) err
 	return s.doAndWaitForChange(ctx, []*harness.Screen{sc}, func() error { return sc.Click(ctx, at) })
 }
 
-// turnTo returns a step that presents a page and waits until every screen shows it.
-func (s *scenario) turnTo(page int) func(context.Context) error {
+// newPageTurnStep returns a step that presents a page and waits until every screen shows it.
+func (s *scenario) newPageTurnStep(page int) func(context.Context) error {
 	return func(ctx context.Context) error {
 		return s.doAndWaitForChange(ctx, s.screens, func() error {
 			s.presentedPage.Page = page
@@ -159,18 +159,19 @@ func (s *scenario) turnTo(page int) func(context.Context) error {
 	}
 }
 
-// joinLate adds a delegate. The server must count them as a follower, and one tap must open the presented page.
-func (s *scenario) joinLate(ctx context.Context) error {
-	if err := s.openWindow(ctx, lateWindow); err != nil {
+// addLateDelegate opens a window for a delegate who arrives late. The server must count the delegate as following the
+// presenter, and one tap must open the presented page.
+func (s *scenario) addLateDelegate(ctx context.Context) error {
+	if err := s.openWindow(ctx, lateDelegateWindow); err != nil {
 		return err
 	}
-	if err := s.waitFollowers(ctx, 2); err != nil {
+	if err := s.waitForFollowerCount(ctx, 2); err != nil {
 		return err
 	}
 	return s.tapPrimaryButton(ctx, s.screens[len(s.screens)-1])
 }
 
-// giveFloor has the first delegate ask to speak and the chair give them the floor.
+// giveFloor makes the first delegate ask to speak. Then the chair lets the delegate speak.
 func (s *scenario) giveFloor(ctx context.Context) error {
 	delegate, err := s.PersonFor(initialWindows[1])
 	if err != nil {
@@ -199,8 +200,8 @@ func (s *scenario) closeMeeting(ctx context.Context) error {
 	return s.saveScreenshots(ctx, "-closed")
 }
 
-// waitFollowers waits until at least minFollowers people follow the presenter.
-func (s *scenario) waitFollowers(ctx context.Context, minFollowers int64) error {
+// waitForFollowerCount waits until at least minFollowers people follow the presenter.
+func (s *scenario) waitForFollowerCount(ctx context.Context, minFollowers int64) error {
 	return s.WaitFor(ctx, fmt.Sprintf("%d people follow the presenter", minFollowers), func(context.Context) (bool, error) {
 		return s.followers.Count.Load() >= minFollowers, nil
 	})
@@ -218,9 +219,9 @@ func (s *scenario) doAndWaitForChange(ctx context.Context, screens []*harness.Sc
 			if err != nil {
 				return false, err
 			}
-			stable := harness.DiffRatio(sc.LastScreenshot, now) < maxStableRatio
+			stable := harness.DiffRatio(sc.LastScreenshot, now) < maxStablePixelRatio
 			sc.LastScreenshot = now
-			return stable && harness.DiffRatio(before, now) >= minChangedRatio && harness.HasContent(now), nil
+			return stable && harness.DiffRatio(before, now) >= minChangedPixelRatio && harness.HasContent(now), nil
 		})
 		if err != nil {
 			return err
@@ -236,7 +237,7 @@ func (s *scenario) waitForContent(ctx context.Context, sc *harness.Screen) error
 		if err != nil {
 			return false, err
 		}
-		stable := harness.DiffRatio(sc.LastScreenshot, now) < maxStableRatio
+		stable := harness.DiffRatio(sc.LastScreenshot, now) < maxStablePixelRatio
 		sc.LastScreenshot = now
 		return stable && harness.HasContent(now), nil
 	})

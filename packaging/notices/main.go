@@ -26,13 +26,13 @@ func main() {
 		fmt.Fprintln(os.Stderr, "notices FILE")
 		os.Exit(2)
 	}
-	if err := writeFile(os.Args[1]); err != nil {
+	if err := writeNoticesFile(os.Args[1]); err != nil {
 		fmt.Fprintln(os.Stderr, "notices:", err)
 		os.Exit(1)
 	}
 }
 
-func writeFile(file string) error {
+func writeNoticesFile(file string) error {
 	linked, err := allLinkedPackages()
 	if err != nil {
 		return err
@@ -44,25 +44,25 @@ func writeFile(file string) error {
 	return os.WriteFile(file, out.Bytes(), 0o644) //nolint:gosec // the file is public
 }
 
-// listedPackage is a package as reported by go list.
-type listedPackage struct {
+// goListPackage is a package as reported by go list.
+type goListPackage struct {
 	ImportPath string
 	Dir        string
 	Standard   bool
 	CgoFiles   []string
 	EmbedFiles []string
-	Module     *listedModule
+	Module     *goListModule
 }
 
-type listedModule struct {
+type goListModule struct {
 	Path, Version, Dir string
 	Main               bool
 }
 
 // allLinkedPackages returns the non-standard packages of all programs on all platforms.
-func allLinkedPackages() ([]listedPackage, error) {
+func allLinkedPackages() ([]goListPackage, error) {
 	seen := map[string]bool{}
-	var all []listedPackage
+	var all []goListPackage
 	for _, program := range []struct{ system, folder string }{
 		{"linux/amd64", "server"}, {"linux/arm64", "server"}, {"windows/amd64", "server"}, {"darwin/arm64", "server"},
 		{"js/wasm", "client"}, {runtime.GOOS + "/" + runtime.GOARCH, "client"},
@@ -78,12 +78,12 @@ func allLinkedPackages() ([]listedPackage, error) {
 			seen[p.ImportPath] = true
 		}
 	}
-	slices.SortFunc(all, func(a, b listedPackage) int { return strings.Compare(a.ImportPath, b.ImportPath) })
+	slices.SortFunc(all, func(a, b goListPackage) int { return strings.Compare(a.ImportPath, b.ImportPath) })
 	return all, nil
 }
 
 // listDeps returns a program's dependencies for a GOOS/GOARCH pair.
-func listDeps(platform, program string) (all []listedPackage, err error) {
+func listDeps(platform, program string) (all []goListPackage, err error) {
 	goos, goarch, _ := strings.Cut(platform, "/")
 	cmd := exec.CommandContext(context.Background(), "go", "list", "-deps", "-json=ImportPath,Dir,Standard,CgoFiles,EmbedFiles,Module", program) //nolint:gosec // fixed arguments
 	cmd.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=1")
@@ -94,7 +94,7 @@ func listDeps(platform, program string) (all []listedPackage, err error) {
 		return nil, fmt.Errorf("list %s for %s: %w\n%s", program, platform, err, stderr.String())
 	}
 	for d := json.NewDecoder(bytes.NewReader(out)); ; {
-		var p listedPackage
+		var p goListPackage
 		if err := d.Decode(&p); errors.Is(err, io.EOF) {
 			return all, nil
 		} else if err != nil {

@@ -39,12 +39,12 @@ func TestMissingNoticeIsAnError(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	p := listedPackage{ImportPath: "example.org/part", Dir: module}
-	p.Module = &listedModule{Path: "example.org/part", Version: "v1.2.3", Dir: module}
+	p := goListPackage{ImportPath: "example.org/part", Dir: module}
+	p.Module = &goListModule{Path: "example.org/part", Version: "v1.2.3", Dir: module}
 	check := func(want string) {
 		t.Helper()
 		var out bytes.Buffer
-		err := writeNotices(&out, []listedPackage{p})
+		err := writeNotices(&out, []goListPackage{p})
 		if want == "" {
 			if err != nil || !strings.Contains(out.String(), "example.org/part v1.2.3\n\nAs you like.") {
 				t.Errorf("error %v, %s", err, out.String())

@@ -23,22 +23,23 @@ import (
 //go:embed texts
 var texts embed.FS
 
-// File names to collect (noticePattern), and those of which each component needs at least one (licencePattern).
+// noticeFilePattern matches the names of the files to collect. Each component needs at least one file that matches
+// licenceFilePattern.
 var (
-	noticePattern  = regexp.MustCompile(`(?i)^(un)?(licen[cs]e|copying|notice|copyright|patents|ofl)([-_.].*)?$`)
-	licencePattern = regexp.MustCompile(`(?i)^(un)?(licen[cs]e|copying|ofl)([-_.].*)?$`)
+	noticeFilePattern  = regexp.MustCompile(`(?i)^(un)?(licen[cs]e|copying|notice|copyright|patents|ofl)([-_.].*)?$`)
+	licenceFilePattern = regexp.MustCompile(`(?i)^(un)?(licen[cs]e|copying|ofl)([-_.].*)?$`)
 )
 
-// component is a third-party work with its notices.
-type component struct {
+// thirdPartyComponent is a third-party work with its notices.
+type thirdPartyComponent struct {
 	name        string
 	noticeTexts []string
 }
 
 // writeNotices writes the notices of all linked packages, or returns an error that lists those without one.
-func writeNotices(out io.Writer, linked []listedPackage) error {
-	own, err := goComponent()
-	parts, missing := []component{own}, []error{err}
+func writeNotices(out io.Writer, linked []goListPackage) error {
+	own, err := goStdlibComponent()
+	parts, missing := []thirdPartyComponent{own}, []error{err}
 	folders, names := map[string][]string{}, []string{} // by module: the directories in use
 	for _, p := range linked {
 		if p.Module == nil {
@@ -69,22 +70,23 @@ func writeNotices(out io.Writer, linked []listedPackage) error {
 	if err := errors.Join(missing...); err != nil {
 		return err
 	}
-	return writeGrouped(out, parts)
+	return writeNoticesGroupedByText(out, parts)
 }
 
-// goComponent returns the Go standard library, which every program contains.
-func goComponent() (component, error) {
+// goStdlibComponent returns the Go standard library, which every program contains.
+func goStdlibComponent() (thirdPartyComponent, error) {
 	out, err := exec.CommandContext(context.Background(), "go", "env", "GOROOT", "GOVERSION").Output()
 	if err != nil {
-		return component{}, err
+		return thirdPartyComponent{}, err
 	}
 	root, version, _ := strings.Cut(strings.TrimSpace(string(out)), "\n")
 	return readComponent("Go "+version, []string{root})
 }
 
-// licenceDirs returns the directories from the module root down to p, and the subdirectories with licensed C sources.
-// For our own module it returns p's directory only if that has its own licence.
-func licenceDirs(p listedPackage) []string {
+// licenceDirs returns the directories to search for the licences of p: those from the module root down to p, and
+// subdirectories with licensed C sources. For a package of this project, it returns only p's directory, and only if
+// that directory has its own licence.
+func licenceDirs(p goListPackage) []string {
 	if p.Module.Main {
 		if _, err := readComponent("", []string{p.Dir}); err != nil || p.Dir == p.Module.Dir {
 			return nil
@@ -105,8 +107,8 @@ func licenceDirs(p listedPackage) []string {
 }
 
 // readComponent collects the notice files in the directories. It fails if none is a licence.
-func readComponent(name string, folders []string) (component, error) {
-	p, ok := component{name: name}, false
+func readComponent(name string, folders []string) (thirdPartyComponent, error) {
+	p, ok := thirdPartyComponent{name: name}, false
 	slices.Sort(folders)
 	for _, folder := range slices.Compact(folders) {
 		files, err := os.ReadDir(folder)
@@ -114,7 +116,7 @@ func readComponent(name string, folders []string) (component, error) {
 			return p, err
 		}
 		for _, f := range files {
-			if f.IsDir() || !noticePattern.MatchString(f.Name()) || filepath.Ext(f.Name()) == ".go" {
+			if f.IsDir() || !noticeFilePattern.MatchString(f.Name()) || filepath.Ext(f.Name()) == ".go" {
 				continue
 			}
 			text, err := os.ReadFile(filepath.Join(folder, f.Name())) //nolint:gosec // a file of a linked module
@@ -122,7 +124,7 @@ func readComponent(name string, folders []string) (component, error) {
 				return p, err
 			}
 			p.noticeTexts = append(p.noticeTexts, string(text))
-			ok = ok || licencePattern.MatchString(f.Name())
+			ok = ok || licenceFilePattern.MatchString(f.Name())
 		}
 	}
 	if !ok {
@@ -132,7 +134,7 @@ func readComponent(name string, folders []string) (component, error) {
 }
 
 // embeddedComponents returns the notices of an embedded font or binary.
-func embeddedComponents(file string) ([]component, error) {
+func embeddedComponents(file string) ([]thirdPartyComponent, error) {
 	name := filepath.Base(file)
 	switch strings.ToLower(filepath.Ext(name)) {
 	case ".ttf", ".otf":
@@ -142,13 +144,13 @@ func embeddedComponents(file string) ([]component, error) {
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil, fmt.Errorf("%s has no notice: add one to packaging/notices/texts", file)
 		}
-		return []component{{name: name, noticeTexts: []string{string(text)}}}, err
+		return []thirdPartyComponent{{name: name, noticeTexts: []string{string(text)}}}, err
 	}
 	return nil, nil // text and images fall under the module's licence
 }
 
 // fontComponents returns the notices in a font's name table and the licence files next to it.
-func fontComponents(file string) ([]component, error) {
+func fontComponents(file string) ([]thirdPartyComponent, error) {
 	data, err := os.ReadFile(file) //nolint:gosec // a file of a linked module
 	if err != nil {
 		return nil, err
@@ -167,11 +169,11 @@ func fontComponents(file string) ([]component, error) {
 	if own, _ := f.Name(nil, sfnt.NameIDLicense); err != nil && own == "" {
 		return nil, err
 	}
-	return []component{{name: "The font " + filepath.Base(file), noticeTexts: append([]string{strings.Join(words, "\n")}, licences.noticeTexts...)}}, nil
+	return []thirdPartyComponent{{name: "The font " + filepath.Base(file), noticeTexts: append([]string{strings.Join(words, "\n")}, licences.noticeTexts...)}}, nil
 }
 
-// writeGrouped writes each distinct text once, under the names of all components that use it.
-func writeGrouped(out io.Writer, components []component) error {
+// writeNoticesGroupedByText writes each distinct text once, under the names of all components that use it.
+func writeNoticesGroupedByText(out io.Writer, components []thirdPartyComponent) error {
 	var order []string
 	of := map[string][]string{}
 	for _, p := range components {

@@ -32,8 +32,8 @@ const (
 	maxKeyBits = 4096
 )
 
-// ErrForged means that a signature does not match the vote's key and the token.
-var ErrForged = errors.New("ballot signature is not valid for this vote")
+// ErrForgedSignature means that a signature does not match the vote's key and the token.
+var ErrForgedSignature = errors.New("ballot signature is not valid for this vote")
 
 // signedMessage returns the bytes to sign. They bind the signature to this vote and to its use as a ballot.
 func signedMessage(voteName string, token Token) []byte {
@@ -93,8 +93,8 @@ func NewRequest(voteName string, key, seed []byte) (*Request, error) {
 	return r, nil
 }
 
-// seededReader expands a seed into all the randomness of one request. It includes the key, so that a server that
-// changes the key between attempts never sees one token blinded in two ways.
+// seededReader derives all random bytes of one request from the seed and the vote's key. If a server changes its key
+// between attempts, the token changes too, so the server never sees one token blinded in two ways.
 func seededReader(voteName string, key, seed []byte) io.Reader {
 	h := sha3.NewCSHAKE256(nil, []byte("phonghop ballot 1"))
 	for _, part := range [][]byte{seed, []byte(voteName), key} {
@@ -107,14 +107,14 @@ func seededReader(voteName string, key, seed []byte) io.Reader {
 // Token returns the ballot's token. It must stay on the device until the ballot is cast.
 func (r *Request) Token() Token { return r.token }
 
-// Blinded returns the message for the server to sign.
-func (r *Request) Blinded() []byte { return r.blindedToken }
+// BlindedToken returns the message for the server to sign.
+func (r *Request) BlindedToken() []byte { return r.blindedToken }
 
-// Finish unblinds the server's response and returns the verified signature of the token.
-func (r *Request) Finish(blindSig []byte) ([]byte, error) {
+// UnblindSignature unblinds the server's response and returns the verified signature of the token.
+func (r *Request) UnblindSignature(blindSig []byte) ([]byte, error) {
 	signature, err := r.client.Finalize(r.state, blindSig)
 	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrForged, err)
+		return nil, fmt.Errorf("%w: %w", ErrForgedSignature, err)
 	}
 	return signature, nil
 }
@@ -139,16 +139,16 @@ func NewVerifier(voteName string, key []byte) (*Verifier, error) {
 	return &Verifier{voteName, pub.Size(), v}, nil
 }
 
-// Size returns the length in bytes of a signature and of a blinded message.
-func (c *Verifier) Size() int { return c.signatureSize }
+// SignatureSize returns the length in bytes of a signature and of a blinded message.
+func (c *Verifier) SignatureSize() int { return c.signatureSize }
 
-// Verify returns an error that wraps ErrForged if the signature does not match the token.
+// Verify returns an error that wraps ErrForgedSignature if the signature does not match the token.
 func (c *Verifier) Verify(token Token, signature []byte) error {
 	if len(signature) != c.signatureSize {
-		return fmt.Errorf("%w: wrong length of %d bytes", ErrForged, len(signature))
+		return fmt.Errorf("%w: wrong length of %d bytes", ErrForgedSignature, len(signature))
 	}
 	if err := c.verifier.Verify(signedMessage(c.voteName, token), signature); err != nil {
-		return fmt.Errorf("%w: %w", ErrForged, err)
+		return fmt.Errorf("%w: %w", ErrForgedSignature, err)
 	}
 	return nil
 }

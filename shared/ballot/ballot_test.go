@@ -44,11 +44,11 @@ func signToken(t testing.TB, k *rsa.PrivateKey, voteName string, s []byte) (ball
 	if err != nil {
 		t.Fatal(err)
 	}
-	blindSig, err := blindrsa.NewSigner(k).BlindSign(r.Blinded())
+	blindSig, err := blindrsa.NewSigner(k).BlindSign(r.BlindedToken())
 	if err != nil {
 		t.Fatal(err)
 	}
-	signature, err := r.Finish(blindSig)
+	signature, err := r.UnblindSignature(blindSig)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,9 +71,9 @@ func TestBlindSignatureVerifies(t *testing.T) {
 	for name, err := range map[string]error{
 		"another token": c.Verify(other, signature), "a bent signature": c.Verify(token, bent),
 		"half a signature": c.Verify(token, signature[:100]), "none": c.Verify(token, nil),
-		"zeros": c.Verify(token, make([]byte, c.Size())), "too large": c.Verify(token, bytes.Repeat([]byte{0xff}, c.Size())),
+		"zeros": c.Verify(token, make([]byte, c.SignatureSize())), "too large": c.Verify(token, bytes.Repeat([]byte{0xff}, c.SignatureSize())),
 	} {
-		if !errors.Is(err, ballot.ErrForged) {
+		if !errors.Is(err, ballot.ErrForgedSignature) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -81,7 +81,7 @@ func TestBlindSignatureVerifies(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := elsewhere.Verify(token, signature); !errors.Is(err, ballot.ErrForged) {
+	if err := elsewhere.Verify(token, signature); !errors.Is(err, ballot.ErrForgedSignature) {
 		t.Errorf("the signature of another vote: %v", err)
 	}
 }
@@ -94,7 +94,7 @@ func TestRequestIsDeterministic(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		return fmt.Sprintf("%x %x", r.Token(), r.Blinded())
+		return fmt.Sprintf("%x %x", r.Token(), r.BlindedToken())
 	}
 	first := make("m/i/v", pub, newSeed(1))
 	if again := make("m/i/v", pub, newSeed(1)); again != first {
@@ -115,8 +115,8 @@ func TestFinishRejectsInvalidResponse(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, blindSig := range map[string][]byte{"nothing": nil, "zeros": make([]byte, 256), "the request": r.Blinded(), "more": make([]byte, 257)} {
-		if _, err := r.Finish(blindSig); !errors.Is(err, ballot.ErrForged) {
+	for name, blindSig := range map[string][]byte{"nothing": nil, "zeros": make([]byte, 256), "the request": r.BlindedToken(), "more": make([]byte, 257)} {
+		if _, err := r.UnblindSignature(blindSig); !errors.Is(err, ballot.ErrForgedSignature) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -163,7 +163,7 @@ func BenchmarkKeySizes(b *testing.B) {
 		for name, f := range map[string]func() error{
 			"make":  func() error { generateKey(bits); return nil },
 			"blind": func() error { _, err := ballot.NewRequest("m/i/v", pub, newSeed(1)); return err },
-			"sign":  func() error { _, err := signer.BlindSign(r.Blinded()); return err },
+			"sign":  func() error { _, err := signer.BlindSign(r.BlindedToken()); return err },
 			"check": func() error { return c.Verify(token, signature) },
 		} {
 			b.Run(fmt.Sprint(name, "/", bits), func(b *testing.B) {

@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// maxBallots is the largest ballot list that Recount accepts.
-const maxBallots = 100_000
+// maxRecountBallots is the largest ballot list that Recount accepts.
+const maxRecountBallots = 100_000
 
 // Recount verifies a ballot list and tallies it again. The error describes the first problem found. It needs only the
 // list; to confirm that this is the vote's real list, compare its digest and key with those that the participants
@@ -28,8 +28,8 @@ func Recount(ballotList protocol.BallotList) (poll.Result, error) {
 	if what != "" || p.Mode != poll.Secret {
 		return none, fmt.Errorf("not a valid secret poll: %s", what)
 	}
-	if len(ballotList.Ballots) > maxBallots {
-		return none, fmt.Errorf("more than %d ballots", maxBallots)
+	if len(ballotList.Ballots) > maxRecountBallots {
+		return none, fmt.Errorf("more than %d ballots", maxRecountBallots)
 	}
 	list, err := parseBallots(ballotList.Ballots)
 	if err != nil {
@@ -38,7 +38,7 @@ func Recount(ballotList protocol.BallotList) (poll.Result, error) {
 	if err := checkSignatures(ballotList, list); err != nil {
 		return none, err
 	}
-	if got := poll.Digest(ballotList.Vote, list); got != ballotList.Digest {
+	if got := poll.BallotListDigest(ballotList.Vote, list); got != ballotList.Digest {
 		return none, fmt.Errorf("ballot digest is %s, but the list states %s", got, ballotList.Digest)
 	}
 	votes := poll.Votes{BallotsIssued: ballotList.Taken}
@@ -103,9 +103,9 @@ func sameJSON(a, b any) (bool, error) {
 	return bytes.Equal(x, y), err
 }
 
-// Contains reports whether the list has a ballot with this token and these marks. A device uses it to check its own
-// ballot.
-func Contains(ballotList protocol.BallotList, token Token, marks []int) bool {
+// ListContainsBallot reports whether the list has a ballot with this token and these marks. A device uses it to check
+// its own ballot.
+func ListContainsBallot(ballotList protocol.BallotList, token Token, marks []int) bool {
 	name := hex.EncodeToString(token[:])
 	for _, b := range ballotList.Ballots {
 		if b.Token == name {

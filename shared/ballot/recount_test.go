@@ -15,11 +15,11 @@ import (
 // newBallotList returns the list of a vote with four members and three ballots, and the first ballot's token.
 func newBallotList(t testing.TB) (protocol.BallotList, ballot.Token) {
 	t.Helper()
-	rule, _ := poll.BuiltinRule(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	members := []poll.PersonID{"a", "b", "c", "d"}
 	l := protocol.BallotList{
 		Format: protocol.BallotFormat, Vote: "m/i/v", Question: "Thông qua?", Taken: 3, Key: publicKeyDER(t, &testKey().PublicKey),
-		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule},
+		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
 		Roll: poll.Roll{Members: members, Voters: members, Chairman: "a"},
 	}
 	var list []poll.ListedBallot
@@ -30,13 +30,13 @@ func newBallotList(t testing.TB) (protocol.BallotList, ballot.Token) {
 		list = append(list, poll.ListedBallot{Token: token, Marks: []int{mark}})
 	}
 	first := list[0].Token
-	poll.SortList(list)
+	poll.SortBallotsByToken(list)
 	votes := poll.Votes{BallotsIssued: 3}
 	for _, b := range list {
 		l.Ballots = append(l.Ballots, protocol.SecretBallot{Token: hex.EncodeToString(b.Token[:]), Signature: signatures[b.Token], Marks: b.Marks})
 		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})
 	}
-	l.Digest = poll.Digest(l.Vote, list)
+	l.Digest = poll.BallotListDigest(l.Vote, list)
 	l.Result = poll.Tally(l.Poll, l.Roll, votes)
 	return l, first
 }
@@ -55,7 +55,7 @@ func TestRecount(t *testing.T) {
 	if err != nil || r.For != 2 || r.Against != 1 || r.NotVoted != 1 {
 		t.Fatalf("%+v, %v", r, err)
 	}
-	if !ballot.Contains(back, first, []int{0}) || ballot.Contains(back, first, []int{1}) || ballot.Contains(back, ballot.Token{}, []int{0}) {
+	if !ballot.ListContainsBallot(back, first, []int{0}) || ballot.ListContainsBallot(back, first, []int{1}) || ballot.ListContainsBallot(back, ballot.Token{}, []int{0}) {
 		t.Error("a device does not find its ballot")
 	}
 }

@@ -18,8 +18,8 @@ import (
 const (
 	// interfacePollInterval is how often the network interfaces are checked while a room is announced.
 	interfacePollInterval = 5 * time.Second
-	// conflictWindow is how long a room listens for a name conflict after announcing itself.
-	conflictWindow = 2 * time.Second
+	// nameConflictListenTime is how long a room listens for a name conflict after announcing itself.
+	nameConflictListenTime = 2 * time.Second
 )
 
 // Advertise announces the room until ctx ends, then sends a goodbye and returns nil. It returns an error immediately
@@ -63,14 +63,14 @@ type announcer struct {
 // refresh updates the announcement to match the current interfaces.
 func (a *announcer) refresh(ctx context.Context) {
 	ifaces := multicastInterfaces()
-	on := interfacesKey(ifaces)
+	on := interfaceStateKey(ifaces)
 	if a.server != nil && on == a.lastInterfacesKey {
 		return
 	}
 	if !a.startAnnouncing(ifaces, on) || a.hasNameConflict {
 		return
 	}
-	if a.hasConflict(ctx) {
+	if a.detectNameConflict(ctx) {
 		a.hasNameConflict = true
 		a.startAnnouncing(ifaces, on)
 	}
@@ -98,9 +98,9 @@ func (a *announcer) stopAnnouncing() {
 	}
 }
 
-// register registers the service with zeroconf. Given no addresses, zeroconf answers on each interface with that
-// interface's current ones, which is the desired behaviour. All addresses are passed explicitly only where it cannot
-// tell a query's interface (Windows) or would omit the only address (loopback).
+// register registers the service with zeroconf. It normally passes no addresses, so that zeroconf answers each query
+// with the addresses of the interface that received it. It passes all addresses in two cases: on Windows, where
+// zeroconf does not know that interface, and on loopback, whose address zeroconf would omit.
 func (a *announcer) register(ifaces []net.Interface) (*zeroconf.Server, error) {
 	if len(ifaces) == 0 {
 		return nil, errNoInterface
@@ -128,13 +128,13 @@ const recordTTLSeconds = 120
 //go:norace
 func setTTL(s *zeroconf.Server, seconds uint32) { s.TTL(seconds) }
 
-// hasConflict listens for another room that uses the same instance name.
-func (a *announcer) hasConflict(ctx context.Context) bool {
-	ctx, cancel := context.WithTimeout(ctx, conflictWindow)
+// detectNameConflict listens for another room that uses the same instance name.
+func (a *announcer) detectNameConflict(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, nameConflictListenTime)
 	defer cancel()
 	mine := a.service.instanceName(false)
 	found := make(chan struct{}, 1)
-	multicastSource(conflictWindow)(ctx, func(other advert) {
+	multicastSource(nameConflictListenTime)(ctx, func(other announcement) {
 		if other.ID != a.service.ID && strings.EqualFold(other.instanceName(false), mine) {
 			select {
 			case found <- struct{}{}:
@@ -153,8 +153,8 @@ func HostName(roomID string) string {
 	return "phonghop-" + hex.EncodeToString(sum[:5]) + "." + mdnsDomain
 }
 
-// interfacesKey returns a string that changes when the interfaces or their addresses do.
-func interfacesKey(ifaces []net.Interface) string {
+// interfaceStateKey returns a string that changes when the interfaces or their addresses do.
+func interfaceStateKey(ifaces []net.Interface) string {
 	var parts []string
 	for _, ifi := range ifaces {
 		parts = append(parts, ifi.Name)

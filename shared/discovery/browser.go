@@ -14,7 +14,7 @@ type Prober func(ctx context.Context, room Room, addr netip.AddrPort) error
 
 // Options configures a Browser. Zero durations select the defaults.
 type Options struct {
-	// Probe is required.
+	// Probe checks whether a room responds at an address. It is required.
 	Probe Prober
 	// ProbeInterval is the time between two probes of an address. The default is 10 s.
 	ProbeInterval time.Duration
@@ -36,12 +36,12 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
-// maxProbes is the maximum number of concurrent probes.
-const maxProbes = 32
+// maxConcurrentProbes is the maximum number of concurrent probes.
+const maxConcurrentProbes = 32
 
-// advertSource reports announcements until ctx ends, and leaves no goroutine running. It calls its second callback with
-// an error when it cannot listen, and with nil when it recovers.
-type advertSource func(ctx context.Context, found func(advert), report func(error))
+// announcementSource reports announcements until ctx ends, and leaves no goroutine running. It calls its second
+// callback with an error when it cannot listen, and with nil when it recovers.
+type announcementSource func(ctx context.Context, found func(announcement), report func(error))
 
 type probe struct {
 	key  roomKey
@@ -51,21 +51,21 @@ type probe struct {
 
 type probeResult struct {
 	probe
-	ok bool
+	reachable bool
 }
 
 // Browser maintains a live list of the rooms on the network.
 type Browser struct {
 	opts         Options
 	table        *roomTable // owned by the run goroutine
-	source       advertSource
+	source       announcementSource
 	localNetwork func() network
 
-	updates      chan struct{}
-	adverts      chan advert
-	probeResults chan probeResult
-	cancel       context.CancelFunc
-	wg           sync.WaitGroup
+	updateSignals chan struct{}
+	announcements chan announcement
+	probeResults  chan probeResult
+	cancel        context.CancelFunc
+	wg            sync.WaitGroup
 
 	mu    sync.Mutex
 	rooms []Room
@@ -78,20 +78,20 @@ func Browse(ctx context.Context, o Options) *Browser {
 	return browse(ctx, o, multicastSource(o.QueryInterval), localNetwork)
 }
 
-func browse(ctx context.Context, o Options, src advertSource, local func() network) *Browser {
+func browse(ctx context.Context, o Options, src announcementSource, local func() network) *Browser {
 	ctx, cancel := context.WithCancel(ctx)
 	b := &Browser{
-		opts:         o,
-		table:        newTable(o.ExpireAfter),
-		source:       src,
-		localNetwork: local,
-		updates:      make(chan struct{}, 1),
-		adverts:      make(chan advert),
-		probeResults: make(chan probeResult),
-		cancel:       cancel,
+		opts:          o,
+		table:         newTable(o.ExpireAfter),
+		source:        src,
+		localNetwork:  local,
+		updateSignals: make(chan struct{}, 1),
+		announcements: make(chan announcement),
+		probeResults:  make(chan probeResult),
+		cancel:        cancel,
 	}
 	b.wg.Go(func() { b.run(ctx) })
-	b.wg.Go(func() { b.source(ctx, func(a advert) { b.handleAdvert(ctx, a) }, b.setError) })
+	b.wg.Go(func() { b.source(ctx, func(a announcement) { b.handleAnnouncement(ctx, a) }, b.setError) })
 	return b
 }
 
@@ -113,7 +113,7 @@ func (b *Browser) Err() error {
 
 // Updates returns a channel that signals changes to Rooms or Err. Signals may be coalesced, and the channel is never
 // closed.
-func (b *Browser) Updates() <-chan struct{} { return b.updates }
+func (b *Browser) Updates() <-chan struct{} { return b.updateSignals }
 
 // Stop ends the search and waits for its goroutines. Rooms keeps its last value. It is safe to call more than once.
 func (b *Browser) Stop() {
@@ -121,9 +121,9 @@ func (b *Browser) Stop() {
 	b.wg.Wait()
 }
 
-func (b *Browser) handleAdvert(ctx context.Context, a advert) {
+func (b *Browser) handleAnnouncement(ctx context.Context, a announcement) {
 	select {
-	case b.adverts <- a:
+	case b.announcements <- a:
 	case <-ctx.Done():
 	}
 }
@@ -140,12 +140,12 @@ func (b *Browser) setError(err error) {
 
 func (b *Browser) notifyUpdate() {
 	select {
-	case b.updates <- struct{}{}:
+	case b.updateSignals <- struct{}{}:
 	default:
 	}
 }
 
-// run is the event loop. It owns the table.
+// run is the browser's event loop. Only this goroutine accesses b.table.
 func (b *Browser) run(ctx context.Context) {
 	tick := time.NewTicker(min(time.Second, b.opts.ProbeInterval))
 	defer tick.Stop()
@@ -153,31 +153,31 @@ func (b *Browser) run(ctx context.Context) {
 	for {
 		now := time.Now()
 		if interfacesAt.IsZero() || now.Sub(interfacesAt) >= b.opts.ProbeInterval {
-			b.table.net, interfacesAt = b.localNetwork(), now
+			b.table.localNetwork, interfacesAt = b.localNetwork(), now
 		}
 		var changed bool
 		select {
 		case <-ctx.Done():
 			return
-		case a := <-b.adverts:
-			changed = b.table.recordAdvert(a, time.Now())
+		case a := <-b.announcements:
+			changed = b.table.recordAnnouncement(a, time.Now())
 		case o := <-b.probeResults:
 			now := time.Now()
-			changed = b.table.recordProbe(o.key, o.addr, o.ok, now, now.Add(b.opts.ProbeInterval))
+			changed = b.table.recordProbe(o.key, o.addr, o.reachable, now, now.Add(b.opts.ProbeInterval))
 		case <-tick.C:
-			changed = b.table.expire(time.Now())
+			changed = b.table.removeExpired(time.Now())
 		}
 		if changed {
 			b.publishRooms()
 		}
-		for _, p := range b.table.startDueProbes(time.Now(), maxProbes) {
+		for _, p := range b.table.startDueProbes(time.Now(), maxConcurrentProbes) {
 			b.wg.Go(func() { b.probe(ctx, p) })
 		}
 	}
 }
 
 func (b *Browser) publishRooms() {
-	list := b.table.list()
+	list := b.table.sortedRooms()
 	b.mu.Lock()
 	b.rooms = list
 	b.mu.Unlock()

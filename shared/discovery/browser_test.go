@@ -15,7 +15,7 @@ import (
 // fakeNetwork simulates which rooms are announced and which addresses respond.
 type fakeNetwork struct {
 	mu             sync.Mutex
-	rooms          map[string]advert
+	rooms          map[string]announcement
 	reachableHosts map[string]bool
 	probeCount     int
 }
@@ -26,11 +26,11 @@ func (w *fakeNetwork) update(change func()) {
 	change()
 }
 
-// source reports all rooms every 15 s.
-func (w *fakeNetwork) source(ctx context.Context, onAdvert func(advert), onError func(error)) {
+// reportAnnouncements reports all rooms every 15 s.
+func (w *fakeNetwork) reportAnnouncements(ctx context.Context, onAdvert func(announcement), onError func(error)) {
 	for {
 		w.mu.Lock()
-		var all []advert
+		var all []announcement
 		for _, a := range w.rooms {
 			all = append(all, a)
 		}
@@ -60,8 +60,8 @@ func (w *fakeNetwork) probe(ctx context.Context, _ Room, addr netip.AddrPort) er
 	return ctx.Err()
 }
 
-func newAdvert(id, name string, addrs ...string) advert {
-	a := advert{Service: testService(id, name)}
+func newAnnouncement(id, name string, addrs ...string) announcement {
+	a := announcement{Service: testService(id, name)}
 	for _, s := range addrs {
 		a.addrs = append(a.addrs, netip.MustParseAddr(s))
 	}
@@ -75,7 +75,7 @@ var homeNetwork = network{
 
 func (w *fakeNetwork) browse(t *testing.T) *Browser {
 	o := Options{Probe: w.probe}.withDefaults()
-	return browse(t.Context(), o, w.source, func() network { return homeNetwork })
+	return browse(t.Context(), o, w.reportAnnouncements, func() network { return homeNetwork })
 }
 
 // waitForRooms waits until the list satisfies condition and returns the elapsed time.
@@ -94,7 +94,7 @@ func waitForRooms(t *testing.T, b *Browser, timeout time.Duration, description s
 func TestRoomsAreAddedAndRemoved(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &fakeNetwork{
-			rooms:          map[string]advert{"a": newAdvert("a", "Phòng họp A", "192.168.1.10")},
+			rooms:          map[string]announcement{"a": newAnnouncement("a", "Phòng họp A", "192.168.1.10")},
 			reachableHosts: map[string]bool{"192.168.1.10": true},
 		}
 		b := w.browse(t)
@@ -106,7 +106,7 @@ func TestRoomsAreAddedAndRemoved(t *testing.T) {
 
 		time.Sleep(40 * time.Minute) // longer than zeroconf would listen
 		w.update(func() {
-			w.rooms["b"] = newAdvert("b", "Phòng họp B", "192.168.1.11")
+			w.rooms["b"] = newAnnouncement("b", "Phòng họp B", "192.168.1.11")
 			w.reachableHosts["192.168.1.11"] = true
 		})
 		waitForRooms(t, b, 20*time.Second, "B appears", func(r []Room) bool { return len(r) == 2 && r[1].Status == Reachable })
@@ -121,7 +121,7 @@ func TestRoomExpiresWithin60Seconds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		// Remove the room at each possible time offset from the periodic queries and probes.
 		for offset := range 20 {
-			w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
+			w := &fakeNetwork{rooms: map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
 			b := w.browse(t)
 			time.Sleep(30*time.Second + time.Duration(offset)*777*time.Millisecond)
 			w.update(func() { clear(w.rooms); clear(w.reachableHosts) })
@@ -135,7 +135,7 @@ func TestRoomExpiresWithin60Seconds(t *testing.T) {
 
 func TestReachableRoomStaysWhenAnnouncementsAreLost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
+		w := &fakeNetwork{rooms: map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
 		b := w.browse(t)
 		defer b.Stop()
 		time.Sleep(5 * time.Second)
@@ -149,7 +149,7 @@ func TestReachableRoomStaysWhenAnnouncementsAreLost(t *testing.T) {
 
 func TestAnnouncedRoomCanBeUnreachable(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}}
+		w := &fakeNetwork{rooms: map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")}}
 		b := w.browse(t)
 		defer b.Stop()
 		time.Sleep(time.Second)
@@ -166,7 +166,7 @@ func TestAnnouncedRoomCanBeUnreachable(t *testing.T) {
 func TestOneRoomOnManyAddresses(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &fakeNetwork{
-			rooms:          map[string]advert{"a": newAdvert("a", "A", "10.0.0.5", "fe80::1", "2001:db8::1", "192.168.1.10", "fd00:1::9")},
+			rooms:          map[string]announcement{"a": newAnnouncement("a", "A", "10.0.0.5", "fe80::1", "2001:db8::1", "192.168.1.10", "fd00:1::9")},
 			reachableHosts: map[string]bool{"2001:db8::1": true, "fe80::1%wlan0": true},
 		}
 		b := w.browse(t)
@@ -190,7 +190,7 @@ func TestOneRoomOnManyAddresses(t *testing.T) {
 		}
 		kept := r[0].Addr
 
-		// A better address becomes reachable, but Addr stays while the old one responds.
+		// A better address becomes reachable. Addr must not change while the old address still responds.
 		w.update(func() { w.reachableHosts["192.168.1.10"] = true })
 		time.Sleep(15 * time.Second)
 		if r := b.Rooms(); r[0].Addr != kept {
@@ -206,11 +206,11 @@ func TestOneRoomOnManyAddresses(t *testing.T) {
 
 func TestRoomAddressChangeIsDetected(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &fakeNetwork{rooms: map[string]advert{"a": newAdvert("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
+		w := &fakeNetwork{rooms: map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
 		b := w.browse(t)
 		defer b.Stop()
 		time.Sleep(5 * time.Second)
-		moved := newAdvert("a", "Phòng mới", "192.168.1.77")
+		moved := newAnnouncement("a", "Phòng mới", "192.168.1.77")
 		w.update(func() { w.rooms["a"] = moved; w.reachableHosts = map[string]bool{"192.168.1.77": true} })
 		time.Sleep(75 * time.Second)
 		r := b.Rooms()
@@ -222,9 +222,9 @@ func TestRoomAddressChangeIsDetected(t *testing.T) {
 
 func TestSpoofedIDGetsSeparateEntry(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		real, fake := newAdvert("a", "A", "192.168.1.10"), newAdvert("a", "A", "192.168.1.66")
+		real, fake := newAnnouncement("a", "A", "192.168.1.10"), newAnnouncement("a", "A", "192.168.1.66")
 		fake.Fingerprint[0] ^= 1
-		w := &fakeNetwork{rooms: map[string]advert{"real": real, "fake": fake}, reachableHosts: map[string]bool{"192.168.1.10": true}}
+		w := &fakeNetwork{rooms: map[string]announcement{"real": real, "fake": fake}, reachableHosts: map[string]bool{"192.168.1.10": true}}
 		b := w.browse(t)
 		defer b.Stop()
 		time.Sleep(5 * time.Second)
@@ -237,9 +237,9 @@ func TestSpoofedIDGetsSeparateEntry(t *testing.T) {
 
 func TestFloodIsBounded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &fakeNetwork{rooms: map[string]advert{}}
+		w := &fakeNetwork{rooms: map[string]announcement{}}
 		for i := range 1000 {
-			a := newAdvert(fmt.Sprintf("r%d", i), "x")
+			a := newAnnouncement(fmt.Sprintf("r%d", i), "x")
 			for j := range 40 {
 				a.addrs = append(a.addrs, netip.AddrFrom4([4]byte{10, byte(i), byte(i >> 8), byte(j)}))
 			}
@@ -248,14 +248,14 @@ func TestFloodIsBounded(t *testing.T) {
 		b := w.browse(t)
 		time.Sleep(30 * time.Second)
 		r := b.Rooms()
-		if len(r) != maxRooms || len(r[0].Addrs) != maxAddrs {
+		if len(r) != maxDiscoveredRooms || len(r[0].Addrs) != maxAddrsPerRoom {
 			t.Errorf("%d rooms, the first with %d addresses", len(r), len(r[0].Addrs))
 		}
 		b.Stop()
 		b.Stop()
 		w.mu.Lock()
 		defer w.mu.Unlock()
-		if w.probeCount > 12*maxProbes {
+		if w.probeCount > 12*maxConcurrentProbes {
 			t.Errorf("%d probes in 30 s", w.probeCount)
 		}
 	})
@@ -264,7 +264,7 @@ func TestFloodIsBounded(t *testing.T) {
 func TestErrReportsSourceFailure(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		broken := errors.New("no network")
-		src := func(ctx context.Context, _ func(advert), report func(error)) {
+		src := func(ctx context.Context, _ func(announcement), report func(error)) {
 			report(broken)
 			time.Sleep(time.Minute)
 			report(nil)

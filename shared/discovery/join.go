@@ -16,8 +16,8 @@ const DefaultPort = 8443
 // MaxAddressBytes is the maximum length of an address in bytes.
 const MaxAddressBytes = 512
 
-// joinPath is the URL path of a join link.
-const joinPath = "/join"
+// joinLinkPath is the URL path of a join link.
+const joinLinkPath = "/join"
 
 // Address is a room's network address and, if it came from a link or QR code, its expected identity.
 type Address struct {
@@ -46,7 +46,7 @@ func (a Address) JoinURL() string {
 	if a.Room != "" {
 		q.Set("id", a.Room)
 	}
-	link := a.URL() + joinPath
+	link := a.URL() + joinLinkPath
 	if len(q) > 0 {
 		link += "?" + q.Encode()
 	}

@@ -14,8 +14,8 @@ import (
 	"github.com/grandcat/zeroconf"
 )
 
-// queryOverlap is how long a query keeps listening after the next one starts, so that no announcement is missed.
-const queryOverlap = 2 * time.Second
+// queryListenOverlap is how long a query keeps listening after the next one starts, so that no announcement is missed.
+const queryListenOverlap = 2 * time.Second
 
 // errNoInterface means that there is no network to search.
 var errNoInterface = errors.New("no active multicast network interface")
@@ -28,8 +28,8 @@ var errNoInterface = errors.New("no active multicast network interface")
 //   - It keeps sending results after the context ends. So they are drained until it closes the channel, just before
 //     its sockets close.
 //   - On Windows it sends on one interface only. So the query is also sent on each interface there.
-func multicastSource(interval time.Duration) advertSource {
-	return func(ctx context.Context, found func(advert), report func(error)) {
+func multicastSource(interval time.Duration) announcementSource {
+	return func(ctx context.Context, found func(announcement), report func(error)) {
 		var rounds sync.WaitGroup
 		defer rounds.Wait()
 		for _, wait := range []time.Duration{time.Second, 3 * time.Second} {
@@ -42,10 +42,10 @@ func multicastSource(interval time.Duration) advertSource {
 	}
 }
 
-// runQueryRound sends a query and returns after wait, while responses are accepted for queryOverlap longer. It returns
-// false if ctx has ended.
-func runQueryRound(ctx context.Context, rounds *sync.WaitGroup, wait time.Duration, onAdvert func(advert), onError func(error)) bool {
-	limited, cancel := context.WithTimeout(ctx, wait+queryOverlap)
+// runQueryRound sends a query and returns after wait, while responses are accepted for queryListenOverlap longer. It
+// returns false if ctx has ended.
+func runQueryRound(ctx context.Context, rounds *sync.WaitGroup, wait time.Duration, onAdvert func(announcement), onError func(error)) bool {
+	limited, cancel := context.WithTimeout(ctx, wait+queryListenOverlap)
 	ifaces := multicastInterfaces()
 	err4 := queryAndListen(limited, rounds, zeroconf.IPv4, ifaces, onAdvert)
 	err6 := queryAndListen(limited, rounds, zeroconf.IPv6, ifaces, onAdvert)
@@ -75,7 +75,7 @@ func runQueryRound(ctx context.Context, rounds *sync.WaitGroup, wait time.Durati
 }
 
 // queryAndListen queries over one IP version and reports responses until ctx ends.
-func queryAndListen(ctx context.Context, rounds *sync.WaitGroup, ip zeroconf.IPType, ifaces []net.Interface, onAdvert func(advert)) error {
+func queryAndListen(ctx context.Context, rounds *sync.WaitGroup, ip zeroconf.IPType, ifaces []net.Interface, onAdvert func(announcement)) error {
 	if len(ifaces) == 0 {
 		return errNoInterface
 	}
@@ -91,18 +91,18 @@ func queryAndListen(ctx context.Context, rounds *sync.WaitGroup, ip zeroconf.IPT
 			}
 		}
 	})
-	// zeroconf closes the channel and its sockets even after an error here.
+	// Even if Browse fails, zeroconf closes the entries channel and its sockets.
 	return resolver.Browse(ctx, ServiceType, mdnsDomain, entries)
 }
 
-func parseEntry(e *zeroconf.ServiceEntry) (advert, bool) {
+func parseEntry(e *zeroconf.ServiceEntry) (announcement, bool) {
 	s, ok := parseService(e.Instance, e.Text, e.Port)
 	if !ok {
-		return advert{}, false
+		return announcement{}, false
 	}
-	a := advert{Service: s}
+	a := announcement{Service: s}
 	for _, ips := range [][]net.IP{e.AddrIPv4, e.AddrIPv6} {
-		for _, ip := range ips[:min(len(ips), maxAddrs)] {
+		for _, ip := range ips[:min(len(ips), maxAddrsPerRoom)] {
 			if addr, ok := netip.AddrFromSlice(ip); ok {
 				a.addrs = append(a.addrs, addr.Unmap())
 			}

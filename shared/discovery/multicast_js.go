@@ -5,7 +5,8 @@ import (
 	"time"
 )
 
-// multicastSource finds nothing in a web browser, which has no raw sockets and already knows its room.
-func multicastSource(time.Duration) advertSource {
-	return func(ctx context.Context, _ func(advert), _ func(error)) { <-ctx.Done() }
+// multicastSource returns a source that finds no rooms. A web browser cannot use mDNS, and the web client already knows
+// its server's address.
+func multicastSource(time.Duration) announcementSource {
+	return func(ctx context.Context, _ func(announcement), _ func(error)) { <-ctx.Done() }
 }

@@ -96,8 +96,8 @@ func leakedGoroutines(timeout time.Duration) string {
 // createNamespaces creates two connected network namespaces and removes them after the test.
 func createNamespaces(t *testing.T) (a, b string) {
 	t.Helper()
-	prereq.FullTier(t, "root")
-	prereq.Programs(t, "ip")
+	prereq.SkipInQuickTier(t, "root")
+	prereq.RequirePrograms(t, "ip")
 	suffix := time.Now().Format("150405.000")[4:]
 	a, b = "phA"+suffix, "phB"+suffix
 	run := func(args ...string) error {
@@ -241,7 +241,7 @@ func TestAdvertiseRejectsInvalidService(t *testing.T) {
 }
 
 func TestPackQuery(t *testing.T) {
-	b, err := packQuery()
+	b, err := encodeDNSQuery()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -259,7 +259,7 @@ func TestPackQuery(t *testing.T) {
 	}
 }
 
-// Cloned machines share a host name, but their rooms do not.
+// Two machines cloned from one image have the same host name, but their rooms must announce different mDNS host names.
 func TestHostNameIsUniquePerRoom(t *testing.T) {
 	a, b := HostName("room_A-1"), HostName("room_A-2")
 	if a == b || a != HostName("room_A-1") || !regexp.MustCompile(`^phonghop-[0-9a-f]{10}\.local$`).MatchString(a) {

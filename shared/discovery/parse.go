@@ -197,7 +197,7 @@ func isAlphanumeric(c byte) bool {
 func (a *Address) parsePathAndQuery(s string) error {
 	s, _, _ = strings.Cut(s, "#")
 	path, query, _ := strings.Cut(s, "?")
-	if p := strings.TrimRight(path, "/"); p != "" && p != joinPath {
+	if p := strings.TrimRight(path, "/"); p != "" && p != joinLinkPath {
 		return addressError(BadPath, path)
 	}
 	q, err := url.ParseQuery(query)

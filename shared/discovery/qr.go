@@ -11,16 +11,16 @@ import (
 	"rsc.io/qr"
 )
 
-// quietZoneModules is the width of the empty border around a QR code, in modules (ISO/IEC 18004, 9.1).
-const quietZoneModules = 4
+// qrBorderModules is the width of the empty border around a QR code, in modules (ISO/IEC 18004, 9.1).
+const qrBorderModules = 4
 
-// Style selects the kind of terminal that a QR code is drawn for.
-type Style int
+// QRStyle selects the kind of terminal that a QR code is drawn for.
+type QRStyle int
 
 // QR styles. Many scanners fail unless the dark modules are darker than the light ones.
 const (
 	// Colored sets black and white with escape sequences, and works on any colour terminal.
-	Colored Style = iota
+	Colored QRStyle = iota
 	// OnDark is plain text for light text on a dark background.
 	OnDark
 	// OnLight is plain text for dark text on a light background, such as a log opened in an editor.
@@ -33,21 +33,22 @@ var ErrQRScale = errors.New("QR scale must be 1 to 64 pixels per module")
 // TerminalQR renders text as a QR code of half-block characters, two module rows per line, including the quiet zone.
 // Every line ends in a newline. A join address needs about 49 columns and 25 lines. It returns an error if text
 // exceeds the QR capacity of 2,953 bytes.
-func TerminalQR(text string, style Style) (string, error) {
+func TerminalQR(text string, style QRStyle) (string, error) {
 	code, err := qr.Encode(text, qr.L)
 	if err != nil {
 		return "", err
 	}
 	var b strings.Builder
-	for y := -quietZoneModules; y < code.Size+quietZoneModules; y += 2 {
+	for y := -qrBorderModules; y < code.Size+qrBorderModules; y += 2 {
 		if style == Colored {
 			b.WriteString("\x1b[30;107m")
 		}
-		for x := -quietZoneModules; x < code.Size+quietZoneModules; x++ {
+		for x := -qrBorderModules; x < code.Size+qrBorderModules; x++ {
 			top := code.Black(x, y)
-			// The row count is odd, so the lower half of the last line extends the quiet zone.
+			// A QR code has an odd number of rows, so the lower half of the last text line becomes part of the empty
+			// border.
 			bottom := code.Black(x, y+1)
-			b.WriteString(halfBlock(top == (style != OnDark), bottom == (style != OnDark)))
+			b.WriteString(halfBlockCharacter(top == (style != OnDark), bottom == (style != OnDark)))
 		}
 		if style == Colored {
 			b.WriteString("\x1b[0m")
@@ -57,8 +58,8 @@ func TerminalQR(text string, style Style) (string, error) {
 	return b.String(), nil
 }
 
-// halfBlock returns the block character with the given halves filled.
-func halfBlock(top, bottom bool) string {
+// halfBlockCharacter returns the block character with the given halves filled.
+func halfBlockCharacter(top, bottom bool) string {
 	switch {
 	case top && bottom:
 		return "█"
@@ -81,11 +82,11 @@ func QRImage(text string, scale int) (image.Image, error) {
 	if err != nil {
 		return nil, err
 	}
-	side := (code.Size + 2*quietZoneModules) * scale
+	side := (code.Size + 2*qrBorderModules) * scale
 	img := image.NewPaletted(image.Rect(0, 0, side, side), color.Palette{color.White, color.Black})
 	for y := range side {
 		for x := range side {
-			if code.Black(x/scale-quietZoneModules, y/scale-quietZoneModules) {
+			if code.Black(x/scale-qrBorderModules, y/scale-qrBorderModules) {
 				img.SetColorIndex(x, y, 1)
 			}
 		}

@@ -15,8 +15,8 @@ import (
 
 var testJoinURL = Address{Host: "192.168.100.100", Port: 8443, Fingerprint: keypin.Fingerprint{7}, Room: "0198f0d2-5a51-7c3e-9d8e-0a6c1f2b3c4d"}.JoinURL()
 
-// darkModules parses a drawing into its dark modules, including the quiet zone.
-func darkModules(t *testing.T, drawing string, style Style) [][]bool {
+// parseDarkQRModules parses a drawing into its dark modules, including the quiet zone.
+func parseDarkQRModules(t *testing.T, drawing string, style QRStyle) [][]bool {
 	t.Helper()
 	var rows [][]bool
 	for _, line := range strings.Split(strings.TrimSuffix(drawing, "\n"), "\n") {
@@ -48,12 +48,12 @@ func TestTerminalQR(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, style := range []Style{Colored, OnDark, OnLight} {
+	for _, style := range []QRStyle{Colored, OnDark, OnLight} {
 		drawing, err := TerminalQR(testJoinURL, style)
 		if err != nil {
 			t.Fatal(err)
 		}
-		rows := darkModules(t, drawing, style)
+		rows := parseDarkQRModules(t, drawing, style)
 		if len(rows) != code.Size+9 {
 			t.Fatalf("%d rows for a code of %d", len(rows), code.Size)
 		}
@@ -78,7 +78,7 @@ func TestTerminalQR(t *testing.T) {
 	}
 }
 
-func mustQR(t *testing.T, style Style) string {
+func mustQR(t *testing.T, style QRStyle) string {
 	t.Helper()
 	s, err := TerminalQR(testJoinURL, style)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 // queryEachInterface sends the mDNS query over IPv4 on every interface, each from its own socket. It is best effort:
 // responses arrive at the sockets in the multicast group, and send errors are ignored.
 func queryEachInterface(ifaces []net.Interface) {
-	packet, err := packQuery()
+	packet, err := encodeDNSQuery()
 	if err != nil {
 		return
 	}
@@ -21,8 +21,8 @@ func queryEachInterface(ifaces []net.Interface) {
 	}
 }
 
-// packQuery returns the DNS PTR query for ServiceType.
-func packQuery() ([]byte, error) {
+// encodeDNSQuery returns the DNS PTR query for ServiceType.
+func encodeDNSQuery() ([]byte, error) {
 	name, err := dnsmessage.NewName(ServiceType + "." + mdnsDomain + ".")
 	if err != nil {
 		return nil, err

@@ -27,7 +27,7 @@ const (
 
 	maxInstanceNameBytes = 63  // bytes of a DNS label (RFC 1035, 2.3.4)
 	maxTXTStringBytes    = 255 // bytes of a string in a TXT record (RFC 1035, 3.3)
-	maxVersion           = 9999
+	maxProtocolVersion   = 9999
 )
 
 // Service is what a room announces about itself.
@@ -39,7 +39,7 @@ type Service struct {
 	Name string
 	// Version is the room's protocol version, 1 to 9999.
 	Version int
-	// Fingerprint is the key that clients pin.
+	// Fingerprint is the hash of the server's public key, which clients pin.
 	Fingerprint keypin.Fingerprint
 	// Port is the room's TLS port.
 	Port uint16
@@ -47,8 +47,8 @@ type Service struct {
 	Path string
 }
 
-// advert is one received announcement with its addresses.
-type advert struct {
+// announcement is one received announcement with its addresses.
+type announcement struct {
 	Service
 	addrs []netip.Addr
 }
@@ -62,13 +62,13 @@ func (s Service) normalize() (Service, error) {
 	switch {
 	case !text.ValidID(s.ID):
 		return s, fmt.Errorf("invalid room ID %q: want 1 to %d letters, digits, - or _", s.ID, text.MaxID)
-	case s.Version < 1 || s.Version > maxVersion:
-		return s, fmt.Errorf("protocol version %d is not between 1 and %d", s.Version, maxVersion)
+	case s.Version < 1 || s.Version > maxProtocolVersion:
+		return s, fmt.Errorf("protocol version %d is not between 1 and %d", s.Version, maxProtocolVersion)
 	case s.Fingerprint.IsZero():
 		return s, errors.New("missing key fingerprint")
 	case s.Port == 0:
 		return s, errors.New("missing port")
-	case !validPath(s.Path):
+	case !isValidAPIPath(s.Path):
 		return s, fmt.Errorf("invalid path %q: want a plain path of at most %d characters", s.Path, MaxPathBytes)
 	}
 	if s.Name, ok = text.CleanLine(s.Name, 1, MaxNameRunes); !ok {
@@ -77,8 +77,8 @@ func (s Service) normalize() (Service, error) {
 	return s, nil
 }
 
-// validPath reports whether p is an absolute path that needs no URL escaping and has no "//" or "..".
-func validPath(p string) bool {
+// isValidAPIPath reports whether p is an absolute path that needs no URL escaping and has no "//" or "..".
+func isValidAPIPath(p string) bool {
 	if len(p) > MaxPathBytes || !strings.HasPrefix(p, "/") || strings.Contains(p, "//") || strings.Contains(p, "..") {
 		return false
 	}

@@ -39,8 +39,8 @@ func (s Status) String() string {
 type Room struct {
 	Service
 	Status Status
-	// Addr is the address to connect to: a reachable one, which is kept while it responds, or else the most likely
-	// one.
+	// Addr is the address to connect to. It is a reachable address, and does not change while that address responds. If
+	// no address is reachable, it is the one most likely to work.
 	Addr netip.AddrPort
 	// Addrs lists up to 16 known addresses, most likely first.
 	Addrs []netip.AddrPort
@@ -96,7 +96,7 @@ func (n network) candidateAddrs(addrs []netip.Addr, port uint16) []netip.AddrPor
 	var out []netip.AddrPort
 	add := func(a netip.Addr) {
 		ap := netip.AddrPortFrom(a, port)
-		if len(out) < maxAddrs && !slices.Contains(out, ap) {
+		if len(out) < maxAddrsPerRoom && !slices.Contains(out, ap) {
 			out = append(out, ap)
 		}
 	}

@@ -12,8 +12,8 @@ import (
 
 // Limits on the list of discovered rooms, so that a flood of announcements is cheap to handle.
 const (
-	maxRooms = 128
-	maxAddrs = 16
+	maxDiscoveredRooms = 128
+	maxAddrsPerRoom    = 16
 )
 
 // roomKey identifies a room. It includes the fingerprint, so that a spoofed ID gets its own entry and cannot alter the
@@ -25,9 +25,9 @@ type roomKey struct {
 
 // roomTable holds the known rooms and their probe results. It has no clock and does no I/O.
 type roomTable struct {
-	expireAfter time.Duration
-	rooms       map[roomKey]*roomEntry
-	net         network
+	expireAfter  time.Duration
+	rooms        map[roomKey]*roomEntry
+	localNetwork network
 }
 
 type roomEntry struct {
@@ -50,13 +50,13 @@ func newTable(expireAfter time.Duration) *roomTable {
 	return &roomTable{expireAfter: expireAfter, rooms: make(map[roomKey]*roomEntry)}
 }
 
-// recordAdvert records an announcement and reports whether the list changed.
-func (t *roomTable) recordAdvert(a advert, now time.Time) bool {
+// recordAnnouncement records an announcement and reports whether the list changed.
+func (t *roomTable) recordAnnouncement(a announcement, now time.Time) bool {
 	k := roomKey{a.ID, a.Fingerprint}
 	e, known := t.rooms[k]
-	candidates := t.net.candidateAddrs(a.addrs, a.Port)
+	candidates := t.localNetwork.candidateAddrs(a.addrs, a.Port)
 	if !known {
-		if len(t.rooms) >= maxRooms || len(candidates) == 0 {
+		if len(t.rooms) >= maxDiscoveredRooms || len(candidates) == 0 {
 			return false
 		}
 		e = &roomEntry{addrs: make(map[netip.AddrPort]*addrState)}
@@ -67,7 +67,7 @@ func (t *roomTable) recordAdvert(a advert, now time.Time) bool {
 	for _, ap := range candidates {
 		o, ok := e.addrs[ap]
 		if !ok {
-			if len(e.addrs) >= maxAddrs {
+			if len(e.addrs) >= maxAddrsPerRoom {
 				continue
 			}
 			o = &addrState{nextProbeAt: now}
@@ -96,8 +96,8 @@ func (t *roomTable) recordProbe(k roomKey, addr netip.AddrPort, reachable bool, 
 	return e.status() != before || e.chosenAddr != chosen
 }
 
-// expire removes the addresses and rooms not seen for expireAfter, and reports whether the list changed.
-func (t *roomTable) expire(now time.Time) bool {
+// removeExpired removes the addresses and rooms not seen for expireAfter, and reports whether the list changed.
+func (t *roomTable) removeExpired(now time.Time) bool {
 	changed := false
 	for k, e := range t.rooms {
 		if now.Sub(e.lastSeen) >= t.expireAfter {
@@ -138,8 +138,8 @@ func (t *roomTable) startDueProbes(now time.Time, limit int) []probe {
 	return out
 }
 
-// chooseAddr selects the address to connect to. A reachable address is kept, so that the entry does not change while
-// the user taps it.
+// chooseAddr selects the address to connect to. It keeps the current address while that is reachable, so that the room
+// list does not change while the user taps a room.
 func (t *roomTable) chooseAddr(e *roomEntry) {
 	if o := e.addrs[e.chosenAddr]; o != nil && o.reachable {
 		return
@@ -162,7 +162,7 @@ func (t *roomTable) sortedAddrs(e *roomEntry) []netip.AddrPort {
 		out = append(out, ap)
 	}
 	slices.SortFunc(out, func(a, b netip.AddrPort) int {
-		return cmp.Or(cmp.Compare(t.net.addressRank(a.Addr()), t.net.addressRank(b.Addr())), a.Compare(b))
+		return cmp.Or(cmp.Compare(t.localNetwork.addressRank(a.Addr()), t.localNetwork.addressRank(b.Addr())), a.Compare(b))
 	})
 	return out
 }
@@ -184,8 +184,8 @@ func (t *roomTable) room(e *roomEntry) Room {
 	return Room{Service: e.service, Status: e.status(), Addr: e.chosenAddr, Addrs: t.sortedAddrs(e)}
 }
 
-// list returns the rooms sorted by name, then ID.
-func (t *roomTable) list() []Room {
+// sortedRooms returns the rooms sorted by name, then ID.
+func (t *roomTable) sortedRooms() []Room {
 	out := make([]Room, 0, len(t.rooms))
 	for _, e := range t.rooms {
 		out = append(out, t.room(e))

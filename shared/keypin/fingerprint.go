@@ -15,17 +15,17 @@ import (
 	"strings"
 )
 
-// Size is the length of a fingerprint in bytes.
-const Size = sha256.Size
+// FingerprintSize is the length of a fingerprint in bytes.
+const FingerprintSize = sha256.Size
 
 // Fingerprint is the SHA-256 hash of a DER-encoded SubjectPublicKeyInfo. The zero value means unknown.
-type Fingerprint [Size]byte
+type Fingerprint [FingerprintSize]byte
 
-// ErrFingerprint means that a string is not in the format of Fingerprint.String.
-var ErrFingerprint = errors.New("invalid key fingerprint: want 43 characters of base64url")
+// ErrInvalidFingerprint means that a string is not in the format of Fingerprint.String.
+var ErrInvalidFingerprint = errors.New("invalid key fingerprint: want 43 characters of base64url")
 
-// ErrCode means that a string is not in the format of Fingerprint.Code.
-var ErrCode = errors.New("invalid key code: want 12 letters and digits in groups of four")
+// ErrInvalidShortCode means that a string is not in the format of Fingerprint.ShortCode.
+var ErrInvalidShortCode = errors.New("invalid key code: want 12 letters and digits in groups of four")
 
 // FingerprintOf returns the fingerprint of the certificate's public key.
 func FingerprintOf(cert *x509.Certificate) Fingerprint {
@@ -33,19 +33,19 @@ func FingerprintOf(cert *x509.Certificate) Fingerprint {
 }
 
 // Parse parses the output of String: 43 characters of canonical, unpadded base64url. It rejects the all-zero
-// fingerprint. The error is ErrFingerprint.
+// fingerprint. The error is ErrInvalidFingerprint.
 func Parse(s string) (Fingerprint, error) {
 	var f Fingerprint
-	if len(s) != base64.RawURLEncoding.EncodedLen(Size) || strings.ContainsAny(s, "\r\n") {
-		return f, ErrFingerprint
+	if len(s) != base64.RawURLEncoding.EncodedLen(FingerprintSize) || strings.ContainsAny(s, "\r\n") {
+		return f, ErrInvalidFingerprint
 	}
 	b, err := base64.RawURLEncoding.Strict().DecodeString(s)
-	if err != nil || len(b) != Size {
-		return f, ErrFingerprint
+	if err != nil || len(b) != FingerprintSize {
+		return f, ErrInvalidFingerprint
 	}
 	copy(f[:], b)
 	if f.IsZero() {
-		return f, ErrFingerprint
+		return f, ErrInvalidFingerprint
 	}
 	return f, nil
 }
@@ -72,7 +72,7 @@ func (f Fingerprint) MarshalText() ([]byte, error) {
 	return []byte(f.String()), nil
 }
 
-// UnmarshalText decodes the output of MarshalText. The error is ErrFingerprint.
+// UnmarshalText decodes the output of MarshalText. The error is ErrInvalidFingerprint.
 func (f *Fingerprint) UnmarshalText(b []byte) error {
 	if len(b) == 0 {
 		*f = Fingerprint{}
@@ -86,20 +86,20 @@ func (f *Fingerprint) UnmarshalText(b []byte) error {
 	return nil
 }
 
-// CodeBits is the number of fingerprint bits in the short code. An attacker must generate about 2^60 keys to match one
-// code.
-const CodeBits = 60
+// ShortCodeBits is the number of fingerprint bits in the short code. An attacker must generate about 2^60 keys to
+// match one code.
+const ShortCodeBits = 60
 
-// codeAlphabet is Crockford's base 32, which omits I, L, O and U to avoid misreading.
-const codeAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
+// shortCodeAlphabet is Crockford's base 32, which omits I, L, O and U to avoid misreading.
+const shortCodeAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 
-// Code returns the first CodeBits bits as three groups of four characters, such as "KH7Q-2M4T-XW9P", for people to
-// compare. Devices always compare the whole fingerprint.
-func (f Fingerprint) Code() string {
+// ShortCode returns the first ShortCodeBits bits as three groups of four characters, such as "KH7Q-2M4T-XW9P", for
+// people to compare. Devices always compare the whole fingerprint.
+func (f Fingerprint) ShortCode() string {
 	var b strings.Builder
 	var acc, have uint
 	next := 0
-	for n := 0; n < CodeBits/5; n++ {
+	for n := 0; n < ShortCodeBits/5; n++ {
 		if n > 0 && n%4 == 0 {
 			b.WriteByte('-')
 		}
@@ -109,25 +109,25 @@ func (f Fingerprint) Code() string {
 			have += 8
 		}
 		have -= 5
-		b.WriteByte(codeAlphabet[acc>>have&31])
+		b.WriteByte(shortCodeAlphabet[acc>>have&31])
 	}
 	return b.String()
 }
 
-// ParseCode normalizes a typed code to the format of Code. It ignores case, spaces and hyphens, and reads O as 0, and
-// I and L as 1. The error is ErrCode.
-func ParseCode(s string) (string, error) {
+// ParseShortCode normalizes a typed code to the format of ShortCode. It ignores case, spaces and hyphens, and reads O as 0,
+// and I and L as 1. The error is ErrInvalidShortCode.
+func ParseShortCode(s string) (string, error) {
 	if len(s) > 64 {
-		return "", ErrCode
+		return "", ErrInvalidShortCode
 	}
 	s = strings.ToUpper(s)
 	s = strings.NewReplacer(" ", "", "-", "", "O", "0", "I", "1", "L", "1").Replace(s)
-	if len(s) != CodeBits/5 {
-		return "", ErrCode
+	if len(s) != ShortCodeBits/5 {
+		return "", ErrInvalidShortCode
 	}
 	for _, r := range s {
-		if !strings.ContainsRune(codeAlphabet, r) {
-			return "", ErrCode
+		if !strings.ContainsRune(shortCodeAlphabet, r) {
+			return "", ErrInvalidShortCode
 		}
 	}
 	return s[:4] + "-" + s[4:8] + "-" + s[8:], nil

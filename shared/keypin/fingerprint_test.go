@@ -13,19 +13,19 @@ import (
 
 func TestCodeIsCrockfordOfFirst60Bits(t *testing.T) {
 	f := Fingerprint{0x00, 0x44, 0x32, 0x14, 0xC7, 0x42, 0x54, 0xB6, 0xFF}
-	// 00000 00001 00010 00011 00100 00101 00110 00111 01000 01001 01010 01011
-	if got, want := f.Code(), "0123-4567-89AB"; got != want {
+	// The first 60 bits, in groups of five, are the numbers 0 to 11.
+	if got, want := f.ShortCode(), "0123-4567-89AB"; got != want {
 		t.Fatalf("Code() = %q, want %q", got, want)
 	}
 	g := f
 	g[7] ^= 0x0F // bits 61 to 64 are not shown
 	g[8] = 0
-	if g.Code() != f.Code() {
+	if g.ShortCode() != f.ShortCode() {
 		t.Error("the code shows more than its 60 bits")
 	}
 	g = f
 	g[7] ^= 0x10 // bit 60 is shown
-	if g.Code() == f.Code() {
+	if g.ShortCode() == f.ShortCode() {
 		t.Error("the code does not show bit 60")
 	}
 }
@@ -41,9 +41,9 @@ func TestParseCode(t *testing.T) {
 		"KH7Q-2M4T-XW9U":   "",
 		"ĐH7Q-2M4T-XW9P":   "",
 	} {
-		got, err := ParseCode(in)
+		got, err := ParseShortCode(in)
 		if want == "" {
-			if !errors.Is(err, ErrCode) {
+			if !errors.Is(err, ErrInvalidShortCode) {
 				t.Errorf("ParseCode(%q) = %q, %v; want ErrCode", in, got, err)
 			}
 			continue
@@ -61,10 +61,10 @@ func TestFingerprintRoundTrips(t *testing.T) {
 		if g, err := Parse(f.String()); err != nil || g != f {
 			t.Fatalf("Parse(String) = %v, %v", g, err)
 		}
-		if !form.MatchString(f.Code()) {
-			t.Fatalf("code %q", f.Code())
+		if !form.MatchString(f.ShortCode()) {
+			t.Fatalf("code %q", f.ShortCode())
 		}
-		if c, err := ParseCode(strings.ToLower(f.Code())); err != nil || c != f.Code() {
+		if c, err := ParseShortCode(strings.ToLower(f.ShortCode())); err != nil || c != f.ShortCode() {
 			t.Fatalf("ParseCode = %q, %v", c, err)
 		}
 		b, err := json.Marshal(struct{ F Fingerprint }{f})
@@ -85,7 +85,7 @@ func TestParseRejectsInvalidFingerprints(t *testing.T) {
 		good[:42] + "B", // stray bits
 		good[:20] + "\n" + good[21:], strings.Repeat("é", 43),
 	} {
-		if _, err := Parse(s); !errors.Is(err, ErrFingerprint) {
+		if _, err := Parse(s); !errors.Is(err, ErrInvalidFingerprint) {
 			t.Errorf("Parse(%q): %v, want ErrFingerprint", s, err)
 		}
 	}
@@ -98,8 +98,8 @@ func FuzzParse(f *testing.F) {
 		if p, err := Parse(s); err == nil && p.String() != s {
 			t.Errorf("Parse accepts %q, which is not the form of %q", s, p)
 		}
-		if c, err := ParseCode(s); err == nil {
-			if again, err := ParseCode(c); err != nil || again != c {
+		if c, err := ParseShortCode(s); err == nil {
+			if again, err := ParseShortCode(c); err != nil || again != c {
 				t.Errorf("ParseCode(%q) = %q is not stable", s, c)
 			}
 		}

@@ -10,12 +10,13 @@ import (
 	"time"
 )
 
-// RoomCAUnit is the organizational unit in the subject of a room's own CA. Only such a CA may be pinned instead of the
-// server certificate: pinning a public CA would let any of its customers impersonate the room.
-const RoomCAUnit = "phonghop room authority"
+// RoomCAOrganizationalUnit is the organizational unit in the subject of a room's own CA. Only such a CA may be pinned
+// instead of the server certificate: pinning a public CA would let any of its customers impersonate the room.
+const RoomCAOrganizationalUnit = "phonghop room authority"
 
-// ALPNProtocol is the ALPN name that a device offers to signal that it pins the room's key. It is never negotiated; it
-// only makes the server present the room's own certificate instead of the institution's, which browsers get.
+// ALPNProtocol is the ALPN name that a device offers to signal that it pins the room's key. The server never selects
+// this protocol. It only presents the room's own certificate to such a device, and the institution's certificate to
+// browsers.
 const ALPNProtocol = "phonghop"
 
 // ErrNoCertificate means that the server presented no certificate.
@@ -25,11 +26,11 @@ var ErrNoCertificate = errors.New("the server presented no certificate")
 // the middle. No data was sent to it.
 type KeyChangedError struct {
 	Want Fingerprint // the pinned fingerprint
-	Got  Fingerprint // the server's fingerprint, as returned by Identity
+	Got  Fingerprint // the server's fingerprint, as returned by FingerprintOfChain
 }
 
 func (e *KeyChangedError) Error() string {
-	return fmt.Sprintf("the server's key has changed: expected %s, got %s", e.Want.Code(), e.Got.Code())
+	return fmt.Sprintf("the server's key has changed: expected %s, got %s", e.Want.ShortCode(), e.Got.ShortCode())
 }
 
 // ChainError means that the server presented the pinned CA, but no valid certificate issued by it.
@@ -42,23 +43,23 @@ func (e *ChainError) Error() string {
 // Unwrap returns the certificate verification error.
 func (e *ChainError) Unwrap() error { return e.Err }
 
-// IsRoomCA reports whether the certificate is a room's own CA: self-signed, marked with RoomCAUnit, and unable to sign
-// further CAs.
+// IsRoomCA reports whether the certificate is a room's own CA: self-signed, marked with RoomCAOrganizationalUnit, and
+// unable to sign further CAs.
 func IsRoomCA(cert *x509.Certificate) bool {
 	if !cert.IsCA || !cert.BasicConstraintsValid || !cert.MaxPathLenZero {
 		return false
 	}
 	for _, unit := range cert.Subject.OrganizationalUnit {
-		if unit == RoomCAUnit {
+		if unit == RoomCAOrganizationalUnit {
 			return cert.CheckSignatureFrom(cert) == nil
 		}
 	}
 	return false
 }
 
-// Identity returns the fingerprint to pin for a certificate chain: that of the room's CA if one in the chain issued
-// the leaf, and otherwise the leaf's. It returns ErrNoCertificate for an empty chain.
-func Identity(chain []*x509.Certificate) (Fingerprint, error) {
+// FingerprintOfChain returns the fingerprint to pin for a certificate chain: that of the room's CA if one in the chain
+// issued the leaf, and otherwise the leaf's. It returns ErrNoCertificate for an empty chain.
+func FingerprintOfChain(chain []*x509.Certificate) (Fingerprint, error) {
 	if len(chain) == 0 {
 		return Fingerprint{}, ErrNoCertificate
 	}
@@ -102,7 +103,7 @@ func VerifyChain(want Fingerprint, chain []*x509.Certificate) error {
 			return nil
 		}
 	}
-	got, err := Identity(chain)
+	got, err := FingerprintOfChain(chain)
 	if err != nil {
 		return err
 	}
@@ -164,7 +165,7 @@ func (p *Pin) VerifyConnection(cs tls.ConnectionState) error {
 	switch chain := cs.PeerCertificates; {
 	case p.acceptedChain != nil && slices.EqualFunc(p.acceptedChain, chain, (*x509.Certificate).Equal):
 	case p.fingerprint.IsZero():
-		p.fingerprint, err = Identity(chain)
+		p.fingerprint, err = FingerprintOfChain(chain)
 	default:
 		err = VerifyChain(p.fingerprint, chain)
 	}

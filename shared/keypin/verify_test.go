@@ -107,7 +107,7 @@ func handshake(t *testing.T, verify func(tls.ConnectionState) error, key *ecdsa.
 }
 
 func TestHandshake(t *testing.T) {
-	room, other := newAuthority(t, RoomCAUnit), newAuthority(t, RoomCAUnit)
+	room, other := newAuthority(t, RoomCAOrganizationalUnit), newAuthority(t, RoomCAOrganizationalUnit)
 	public := newAuthority(t, "some public authority")
 	key, otherKey := newKey(t), newKey(t)
 	leaf := room.issueLeaf(t, key, nil)
@@ -159,7 +159,7 @@ func TestHandshake(t *testing.T) {
 }
 
 func TestKeyChangedErrorHasBothFingerprints(t *testing.T) {
-	room, other := newAuthority(t, RoomCAUnit), newAuthority(t, RoomCAUnit)
+	room, other := newAuthority(t, RoomCAOrganizationalUnit), newAuthority(t, RoomCAOrganizationalUnit)
 	key := newKey(t)
 	err := handshake(t, VerifyConnection(FingerprintOf(room.cert)), key, other.issueLeaf(t, key, nil), other.cert)
 	var changed *KeyChangedError
@@ -169,7 +169,7 @@ func TestKeyChangedErrorHasBothFingerprints(t *testing.T) {
 }
 
 func TestPinTrustsOnFirstUse(t *testing.T) {
-	room, other := newAuthority(t, RoomCAUnit), newAuthority(t, RoomCAUnit)
+	room, other := newAuthority(t, RoomCAOrganizationalUnit), newAuthority(t, RoomCAOrganizationalUnit)
 	key := newKey(t)
 	p := New(Fingerprint{})
 	if err := handshake(t, p.VerifyConnection, key, room.issueLeaf(t, key, nil), room.cert); err != nil {
@@ -187,9 +187,10 @@ func TestPinTrustsOnFirstUse(t *testing.T) {
 	}
 }
 
-// Only the accepted chain is cached; it never lets a different or rejected chain through.
+// A Pin caches only the certificate chain that it accepted. The cache never causes a different or rejected chain to be
+// accepted.
 func TestPinCachesOnlyAcceptedChain(t *testing.T) {
-	room, other := newAuthority(t, RoomCAUnit), newAuthority(t, RoomCAUnit)
+	room, other := newAuthority(t, RoomCAOrganizationalUnit), newAuthority(t, RoomCAOrganizationalUnit)
 	key, p := newKey(t), New(FingerprintOf(room.cert))
 	ours, theirs := room.issueLeaf(t, key, nil), other.issueLeaf(t, key, nil)
 	for i, c := range []struct {
@@ -229,7 +230,7 @@ func TestConcurrentFirstUsePinsOneKey(t *testing.T) {
 	var wg sync.WaitGroup
 	ok := make(chan Fingerprint, 8)
 	for range 8 {
-		room := newAuthority(t, RoomCAUnit)
+		room := newAuthority(t, RoomCAOrganizationalUnit)
 		chain := []*x509.Certificate{room.issueLeaf(t, key, nil), room.cert}
 		wg.Go(func() {
 			if p.VerifyConnection(tls.ConnectionState{PeerCertificates: chain}) == nil {

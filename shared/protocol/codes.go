@@ -1,22 +1,22 @@
 package protocol
 
-// Refusal codes besides those of package meeting. They appear in refused, dropped and stream messages, and as "code"
-// in every HTTP error.
+// Refusal codes in addition to those of package meeting. They appear in WebSocket messages of the types "refused",
+// "dropped" and "stream", and in the "code" field of every HTTP error.
 const (
-	CodeNotAllowed  = "not_allowed"
-	CodeNotFound    = "not_found"
-	CodeInvalid     = "invalid"
-	CodeTooMany     = "too_many"
-	CodeTooLarge    = "too_large"
-	CodeUnavailable = "unavailable"  // the server could not save it; retry later
-	CodeStorageFull = "storage_full" // the server's disk is full
-	CodeSignIn      = "sign_in"      // no session, or it has ended
-	CodeWrongPIN    = "wrong_pin"
-	CodeWeakPIN     = "weak_pin"
-	CodeSlowDown    = "slow_down" // too many attempts; see Retry-After
-	CodeVersion     = "version"
-	CodeOtherRoom   = "other_room"    // the person belongs to another room of the installation
-	CodeOffset      = "upload_offset" // the offset is beyond what has been uploaded
+	CodeNotAllowed        = "not_allowed"
+	CodeNotFound          = "not_found"
+	CodeInvalid           = "invalid"
+	CodeTooMany           = "too_many"
+	CodeTooLarge          = "too_large"
+	CodeUnavailable       = "unavailable"  // the server could not save it; retry later
+	CodeStorageFull       = "storage_full" // the server's disk is full
+	CodeSignInRequired    = "sign_in"      // no session, or it has ended
+	CodeWrongPIN          = "wrong_pin"
+	CodeWeakPIN           = "weak_pin"
+	CodeSlowDown          = "slow_down" // too many attempts; see Retry-After
+	CodeVersionMismatch   = "version"
+	CodeOtherRoom         = "other_room"    // the person belongs to another room of the installation
+	CodeWrongUploadOffset = "upload_offset" // the offset is beyond what has been uploaded
 )
 
 // IsTransient reports whether a refusal is temporary, so that the same command may succeed when retried.
@@ -27,17 +27,17 @@ func IsTransient(code string) bool {
 // WebSocket close codes. The range determines how the client reacts.
 const (
 	// After codes 4000-4099, clients reconnect immediately and resume.
-	CloseSlow    = 4000 // the client read too slowly
-	CloseRestart = 4001 // the server is restarting
+	CloseClientTooSlow = 4000 // the client read too slowly
+	CloseServerRestart = 4001 // the server is restarting
 
 	// After codes 4100-4199, clients reconnect later, with backoff.
-	CloseBusy     = 4100 // too many connections
-	CloseReplaced = 4101 // the same client opened a new connection
+	CloseServerBusy = 4100 // too many connections
+	CloseReplaced   = 4101 // the same client opened a new connection
 
 	// After codes 4200-4299, clients do not reconnect automatically.
-	CloseSignIn  = 4200 // no session, or it has ended
-	CloseVersion = 4201 // protocol version mismatch; an update is needed
-	CloseInvalid = 4202 // the client violated the protocol
+	CloseSignInRequired  = 4200 // no session, or it has ended
+	CloseVersionMismatch = 4201 // protocol version mismatch; an update is needed
+	CloseInvalidMessage  = 4202 // the client violated the protocol
 )
 
 // Event types in the sign-in audit log.
@@ -65,30 +65,30 @@ const (
 	WipeAll    = "all"  // everything: the device is lost
 )
 
-// RemovedFromRoom is the value of the "what" field in a CodeSignIn refusal for someone removed from this room. Their
-// session may still be valid in other rooms.
+// RemovedFromRoom is the value of the "what" field in a CodeSignInRequired refusal for someone removed from this room.
+// Their session may still be valid in other rooms.
 const RemovedFromRoom = "room"
 
 // Network locations from which a device signed in.
 const (
-	FromServer  = "server"  // the server's own host
-	FromNetwork = "network" // a private address, such as the room's network
-	FromOutside = "outside" // a public address
+	SignInFromServer       = "server"  // the server's own host
+	SignInFromLocalNetwork = "network" // a private address, such as the room's network
+	SignInFromOutside      = "outside" // a public address
 )
 
-// Retry is the reconnect policy after a WebSocket close.
-type Retry int
+// ReconnectPolicy is the reconnect policy after a WebSocket close.
+type ReconnectPolicy int
 
 // Reconnect policies.
 const (
-	RetryLater Retry = iota // back off, then reconnect
-	RetryNow                // reconnect immediately once, then back off
-	RetryNever              // stop and notify the user
+	RetryLater ReconnectPolicy = iota // back off, then reconnect
+	RetryNow                          // reconnect immediately once, then back off
+	RetryNever                        // stop and notify the user
 )
 
-// RetryAfterClose returns the reconnect policy for a close code. Unknown codes, such as 1006 after a network failure,
-// yield RetryLater.
-func RetryAfterClose(code int) Retry {
+// ReconnectPolicyAfterClose returns the reconnect policy for a close code. Unknown codes, such as 1006 after a network
+// failure, yield RetryLater.
+func ReconnectPolicyAfterClose(code int) ReconnectPolicy {
 	switch {
 	case code >= 4000 && code < 4100:
 		return RetryNow
@@ -98,7 +98,8 @@ func RetryAfterClose(code int) Retry {
 	return RetryLater
 }
 
-// Presence kinds. Presence is ephemeral: it has no sequence number, may be lost, and only the latest value matters.
+// Kinds of presence message. A presence message carries short-lived status. It has no sequence number and may be lost;
+// only the latest value matters.
 const (
 	// PresenceReading reports whether the user follows the presenter. It goes from client to server, on an item's
 	// stream.
@@ -109,8 +110,9 @@ const (
 	// PresenceView is the part of the page that the presenter sees. The server relays it from the presenter to the
 	// item's audience.
 	PresenceView = "view"
-	// PresenceInk carries strokes in progress. A client sends one stroke, at most 30 times a second; the server sends
-	// those of all authors to the layer's subscribers. A finished stroke is an event.
+	// PresenceInk carries strokes that are still being drawn. A client sends its current stroke at most 30 times a
+	// second. The server forwards the strokes of all authors to the layer's subscribers. A finished stroke is sent as
+	// an event instead.
 	PresenceInk = "ink"
 	// PresenceLaser is the presenter's pointer on the presented page, sent on the item's stream. It is never stored
 	// and fades unless refreshed.
@@ -122,19 +124,21 @@ const (
 // Presence is the body of a presence message.
 type Presence struct {
 	Kind string `json:"kind"`
-	// Following is set in PresenceReading messages.
+	// Following is true, in a PresenceReading message, if the user follows the presenter.
 	Following bool `json:"following,omitempty"`
-	// Fields of PresenceFollowers. They count people, not devices.
+	// Followers and Independent count the people (not devices) who follow the presenter and who read on their own. They
+	// are set in PresenceFollowers messages.
 	Followers   int `json:"follow,omitempty"`
 	Independent int `json:"apart,omitempty"`
-	// Fields of PresenceView: the page, and the top and height of its visible part as fractions (0 to 1) of the page
-	// height.
+	// These fields are set in PresenceView messages. They identify the page and its visible part. Top and Height are
+	// fractions (0 to 1) of the page height.
 	Document string  `json:"document,omitempty"`
 	Version  int     `json:"version,omitempty"`
 	Page     int     `json:"page,omitempty"`
 	Top      float64 `json:"top,omitempty"`
 	Height   float64 `json:"height,omitempty"`
-	// Fields of PresenceLaser: the position in page points. Off is set when the pointer leaves the page.
+	// X and Y are the pointer's position in a PresenceLaser message, in points (1/72 inch). Off is true when the
+	// pointer has left the page.
 	X   float64 `json:"x,omitempty"`
 	Y   float64 `json:"y,omitempty"`
 	Off bool    `json:"off,omitempty"`

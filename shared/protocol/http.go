@@ -34,8 +34,8 @@ type (
 		Person string `json:"person"`
 		PIN    string `json:"pin"`
 		Device Device `json:"device"`
-		// DeviceKey is a random secret of the device, at most MaxPIN bytes. Unlike
-		// Device.ID it is never shown or logged, so nobody else can pose as the device.
+		// DeviceKey is a random secret of the device, at most MaxPINBytes bytes. Unlike Device.ID it is never shown or
+		// logged, so nobody else can pose as the device.
 		DeviceKey string `json:"device_key,omitempty"`
 	}
 
@@ -96,8 +96,8 @@ type (
 		Devices []SignedInDevice `json:"devices"`
 	}
 
-	// SignedInDevice is a device on which a person is signed in. If someone else revoked the session, Wipe is the
-	// pending wipe mode.
+	// SignedInDevice is a device on which a person is signed in. If someone else revoked the session, Wipe says which
+	// data the device still has to delete.
 	SignedInDevice struct {
 		ID      string    `json:"id"` // session ID
 		Device  Device    `json:"device"`
@@ -127,7 +127,7 @@ type (
 
 	// DeviceReport is the body of PUT /v1/devices/current.
 	DeviceReport struct {
-		// Documents is how many documents the device should have, and Ready how many it has fully downloaded.
+		// Documents is how many documents the device should have. Ready is how many it has fully downloaded.
 		Documents int `json:"documents,omitempty"`
 		Ready     int `json:"ready,omitempty"`
 		// Full is true if the device's storage is full or broken.
@@ -164,7 +164,7 @@ type (
 		Person      string    `json:"person,omitempty"` // empty if the name is unknown
 		Name        string    `json:"name,omitempty"`   // the name at that time
 		Device      Device    `json:"device,omitzero"`
-		From        string    `json:"from,omitempty"`  // network location, such as FromNetwork
+		From        string    `json:"from,omitempty"`  // network location, such as SignInFromLocalNetwork
 		Unencrypted bool      `json:"clear,omitempty"` // the connection was plain HTTP
 		Code        string    `json:"code,omitempty"`  // refusal code
 		Times       int       `json:"times,omitempty"` // how many occurrences this line stands for; 0 means 1
@@ -204,13 +204,14 @@ type (
 		Meeting MeetingSummary `json:"meeting"`
 	}
 
-	// OtherRoom is the address of another room: the current host with that room's port, unless Host is set.
+	// OtherRoom is the address of another room on the same installation. It consists of the current host and that
+	// room's port, unless Host is set.
 	OtherRoom struct {
 		ID          string `json:"id"`
 		Name        string `json:"name"`
 		Port        uint16 `json:"port"`        // 0 if the room has no dedicated port
 		Fingerprint string `json:"fingerprint"` // fingerprint of the key that clients pin
-		// Host and HostPort are the room's address if it is not the current host and Port.
+		// Host and HostPort are the other room's address, if that room is not reachable at the current host and Port.
 		Host     string `json:"host,omitempty"`
 		HostPort uint16 `json:"host_port,omitempty"`
 	}
@@ -234,8 +235,8 @@ type (
 		// Certificate is when the institution's certificate expires, if that is soon. Browsers cannot open the room
 		// afterwards.
 		Certificate time.Time `json:"certificate,omitzero"`
-		// Guessing is set if PINs were being guessed in the last hour. Guessed has
-		// the sorted ids of the targets; it is empty if the guesses were spread over many accounts.
+		// Guessing is true if someone tried to guess PINs in the last hour. Guessed lists the sorted IDs of the
+		// attacked accounts; it is empty if the guesses were spread over many accounts.
 		Guessing bool     `json:"guessing,omitempty"`
 		Guessed  []string `json:"guessed,omitempty"`
 		// RecoverySheet is true until somebody confirms, on the page /recovery, that
@@ -275,11 +276,12 @@ type (
 		// RSVP is the caller's meeting.RSVPReply, RSVPPending if they have not responded yet, or empty if no response
 		// is expected.
 		RSVP string `json:"answer,omitempty"`
-		// TakenOver is the latest takeover. It is sent only to the meeting's secretaries.
+		// TakenOver records when an administrator last made themselves a secretary of the meeting. It is sent only to
+		// the meeting's secretaries.
 		TakenOver TakenOver `json:"taken_over,omitzero"`
 	}
 
-	// TakenOver holds the ID of the person who took a meeting over, and when.
+	// TakenOver records which administrator made themselves a secretary of a meeting, and when.
 	TakenOver struct {
 		By string    `json:"by"`
 		At time.Time `json:"at"`
@@ -406,23 +408,24 @@ type (
 		What    string `json:"what,omitempty"`
 		// RetryAfter is in seconds. It is set on slow_down and busy responses.
 		RetryAfter int `json:"retry_after,omitempty"`
-		// Wipe is the wipe mode that accompanies a sign_in error: WipeSynced or WipeAll.
+		// Wipe is set in a "sign_in" error if the device must delete data. It is WipeSynced or WipeAll.
 		Wipe string `json:"wipe,omitempty"`
 	}
 )
 
-// Limits on PIN handouts: people per request, and bytes per PIN.
+// MaxPINHandouts is the maximum number of people in one request to print PINs. MaxPINBytes is the maximum length of a
+// PIN in bytes.
 const (
 	MaxPINHandouts = 500
-	MaxPIN         = 128
+	MaxPINBytes    = 128
 )
 
 // The states of a HealthCheck.
 const (
-	CheckGood    = "good"
-	CheckWarning = "warning" // meetings still work, but it needs attention
-	CheckBad     = "bad"     // devices cannot join, or data may be lost
-	CheckUnknown = "unknown" // cannot be determined from here
+	HealthCheckGood    = "good"
+	HealthCheckWarning = "warning" // meetings still work, but it needs attention
+	HealthCheckBad     = "bad"     // devices cannot join, or data may be lost
+	HealthCheckUnknown = "unknown" // cannot be determined from here
 )
 
 // Limits on AllDevices, on the counts in a DeviceReport, and on ServerLog.

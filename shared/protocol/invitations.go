@@ -6,18 +6,18 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// Reasons why an e-mail was not delivered. The first ones concern the recipient. The rest concern the outgoing mail
-// server, and those e-mails stay queued.
+// Reasons why an e-mail was not delivered. The first reasons are problems with the recipient. The others are problems
+// with the outgoing mail server; in those cases the e-mail stays queued.
 const (
-	MailNoMailbox   = "no_mailbox"   // unknown recipient address
-	MailFull        = "mailbox_full" // the mailbox is full
-	MailTooLarge    = "too_large"
-	MailRefused     = "refused"     // another reason, given in the server's reply
-	MailLater       = "later"       // the server asked to retry later
-	MailNoServer    = "no_server"   // the mail server is unreachable
-	MailSignIn      = "sign_in"     // the mail server rejected the user name or password
-	MailSender      = "sender"      // the mail server rejected the room's sender address
-	MailCertificate = "certificate" // the mail server's certificate is not trusted
+	MailNoMailbox            = "no_mailbox"   // unknown recipient address
+	MailMailboxFull          = "mailbox_full" // the mailbox is full
+	MailTooLarge             = "too_large"
+	MailRefused              = "refused"     // another reason, given in the server's reply
+	MailTryAgainLater        = "later"       // the server asked to retry later
+	MailNoServer             = "no_server"   // the mail server is unreachable
+	MailSignInFailed         = "sign_in"     // the mail server rejected the user name or password
+	MailSenderRejected       = "sender"      // the mail server rejected the room's sender address
+	MailCertificateUntrusted = "certificate" // the mail server's certificate is not trusted
 )
 
 // Bodies of the routes for external invitations.

@@ -24,12 +24,12 @@ const Version = 1
 //
 // History:
 //
-//	0 2026-11 first revision
-//	1 2026-12 RevisionEvents
+// 0 2026-11 first revision
+// 1 2026-12 RevisionWithEventBatches
 const Revision = 1
 
-// RevisionEvents is the revision that introduced TypeEvents.
-const RevisionEvents = 1
+// RevisionWithEventBatches is the revision that introduced TypeEvents.
+const RevisionWithEventBatches = 1
 
 // Protocol limits.
 const (
@@ -53,7 +53,7 @@ const (
 	TypeWelcome     = "welcome"     // server: response to hello
 	TypeStream      = "stream"      // server: the state of each requested stream
 	TypeEvent       = "event"       // server
-	TypeEvents      = "events"      // server: several events of one stream; needs RevisionEvents
+	TypeEvents      = "events"      // server: several events of one stream; needs RevisionWithEventBatches
 	TypeDone        = "done"        // server: the command is stored durably
 	TypeRefused     = "refused"     // server: the command had no effect
 	TypeDropped     = "dropped"     // server: the user has lost access to the stream
@@ -63,15 +63,15 @@ const (
 type Message struct {
 	Type string `json:"type"`
 
-	// Fields of hello and welcome messages.
+	// These fields are set in "hello" and "welcome" messages.
 	Version  int `json:"version,omitempty"`
 	Revision int `json:"revision,omitempty"` // hello: the client's revision; welcome: the negotiated one
 
-	// Fields of hello messages.
+	// These fields are set in "hello" messages.
 	Client  string `json:"client,omitempty"` // the client's random ID, which persists across restarts
 	Program string `json:"program,omitempty"`
 
-	// Fields of welcome messages.
+	// These fields are set in "welcome" messages.
 	Now    time.Time `json:"now,omitzero"` // the server's clock
 	Person string    `json:"person,omitempty"`
 	Room   string    `json:"room,omitempty"` // room ID
@@ -82,30 +82,30 @@ type Message struct {
 	// RenderVersion increases when the server's page rendering or text extraction improves.
 	RenderVersion int `json:"edition,omitempty"`
 
-	// Streams is set in hello, subscribe and unsubscribe messages.
+	// Streams lists stream positions. It is set in "hello", "subscribe" and "unsubscribe" messages.
 	Streams []Position `json:"streams,omitempty"`
 
-	// Command is the command's ID in command, done and refused messages. In an event message, it identifies the command
-	// that caused the event.
+	// Command is the command's ID in "command", "done" and "refused" messages. In an "event" message, it identifies the
+	// command that caused the event.
 	Command string `json:"command,omitempty"`
 	// After, in a command message, is the ID of the previous unanswered command, which must be executed first.
 	After string `json:"after,omitempty"`
 
-	// Stream is the stream's name in stream, event, events, command, presence and dropped messages.
+	// Stream is the stream's name in "stream", "event", "events", "command", "presence" and "dropped" messages.
 	Stream string `json:"stream,omitempty"`
-	// Fields of stream messages.
+	// These fields are set in "stream" messages.
 	Epoch    string          `json:"epoch,omitempty"`
 	Seq      uint64          `json:"seq,omitempty"` // stream: the position after its content; event: the event's position
 	Snapshot json.RawMessage `json:"snapshot,omitempty"`
 	Events   []Event         `json:"events,omitempty"` // also set in events messages
-	// Before is the last position of the previous epoch that this epoch includes. It is set if the client presented
-	// another epoch.
+	// Before is set if the client's epoch (the ID of the log's history) differs from the server's, for example after a
+	// restore. It is the last position of the previous epoch that the server's log still contains.
 	Before *Position `json:"before,omitempty"`
 
 	// Positions, in a done message, are the stream positions after the command.
 	Positions []Position `json:"positions,omitempty"`
 
-	// Fields of event messages.
+	// These fields are set in "event" messages.
 	At  time.Time `json:"at,omitzero"`
 	By  string    `json:"by,omitempty"`
 	For string    `json:"for,omitempty"`
@@ -113,8 +113,8 @@ type Message struct {
 	// Body is the payload of command, event and presence messages.
 	Body json.RawMessage `json:"body,omitempty"`
 
-	// Code is the refusal code in refused and dropped messages. In a stream message it is why the stream is
-	// unavailable.
+	// Code is the refusal code in "refused" and "dropped" messages. In a "stream" message, it is the reason why the
+	// stream is unavailable.
 	Code string `json:"code,omitempty"`
 	What string `json:"what,omitempty"`
 }
@@ -182,9 +182,9 @@ func PrivateStream(meeting string) string { return "person/" + meeting }
 // TasksStream returns the name of the stream of a person's tasks. Only that person may read it.
 func TasksStream(person string) string { return "tasks/" + person }
 
-// StreamName is a parsed stream name. Meeting is empty for the room stream, and Item for a meeting stream. Document is
-// set for a layer. Private marks the user's private stream, and Secretariat a secretariat stream. Person is the owner
-// of an inbox or, without a Meeting, of a task stream.
+// StreamName is a parsed stream name. Meeting is empty for the room stream. Item is empty for a meeting stream.
+// Document is set for an annotation layer. Private is true for the user's private stream, and Secretariat is true for a
+// secretariat stream. Person is the owner of an inbox or, if Meeting is empty, of a task stream.
 type StreamName struct {
 	Meeting, Item, Document string
 	Private, Secretariat    bool

@@ -18,8 +18,8 @@ func ReportKinds() []string {
 
 // Limits on a custom DOCX template.
 const (
-	MaxTemplate     = 10 << 20 // bytes
-	MaxTemplateName = 200      // runes of the file name
+	MaxTemplate        = 10 << 20 // bytes
+	MaxTemplateNameLen = 200      // runes of the file name
 )
 
 // ReportTemplates lists an office's custom templates.

@@ -4,9 +4,9 @@ import "time"
 
 // Limits on manual edits to a generated report.
 const (
-	MaxPassage    = 10_000  // runes per passage
-	MaxPassages   = 1_000   // edited passages per report
-	MaxEditedSize = 4 << 20 // total bytes of the edited passages
+	MaxPassage         = 10_000  // runes per passage
+	MaxPassages        = 1_000   // edited passages per report
+	MaxEditedTextBytes = 4 << 20 // total bytes of the edited passages
 )
 
 // ReportText is the text of a generated report as it will be printed, passage by passage.
@@ -31,8 +31,8 @@ type Passage struct {
 	// By and At record the last edit. They are omitted for unedited text.
 	By string    `json:"by,omitempty"`
 	At time.Time `json:"at,omitzero"`
-	// GeneratedText is the generated text that the edit replaces. SourceChanged is true if it has changed since the
-	// edit.
+	// GeneratedText is the generated text that the manual edit replaces. SourceChanged is true if the generated text
+	// has changed since the edit.
 	GeneratedText string `json:"source,omitempty"`
 	SourceChanged bool   `json:"news,omitempty"`
 }

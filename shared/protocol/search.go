@@ -60,8 +60,8 @@ type (
 // Scan reports whether no page of the document has text.
 func (u UnsearchedDocument) Scan() bool { return u.Scanned >= u.Pages }
 
-// HasLegibleText reports whether the page has readable text. Scans have none, and some fonts yield only private
-// characters.
+// HasLegibleText reports whether the page has readable text. A scanned page has no text, and some fonts yield only
+// Unicode private-use characters.
 func (p PageText) HasLegibleText() bool {
 	var b strings.Builder
 	for _, line := range p.Lines {
@@ -88,7 +88,7 @@ func (p PageText) Find(q text.Query, limit int) []PageMatch {
 	return out
 }
 
-func (p PageText) matchAt(s text.Span) (out PageMatch) {
+func (p PageText) matchAt(s text.WordRange) (out PageMatch) {
 	begin := 0 // page-wide index of the line's first word
 	for _, line := range p.Lines {
 		end := begin + len(line.Words)

@@ -10,17 +10,18 @@ import (
 const (
 	// MaxFoundMeetings is the number of meetings per response. Use the response's Next to fetch more.
 	MaxFoundMeetings = 10
-	// MaxMeetingHits is the number of text hits, and also of page hits, returned per meeting.
+	// MaxMeetingHits is the maximum number of hits per meeting. It applies separately to hits in titles and
+	// conclusions, and to hits in document pages.
 	MaxMeetingHits = 3
 )
 
 // Locations of a search hit.
 const (
-	InMeeting    = "meeting"    // the meeting's title, kind or venue
-	InItem       = "item"       // the item's title
-	InConclusion = "conclusion" // an item's current conclusion
-	InDocument   = "document"   // the document's title
-	InPage       = "page"       // a page of a document
+	HitInMeeting    = "meeting"    // the meeting's title, kind or venue
+	HitInItem       = "item"       // the item's title
+	HitInConclusion = "conclusion" // an item's current conclusion
+	HitInDocument   = "document"   // the document's title
+	HitInPage       = "page"       // a page of a document
 )
 
 type (
@@ -36,7 +37,7 @@ type (
 	// MeetingMatch is a meeting that contains the phrase.
 	MeetingMatch struct {
 		Meeting MeetingSummary `json:"meeting"`
-		// Hits holds the first hits: those in texts, then those in pages.
+		// Hits holds the first hits in the meeting. Hits in titles and conclusions come before hits in document pages.
 		Hits []MeetingHit `json:"places,omitempty"`
 		// Pages is the number of document pages that contain the phrase.
 		Pages int `json:"pages,omitempty"`

@@ -61,8 +61,8 @@ func constantValues(t testing.TB, file, prefix string) (out []string) {
 	return out
 }
 
-// testComments returns the comments of all test files in the module, by file.
-func testComments(t testing.TB) map[string]string {
+// commentsByTestFile returns the comments of all test files in the module, by file.
+func commentsByTestFile(t testing.TB) map[string]string {
 	t.Helper()
 	out := map[string]string{}
 	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
@@ -155,14 +155,14 @@ func TestCodesAndTypes(t *testing.T) { // [F1] [K1] [M3]
 		if err != nil {
 			t.Fatal(err)
 		}
-		want := map[byte]protocol.Retry{'0': protocol.RetryNow, '1': protocol.RetryLater, '2': protocol.RetryNever}[n[1]]
-		if protocol.RetryAfterClose(code) != want {
-			t.Errorf("after %s: %v", n, protocol.RetryAfterClose(code))
+		want := map[byte]protocol.ReconnectPolicy{'0': protocol.RetryNow, '1': protocol.RetryLater, '2': protocol.RetryNever}[n[1]]
+		if protocol.ReconnectPolicyAfterClose(code) != want {
+			t.Errorf("after %s: %v", n, protocol.ReconnectPolicyAfterClose(code))
 		}
 	}
 	for _, other := range []int{0, 1000, 1001, 1006, 3999, 4300, -1} {
-		if protocol.RetryAfterClose(other) != protocol.RetryLater {
-			t.Errorf("after %d: %v", other, protocol.RetryAfterClose(other))
+		if protocol.ReconnectPolicyAfterClose(other) != protocol.RetryLater {
+			t.Errorf("after %d: %v", other, protocol.ReconnectPolicyAfterClose(other))
 		}
 	}
 }
@@ -175,16 +175,16 @@ func TestSpecLimitsMatchCode(t *testing.T) { // [L1]
 		"MaxTitle": meeting.MaxTitle, "MaxName": roster.MaxName, "MaxPosition": roster.MaxPosition, "MaxUnit": roster.MaxUnit, "MaxMail": roster.MaxMail, "MaxPhone": roster.MaxPhone,
 		"MaxOrder": roster.MaxOrder, "MaxPeople": roster.MaxPeople, "MaxKind": meeting.MaxKind, "MaxPlace": meeting.MaxPlace,
 		"MaxRules": roster.MaxRules, "MaxRuleName": roster.MaxRuleName, "MaxRuleSource": roster.MaxRuleSource, "MaxYears": roster.MaxYears, "MaxDaysOff": roster.MaxDaysOff,
-		"MaxReason": meeting.MaxReason, "MaxAnswerReason": meeting.MaxRSVPReason, "MaxPresences": attendance.MaxPresences, "MaxEntries": roster.MaxEntries, "MaxTemplate": protocol.MaxTemplate, "MaxFormName": protocol.MaxTemplateName, "MaxPassage": protocol.MaxPassage, "MaxPassages": protocol.MaxPassages, "MaxChanged": protocol.MaxEditedSize, "MaxSlips": protocol.MaxPINHandouts, "MaxDevices": protocol.MaxDevices, "MaxReported": protocol.MaxReported, "MaxTrouble": protocol.MaxLogEntries, "MaxElsewhere": protocol.MaxOtherRoomMeetings, "MaxDirectory": protocol.MaxDirectory, "MaxEntry": roster.MaxEntry, "MaxItems": meeting.MaxItems, "MaxParticipants": meeting.MaxParticipants, "MaxSeats": seating.MaxSeats,
+		"MaxReason": meeting.MaxReason, "MaxAnswerReason": meeting.MaxRSVPReasonLen, "MaxPresences": attendance.MaxPresences, "MaxEntries": roster.MaxEntries, "MaxTemplate": protocol.MaxTemplate, "MaxFormName": protocol.MaxTemplateNameLen, "MaxPassage": protocol.MaxPassage, "MaxPassages": protocol.MaxPassages, "MaxChanged": protocol.MaxEditedTextBytes, "MaxSlips": protocol.MaxPINHandouts, "MaxDevices": protocol.MaxDevices, "MaxReported": protocol.MaxReported, "MaxTrouble": protocol.MaxLogEntries, "MaxElsewhere": protocol.MaxOtherRoomMeetings, "MaxDirectory": protocol.MaxDirectory, "MaxEntry": roster.MaxEntry, "MaxItems": meeting.MaxItems, "MaxParticipants": meeting.MaxParticipants, "MaxSeats": seating.MaxSeats,
 		"MaxDocuments": meeting.MaxDocuments, "MaxVersions": meeting.MaxVersions, "MaxMinutes": meeting.MaxMinutes,
 		"MaxPages": meeting.MaxPages, "MaxBytes": meeting.MaxBytes, "MaxFileName": meeting.MaxFileName,
 		"WidthThumb": protocol.WidthThumb, "WidthSmall": protocol.WidthSmall, "WidthLarge": protocol.WidthLarge,
 		"TileSize": protocol.TileSize, "TileWidth": protocol.TileWidth, "TileWidthXL": protocol.TileWidthXL,
-		"TileWidthFine": protocol.TileWidthFine, "TileWidthFinest": protocol.TileWidthFinest, "TileDensity": protocol.TileDensity, "TileSideMost": protocol.MaxTiledSide,
+		"TileWidthFine": protocol.TileWidthFine, "TileWidthFinest": protocol.TileWidthFinest, "TileDensity": protocol.TileDensity, "TileSideMost": protocol.MaxTiledSidePixels,
 		"MaxQuery": text.MaxQueryRunes, "MaxHits": protocol.MaxHits, "MaxAround": protocol.MaxSnippetContext, "MaxFoundMeetings": protocol.MaxFoundMeetings, "MaxFoundPlaces": protocol.MaxMeetingHits,
 		"MaxLivePoints": protocol.MaxLivePoints, "MaxVotes": meeting.MaxVotes, "MaxQuestion": meeting.MaxQuestion,
-		"MaxWishes": floor.MaxRequests, "MaxSaid": floor.MaxPastSpeeches, "MaxSeconds": floor.MaxSeconds, "MaxQuestions": floor.MaxQuestions, "MaxQuestionsOfOne": floor.MaxQuestionsPerPerson, "MaxQuestionText": floor.MaxQuestionText, "MaxNotes": secretariat.MaxNotes, "MaxNoteText": secretariat.MaxNoteText, "MaxSize": secretariat.MaxNotesSize, "MaxCalls": secretariat.MaxServiceRequests, "MaxCallText": secretariat.MaxServiceText, "MaxNotices": secretariat.MaxAnnouncements, "MaxNoticeText": secretariat.MaxAnnouncementText, "MaxRecent": secretariat.MaxRecent, "MaxPapers": secretariat.MaxSubmissions, "MaxReturnText": secretariat.MaxReturnText, "MaxConclusion": meeting.MaxConclusion, "MaxConclusions": meeting.MaxConclusions, "MaxConclusionsSize": meeting.MaxConclusionsSize, "MaxPlaces": notes.MaxPositions, "MaxMarks": notes.MaxBookmarks,
-		"MaxText": task.MaxText, "MaxPaper": task.MaxSourceTitle, "MaxHelpers": task.MaxHelpers, "MaxFiles": task.MaxFiles, "MaxDepth": task.MaxDepth, "MaxFamily": task.MaxTreeSize, "MaxLed": task.MaxFormerAssignees,
+		"MaxWishes": floor.MaxRequestsToSpeak, "MaxSaid": floor.MaxPastSpeeches, "MaxSeconds": floor.MaxSeconds, "MaxQuestions": floor.MaxQuestions, "MaxQuestionsOfOne": floor.MaxQuestionsPerPerson, "MaxQuestionText": floor.MaxQuestionText, "MaxNotes": secretariat.MaxNotes, "MaxNoteText": secretariat.MaxNoteText, "MaxSize": secretariat.MaxNotesSize, "MaxCalls": secretariat.MaxServiceRequests, "MaxCallText": secretariat.MaxServiceTextLen, "MaxNotices": secretariat.MaxAnnouncements, "MaxNoticeText": secretariat.MaxAnnouncementTextLen, "MaxRecent": secretariat.MaxRecent, "MaxPapers": secretariat.MaxSubmissions, "MaxReturnText": secretariat.MaxReturnText, "MaxConclusion": meeting.MaxConclusion, "MaxConclusions": meeting.MaxConclusions, "MaxConclusionsSize": meeting.MaxConclusionsSize, "MaxPlaces": notes.MaxReadingPositions, "MaxMarks": notes.MaxBookmarks,
+		"MaxText": task.MaxText, "MaxPaper": task.MaxSourceTitleLen, "MaxHelpers": task.MaxHelpers, "MaxFiles": task.MaxFiles, "MaxDepth": task.MaxDepth, "MaxFamily": task.MaxTasksInTree, "MaxLed": task.MaxFormerAssignees,
 		"MaxOpen": task.MaxOpen, "MaxRecentSteps": task.MaxRecentSteps, "MaxSteps": task.MaxSteps, "MaxStepsSize": task.MaxStepsSize, "MaxBook": task.MaxListSize, "MaxBefore": task.MaxAdvanceReminders, "MaxDays": task.MaxReminderDays,
 	}
 	var names []string
@@ -267,8 +267,8 @@ func fieldsOf(typ reflect.Type) (out []string) {
 	return out
 }
 
-// permissionsFromGolden reads who may give each command from the golden tables of package meeting. If a command emits
-// events for nobody there, it returns those for whom it is a no-op.
+// permissionsFromGolden reads who may send each command from the golden tables of package meeting. These are the actors
+// for whom the command emits events. If there are none, it returns the actors for whom the command is a no-op.
 func permissionsFromGolden(t testing.TB) map[string][]string {
 	t.Helper()
 	did, was := map[string][]string{}, map[string][]string{}
@@ -304,7 +304,7 @@ func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 	cast := map[string][]string{
 		"desk": {"secretary"}, "secretary": {"secretary", "typist"}, "chair": {"chair", "typist"},
 		"may-preside": {"chair", "vice"}, "presenter": {"member"}, "speaker": {"member"}, "oneself": {"invited"},
-		// participants who are not the presenter and have not asked to present
+		// These participants are not the presenter and have not asked to present.
 		"audience": {"secretary", "typist", "chair", "vice", "delegate"},
 		"elector":  {"chair", "vice", "member"},
 		"preparer": {"delegate"},

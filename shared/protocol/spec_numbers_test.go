@@ -31,8 +31,8 @@ func TestSpecValuesMatchCode(t *testing.T) { // [D1] [D5] [P1] [P2] [P5]
 		{"D3", fmt.Sprintf("at most %d code points", discovery.MaxNameRunes)},
 		{"D5", fmt.Sprintf("Without a port, %d is meant", discovery.DefaultPort)},
 		{"P1", fmt.Sprintf("%d characters", len(keypin.Fingerprint{1}.String()))},
-		{"P2", keypin.RoomCAUnit},
-		{"P5", fmt.Sprintf("first %d bits", keypin.CodeBits)},
+		{"P2", keypin.RoomCAOrganizationalUnit},
+		{"P5", fmt.Sprintf("first %d bits", keypin.ShortCodeBits)},
 	} {
 		if !strings.Contains(specRule(t, c.mark), c.want) {
 			t.Errorf("[%s] does not say %q", c.mark, c.want)
@@ -42,7 +42,7 @@ func TestSpecValuesMatchCode(t *testing.T) { // [D1] [D5] [P1] [P2] [P5]
 	for i := range all {
 		all[i] = byte(i * 37)
 	}
-	if code := all.Code(); !regexp.MustCompile(`^[0-9A-HJKMNP-TV-Z]{4}(-[0-9A-HJKMNP-TV-Z]{4}){2}$`).MatchString(code) {
+	if code := all.ShortCode(); !regexp.MustCompile(`^[0-9A-HJKMNP-TV-Z]{4}(-[0-9A-HJKMNP-TV-Z]{4}){2}$`).MatchString(code) {
 		t.Errorf("a code looks like %s", code)
 	}
 	link := discovery.Address{Host: "h", Port: 8443, Fingerprint: all, Room: "r"}.JoinURL()

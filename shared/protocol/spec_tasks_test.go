@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// checkTask decodes and re-encodes an example from the chapter on tasks.
-func checkTask(kind string, data []byte, seen map[string]bool) error {
+// checkTaskExample decodes and re-encodes an example from the chapter on tasks.
+func checkTaskExample(kind string, data []byte, seen map[string]bool) error {
 	var again []byte
 	switch kind {
 	case "TasksSnapshot":

@@ -145,11 +145,11 @@ func TestSpecExamplesRoundTrip(t *testing.T) {
 		case "event":
 			err = checkEvent(b.data, seen)
 		case "roster":
-			err = checkRoster(b.data, seen)
+			err = checkRosterExample(b.data, seen)
 		case "NotesSnapshot":
-			err = checkNotes(b.data)
+			err = checkNotesSnapshot(b.data)
 		case "task command", "task event", "TasksSnapshot":
-			err = checkTask(b.kind, b.data, seen)
+			err = checkTaskExample(b.kind, b.data, seen)
 		default:
 			typ, ok := exampleBodyTypes[b.kind]
 			if !ok {
@@ -315,7 +315,7 @@ func checkCommand(data []byte, seen map[string]bool) error {
 // privateEvents are the events that occur only in a private stream.
 var privateEvents = []ink.Body{notes.PositionSaved{}, notes.BookmarkSet{}, notes.MeetingSeen{}}
 
-func checkNotes(data []byte) error {
+func checkNotesSnapshot(data []byte) error {
 	s, err := notes.Restore(data)
 	if err != nil {
 		return err
@@ -327,8 +327,8 @@ func checkNotes(data []byte) error {
 	return sameJSON(data, again)
 }
 
-// checkNote is like checkEvent, for the events that occur only in a private stream.
-func checkNote(data []byte, seen map[string]bool) (ok bool, err error) {
+// checkPrivateEventExample is like checkEvent, for the events that occur only in a private stream.
+func checkPrivateEventExample(data []byte, seen map[string]bool) (ok bool, err error) {
 	e, err := notes.Decode(data, time.Time{})
 	if err != nil || !slices.ContainsFunc(privateEvents, func(b ink.Body) bool { return b.Kind() == e.Body.Kind() }) {
 		return false, err
@@ -349,7 +349,7 @@ func checkNote(data []byte, seen map[string]bool) (ok bool, err error) {
 }
 
 func checkEvent(data []byte, seen map[string]bool) error {
-	if ok, err := checkNote(data, seen); ok || err != nil {
+	if ok, err := checkPrivateEventExample(data, seen); ok || err != nil {
 		return err
 	}
 	e, err := meeting.DecodeBody(data)
@@ -367,7 +367,7 @@ func checkEvent(data []byte, seen map[string]bool) error {
 	return sameJSON(data, again)
 }
 
-func checkRoster(data []byte, seen map[string]bool) error {
+func checkRosterExample(data []byte, seen map[string]bool) error {
 	e, err := roster.DecodeEvent(data)
 	if err != nil {
 		return err
@@ -409,7 +409,7 @@ func TestRuleIDs(t *testing.T) {
 		}
 	}
 	cited := 0
-	for file, text := range testComments(t) {
+	for file, text := range commentsByTestFile(t) {
 		for _, m := range ruleIDPattern.FindAllStringSubmatch(text, -1) {
 			cited++
 			if !rules[m[1]] {

@@ -3,8 +3,8 @@ package protocol
 import "time"
 
 type (
-	// SubmissionRequest is an item for which the caller must submit documents. It includes the few meeting details
-	// they need, since the meeting may be a draft.
+	// SubmissionRequest is an agenda item for which the caller must submit documents. It includes some meeting details,
+	// because the meeting may be a draft that the caller cannot see.
 	SubmissionRequest struct {
 		Meeting      string       `json:"meeting"`
 		Item         string       `json:"item"`

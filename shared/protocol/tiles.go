@@ -1,10 +1,10 @@
 package protocol
 
 // Limits on tile widths above TileWidthXL. TileDensity is the pixels per point of a page at 600 % zoom on a 3x screen.
-// MaxTiledSide is the largest page side, in pixels, that the renderer handles accurately.
+// MaxTiledSidePixels is the largest page side, in pixels, that the renderer handles accurately.
 const (
-	TileDensity  = 24
-	MaxTiledSide = 50_000
+	TileDensity        = 24
+	MaxTiledSidePixels = 50_000
 )
 
 // TileWidths are the page widths in pixels at which tiles are rendered, coarsest first.
@@ -12,15 +12,15 @@ var TileWidths = []int{TileWidth, TileWidthXL, TileWidthFine, TileWidthFinest}
 
 // MaxTileWidth returns the largest of TileWidths available for a page of w x h points. TileWidthXL is always
 // available. A larger width is available only if the previous one has fewer than TileDensity pixels per point and the
-// page is at most MaxTiledSide pixels high.
+// page is at most MaxTiledSidePixels pixels high.
 func MaxTileWidth(w, h float64) int {
 	finest := TileWidthXL
 	for _, finer := range TileWidths {
 		if finer <= finest {
 			continue
 		}
-		// The negated comparisons also stop on NaN.
-		if !(float64(finest) < TileDensity*w) || !(float64(finer)*h/w <= MaxTiledSide) {
+		// The comparisons are negated so that a NaN also ends the loop.
+		if !(float64(finest) < TileDensity*w) || !(float64(finer)*h/w <= MaxTiledSidePixels) {
 			break
 		}
 		finest = finer

@@ -34,15 +34,15 @@ func TestMaxTileWidth(t *testing.T) { // [H21]
 			t.Errorf("%s: %d, want %d", c.name, got, c.want)
 		}
 	}
-	// For any page, the result is one of TileWidths, respects the height limit above TileWidthXL, and is no finer than
-	// useful.
+	// For any page size, the result is one of TileWidths. A result above TileWidthXL respects the height limit and has
+	// no more resolution than a screen can show.
 	rapid.Check(t, func(t *rapid.T) {
 		w, h := rapid.Float64Range(1, 100_000).Draw(t, "w"), rapid.Float64Range(1, 100_000).Draw(t, "h")
 		got := protocol.MaxTileWidth(w, h)
 		if !slices.Contains(protocol.TileWidths, got) || got < protocol.TileWidthXL {
 			t.Fatalf("%d", got)
 		}
-		if got > protocol.TileWidthXL && (float64(got)*h/w > protocol.MaxTiledSide || float64(got)/2 >= protocol.TileDensity*w) {
+		if got > protocol.TileWidthXL && (float64(got)*h/w > protocol.MaxTiledSidePixels || float64(got)/2 >= protocol.TileDensity*w) {
 			t.Fatalf("%d for %v x %v", got, w, h)
 		}
 	})

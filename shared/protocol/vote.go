@@ -8,9 +8,9 @@ type (
 	// stream.
 	VoteView struct {
 		State string `json:"state"`
-		// MayVote is true if the caller may vote now, including by late admission.
+		// MayVote is true if the caller may vote now, either as a listed voter or as a late arrival.
 		MayVote bool `json:"may_vote"`
-		// Mine is the caller's ballot in an open vote.
+		// Mine is the caller's own ballot in a non-secret vote.
 		Mine *poll.Ballot `json:"mine,omitempty"`
 		// Connected lists the people in the item's audience who have a device connected. Only whoever runs the vote
 		// gets it.
@@ -71,6 +71,6 @@ const BallotFormat = "phonghop ballots 1"
 
 // Reports on written opinions: a summary table, and the forms of everyone who responded.
 const (
-	OpinionSummary = "summary"
-	OpinionForms   = "forms"
+	OpinionReportSummary = "summary"
+	OpinionReportForms   = "forms"
 )

@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/replica"
 )
 
-// callAllMethods calls the replica as the UI does, whatever its state.
+// callAllMethods calls the replica's methods as the UI does, regardless of the replica's state.
 func callAllMethods(t *testing.T, r *replica.Replica) {
 	place := meeting.PageRef{Document: "d1", Page: 2}
 	for i, c := range []meeting.Command{
@@ -21,14 +21,14 @@ func callAllMethods(t *testing.T, r *replica.Replica) {
 		meeting.SetAudience{ID: "i1", Restricted: true}, meeting.ReplaceDocument{Item: "i1", Document: "d1", Hash: fakeHash("b"), Name: "b", Pages: 1, Bytes: 1},
 		meeting.RemoveDocument{Item: "i1", Document: "d1"}, meeting.Close{},
 	} {
-		_ = r.Try(noon, "m1", c) // a refusal is fine
-		if _, err := r.Submit(noon, string(rune('a'+i)), "meeting/m1", c); err != nil && !errors.Is(err, replica.ErrCommand) && !errors.Is(err, replica.ErrFull) {
+		_ = r.CheckCommand(noon, "m1", c) // a refusal is fine
+		if _, err := r.Submit(noon, string(rune('a'+i)), "meeting/m1", c); err != nil && !errors.Is(err, replica.ErrInvalidCommand) && !errors.Is(err, replica.ErrOutboxFull) {
 			t.Fatal(err)
 		}
 	}
 	s, _ := r.Meeting("m1")
 	for id := range s.Items {
-		_, _ = s.Number(id), s.ItemDetails(id)
+		_, _ = s.ItemNumber(id), s.ItemDetails(id)
 		for _, d := range s.Contents[id].Documents {
 			_, _ = d.Version(0)
 		}
@@ -48,7 +48,7 @@ func callAllMethods(t *testing.T, r *replica.Replica) {
 	if _, err := copied.ImportOutbox(must(r.ExportOutbox())); err != nil {
 		t.Fatalf("its own commands are not read: %v", err)
 	}
-	if n := r.SettledCount() + r.PendingCount(); copied.PendingCount() != n {
+	if n := r.CompletedCommandCount() + r.PendingCount(); copied.PendingCount() != n {
 		t.Fatalf("%d of %d commands were kept", copied.PendingCount(), n)
 	}
 	r.Evict("m1")
@@ -56,7 +56,7 @@ func callAllMethods(t *testing.T, r *replica.Replica) {
 
 // FuzzImport imports corrupt files. [V6]
 func FuzzImport(f *testing.F) {
-	c := newLiveClient(f)
+	c := newSubscribedClient(f)
 	if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {
 		f.Fatal(err)
 	}
@@ -72,7 +72,7 @@ func FuzzImport(f *testing.F) {
 			func(c *client) error { return errOf(c.ImportOutbox(data)) },
 		} {
 			c := newClient(t, "member")
-			if err := order(c); err != nil && !errors.Is(err, replica.ErrFormat) && !errors.Is(err, replica.ErrOtherRoom) {
+			if err := order(c); err != nil && !errors.Is(err, replica.ErrUnreadableSavedState) && !errors.Is(err, replica.ErrOtherRoom) {
 				t.Fatal(err)
 			}
 			c.Open("m1")
@@ -95,14 +95,14 @@ func FuzzReceive(f *testing.F) {
 		return out
 	}
 	f.Add(line(pageShownMessage(4, 2, "k1", "member"), protocol.Message{Type: protocol.TypeDone, Command: "k1"}))
-	f.Add(line(snapshotMessage("meeting/m1", "e", 9, liveState()), snapshotMessage("item/m1/i1", "e", 9, liveContent())))
+	f.Add(line(snapshotMessage("meeting/m1", "e", 9, newRunningMeetingState()), snapshotMessage("item/m1/i1", "e", 9, newRunningItemContent())))
 	f.Add(line(protocol.Message{Type: protocol.TypeDropped, Stream: "meeting/m1", Code: "not_found"}))
 	f.Add([]byte(`{"type":"event","stream":"meeting/m1","seq":6,"body":{"kind":"item.moved","v":1,"data":{"id":"i1","before":"i1"}}}`))
 	f.Add([]byte(`{"type":"stream","stream":"meeting/m1","epoch":"e","seq":9,"snapshot":{"phase":"open","agenda":["i1","i1"],"current":"i9","presiding":"x"}}`))
 	f.Add([]byte(`{"type":"stream","stream":"item/m1/i1","seq":1,"snapshot":{"documents":[{"id":"d1"}],"presenter":"member"}}`))
 	f.Add([]byte(`{"type":"refused","command":"k1"}` + "\n" + `{"type":"presence","stream":"room","body":{"kind":"meetings"}}`))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		c := newLiveClient(t)
+		c := newSubscribedClient(t)
 		if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {
 			t.Fatal(err)
 		}

@@ -20,10 +20,10 @@ type layerSubscription struct {
 // notesSubscription is the subscription to the user's private notes in a meeting.
 type notesSubscription struct {
 	subscription
-	isOpen     bool
-	confirmed  notes.State
-	predicted  notes.State
-	toResubmit []meeting.Command // see TakeResubmissions
+	isOpen             bool
+	confirmedNotes     notes.State
+	predictedNotes     notes.State
+	commandsToResubmit []meeting.Command // see TakeCommandsToResubmit
 }
 
 func inkStream(meetingID string, layerID meeting.LayerID) string {
@@ -51,10 +51,10 @@ func (r *Replica) OpenLayer(meetingID string, layerID meeting.LayerID) Effects {
 // subscribeLayer subscribes to a layer if it is open and visible to the user.
 func (r *Replica) subscribeLayer(sub *meetingSubscription, layerID meeting.LayerID, l *layerSubscription, effects *Effects) {
 	if !l.isOpen || r.phase == offline || !sub.isLive || l.isLive || l.isAwaitingResponse() || l.refusalCode != "" ||
-		!sub.confirmed.MaySee(r.options.Person, layerID.Item) || r.subscriptionCount() >= protocol.MaxStreams {
+		!sub.confirmedState.MaySeeItem(r.options.Person, layerID.Item) || r.subscriptionCount() >= protocol.MaxStreams {
 		return
 	}
-	effects.subscribe(requestStream(&l.subscription, inkStream(sub.id, layerID)))
+	effects.subscribe(markSubscriptionRequested(&l.subscription, inkStream(sub.id, layerID)))
 }
 
 // CloseLayer unsubscribes from a layer and removes its cached state. Pending commands are kept.
@@ -66,20 +66,21 @@ func (r *Replica) CloseLayer(meetingID string, layerID meeting.LayerID) Effects 
 	}
 	l := f.layers[layerID]
 	l.isOpen = false
-	e.unsubscribe(releaseStream(&l.subscription, inkStream(meetingID, layerID))...)
+	e.unsubscribe(markUnsubscribed(&l.subscription, inkStream(meetingID, layerID))...)
 	r.evictLayer(f, layerID, &e)
-	r.rebase(f, &e)
+	r.recomputePrediction(f, &e)
 	return e
 }
 
-// evictLayer removes a layer's cached state, and its subscription once no response is outstanding.
+// evictLayer removes a layer's cached state. It also removes the subscription, unless a response from the server is
+// still expected.
 func (r *Replica) evictLayer(sub *meetingSubscription, layerID meeting.LayerID, effects *Effects) {
 	l := sub.layers[layerID]
-	if l.isCached {
+	if l.hasCachedState {
 		effects.markChanged(inkStream(sub.id, layerID))
 	}
-	l.isCached, l.epoch, l.seq = false, "", 0
-	sub.confirmed = sub.confirmed.EvictLayer(layerID)
+	l.hasCachedState, l.epoch, l.seq = false, "", 0
+	sub.confirmedState = sub.confirmedState.EvictLayer(layerID)
 	if !l.isOpen && l.pendingResponses == 0 {
 		delete(sub.layers, layerID)
 	}
@@ -93,7 +94,7 @@ func (r *Replica) Layer(meetingID string, layerID meeting.LayerID) (l ink.Layer,
 		return l, false
 	}
 	followed, ok := f.layers[layerID]
-	return f.predicted.Layers[layerID], ok && followed.isCached
+	return f.predictedState.Layers[layerID], ok && followed.hasCachedState
 }
 
 // OpenNotes subscribes to the user's private notes in a meeting.
@@ -102,7 +103,7 @@ func (r *Replica) OpenNotes(meetingID string) Effects {
 	f := r.meeting(meetingID)
 	f.notes.isOpen = true
 	if r.phase != offline && !f.notes.isLive && !f.notes.isAwaitingResponse() {
-		e.subscribe(requestStream(&f.notes.subscription, protocol.PrivateStream(meetingID)))
+		e.subscribe(markSubscriptionRequested(&f.notes.subscription, protocol.PrivateStream(meetingID)))
 	}
 	return e
 }
@@ -112,7 +113,7 @@ func (r *Replica) CloseNotes(meetingID string) Effects {
 	var e Effects
 	if f, ok := r.meetings[meetingID]; ok && f.notes.isOpen {
 		f.notes.isOpen = false
-		e.unsubscribe(releaseStream(&f.notes.subscription, protocol.PrivateStream(meetingID))...)
+		e.unsubscribe(markUnsubscribed(&f.notes.subscription, protocol.PrivateStream(meetingID))...)
 	}
 	return e
 }
@@ -124,20 +125,20 @@ func (r *Replica) Notes(meetingID string) (s notes.State, known bool) {
 	if !ok {
 		return s, false
 	}
-	return f.notes.predicted, f.notes.isCached
+	return f.notes.predictedNotes, f.notes.hasCachedState
 }
 
 func (r *Replica) evictNotes(sub *meetingSubscription, effects *Effects) {
-	if sub.notes.isCached {
+	if sub.notes.hasCachedState {
 		effects.markChanged(protocol.PrivateStream(sub.id))
 	}
-	sub.notes.isCached, sub.notes.epoch, sub.notes.seq = false, "", 0
-	sub.notes.confirmed = notes.State{}
+	sub.notes.hasCachedState, sub.notes.epoch, sub.notes.seq = false, "", 0
+	sub.notes.confirmedNotes = notes.State{}
 }
 
 // applyNoteEvents applies events to the private notes atomically.
 func (r *Replica) applyNoteEvents(sub *meetingSubscription, events []protocol.Event) error {
-	s := sub.notes.confirmed
+	s := sub.notes.confirmedNotes
 	for _, ev := range events {
 		event, err := notes.Decode(ev.Body, ev.At)
 		if err != nil {
@@ -145,39 +146,40 @@ func (r *Replica) applyNoteEvents(sub *meetingSubscription, events []protocol.Ev
 		}
 		s = notes.Apply(s, event)
 	}
-	sub.notes.confirmed = s
+	sub.notes.confirmedNotes = s
 	for _, ev := range events {
-		r.markApplied(ev)
+		r.markCommandApplied(ev)
 	}
 	return nil
 }
 
-// predictNotes applies a pending command to the predicted notes.
-func (r *Replica) predictNotes(sub *meetingSubscription, p *pendingCommand) {
-	e, err := notes.Decide(sub.notes.predicted, p.command, sub.pageBounds(p.command), p.submittedAt)
+// predictNotesCommand applies a pending command to the predicted notes.
+func (r *Replica) predictNotesCommand(sub *meetingSubscription, p *pendingCommand) {
+	e, err := notes.Decide(sub.notes.predictedNotes, p.command, sub.pageBounds(p.command), p.submittedAt)
 	if err != nil || e == nil {
 		return
 	}
-	sub.notes.predicted = notes.Apply(sub.notes.predicted, *e)
+	sub.notes.predictedNotes = notes.Apply(sub.notes.predictedNotes, *e)
 	if stream := protocol.PrivateStream(sub.id); !slices.Contains(sub.predictedStreams, stream) {
 		sub.predictedStreams = append(sub.predictedStreams, stream)
 	}
 }
 
-// TryNotes checks a command on the private notes against the predicted state. It returns nil or a *meeting.Refusal.
-func (r *Replica) TryNotes(localNow time.Time, meetingID string, c meeting.Command) error {
+// CheckNotesCommand checks a command on the private notes against the predicted state. It returns nil or a
+// *meeting.Refusal.
+func (r *Replica) CheckNotesCommand(localNow time.Time, meetingID string, c meeting.Command) error {
 	f, ok := r.meetings[meetingID]
 	if !ok {
 		f = &meetingSubscription{}
 	}
-	_, err := notes.Decide(f.notes.predicted, c, f.pageBounds(c), r.ServerTime(localNow))
+	_, err := notes.Decide(f.notes.predictedNotes, c, f.pageBounds(c), r.ServerTime(localNow))
 	return err
 }
 
 // pageBounds returns the known page bounds of the document that a command targets.
 func (sub *meetingSubscription) pageBounds(c meeting.Command) ink.PageBounds {
 	id := meeting.TargetLayer(c)
-	doc, ok := sub.confirmed.Contents[id.Item].Document(id.Document)
+	doc, ok := sub.confirmedState.Contents[id.Item].Document(id.Document)
 	if !ok {
 		return ink.PageBounds{}
 	}

@@ -17,11 +17,11 @@ import (
 // inkServer is a fake server with one meeting, a running item and its document, the shared layer, and one person's
 // notes.
 type inkServer struct {
-	t        *testing.T
-	state    meeting.State
-	notes    notes.State
-	log      map[string][]protocol.Event
-	receipts map[string][]protocol.Position
+	t                    *testing.T
+	state                meeting.State
+	notes                notes.State
+	eventsByStream       map[string][]protocol.Event
+	positionsByCommandID map[string][]protocol.Position
 }
 
 var (
@@ -32,11 +32,11 @@ var (
 const (
 	layerStream = "ink/m1/i1/d1"
 	noteStream  = "person/m1"
-	epoch       = "e1"
+	testEpoch   = "e1"
 )
 
 func newInkServer(t *testing.T) *inkServer {
-	d := &inkServer{t: t, log: map[string][]protocol.Event{}, receipts: map[string][]protocol.Position{}}
+	d := &inkServer{t: t, eventsByStream: map[string][]protocol.Event{}, positionsByCommandID: map[string][]protocol.Position{}}
 	for i, c := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Phiên họp"}, Creator: meeting.Participant{Name: "Thư ký"}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: "an", Name: "An", Roles: []meeting.Role{meeting.Chair}}},
@@ -61,10 +61,10 @@ func newInkServer(t *testing.T) *inkServer {
 }
 
 func (d *inkServer) appendEvent(stream, by, id string, body []byte) {
-	seq := uint64(len(d.log[stream]) + 1)
-	d.log[stream] = append(d.log[stream], protocol.Event{Seq: seq, Command: id, At: midday, By: by, Body: body})
-	d.receipts[id] = append(slices.DeleteFunc(d.receipts[id], func(p protocol.Position) bool { return p.Stream == stream }),
-		protocol.Position{Stream: stream, Epoch: epoch, Seq: seq})
+	seq := uint64(len(d.eventsByStream[stream]) + 1)
+	d.eventsByStream[stream] = append(d.eventsByStream[stream], protocol.Event{Seq: seq, Command: id, At: midday, By: by, Body: body})
+	d.positionsByCommandID[id] = append(slices.DeleteFunc(d.positionsByCommandID[id], func(p protocol.Position) bool { return p.Stream == stream }),
+		protocol.Position{Stream: stream, Epoch: testEpoch, Seq: seq})
 }
 
 // execute executes a command on the meeting.
@@ -102,7 +102,7 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 			out = append(out, d.streamMessage(at))
 		}
 	case protocol.TypeCommand:
-		if at, ok := d.receipts[m.Command]; ok {
+		if at, ok := d.positionsByCommandID[m.Command]; ok {
 			return []protocol.Message{{Type: protocol.TypeDone, Command: m.Command, Positions: at}}
 		}
 		c, err := meeting.DecodeCommand(m.Body)
@@ -110,7 +110,7 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 			d.t.Fatal(err)
 		}
 		before := map[string]int{}
-		for s, l := range d.log {
+		for s, l := range d.eventsByStream {
 			before[s] = len(l)
 		}
 		var code string
@@ -122,12 +122,12 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 		if code != "" {
 			return []protocol.Message{{Type: protocol.TypeRefused, Command: m.Command, Stream: m.Stream, Code: code}}
 		}
-		for s, l := range d.log {
+		for s, l := range d.eventsByStream {
 			for _, e := range l[before[s]:] {
 				out = append(out, protocol.Message{Type: protocol.TypeEvent, Stream: s, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
 			}
 		}
-		out = append(out, protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: d.receipts[m.Command]})
+		out = append(out, protocol.Message{Type: protocol.TypeDone, Command: m.Command, Positions: d.positionsByCommandID[m.Command]})
 	}
 	return out
 }
@@ -151,9 +151,9 @@ func (d *inkServer) executeNote(person, id string, c meeting.Command) string {
 }
 
 func (d *inkServer) streamMessage(at protocol.Position) protocol.Message {
-	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: epoch, Seq: uint64(len(d.log[at.Stream]))}
-	if at.Epoch == epoch && at.Seq > 0 {
-		m.Events = d.log[at.Stream][at.Seq:]
+	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: testEpoch, Seq: uint64(len(d.eventsByStream[at.Stream]))}
+	if at.Epoch == testEpoch && at.Seq > 0 {
+		m.Events = d.eventsByStream[at.Stream][at.Seq:]
 		return m
 	}
 	name, _ := protocol.ParseStream(at.Stream)
@@ -179,13 +179,13 @@ func (d *inkServer) streamMessage(at protocol.Position) protocol.Message {
 // tablet is a replica connected to an inkServer.
 type tablet struct {
 	*replica.Replica
-	t               *testing.T
-	server          *inkServer
-	person          string
-	online, sending bool
-	outgoing        []protocol.Message
-	done, lost      []string
-	refused         []replica.Refused
+	t                           *testing.T
+	server                      *inkServer
+	person                      string
+	online, sending             bool
+	outgoing                    []protocol.Message
+	doneCommandIDs, lostStreams []string
+	refusedCommands             []replica.RefusedCommand
 }
 
 func newTablet(t *testing.T, d *inkServer, person string) *tablet {
@@ -194,13 +194,13 @@ func newTablet(t *testing.T, d *inkServer, person string) *tablet {
 
 func (tab *tablet) applyEffects(e replica.Effects) {
 	tab.t.Helper()
-	tab.done = append(tab.done, e.Done...)
-	tab.refused = append(tab.refused, e.Refused...)
+	tab.doneCommandIDs = append(tab.doneCommandIDs, e.DoneCommandIDs...)
+	tab.refusedCommands = append(tab.refusedCommands, e.RefusedCommands...)
 	for _, l := range e.LostStreams {
-		tab.lost = append(tab.lost, l.Stream)
+		tab.lostStreams = append(tab.lostStreams, l.Stream)
 	}
 	if tab.online {
-		tab.send(e.Send)
+		tab.send(e.MessagesToSend)
 	}
 }
 
@@ -259,7 +259,7 @@ func (tab *tablet) addStroke(stream, id string) {
 }
 
 func strokeIDs(l ink.Layer) (out []string) {
-	for _, s := range l.Page(0) {
+	for _, s := range l.StrokesOnPage(0) {
 		out = append(out, s.ID)
 	}
 	return out

@@ -31,10 +31,10 @@ func TestSharedLayerAcrossDisconnect(t *testing.T) {
 	if code := d.execute("an", "other", meeting.OpenInk{Item: "i1"}); code != "" {
 		t.Fatal(code)
 	}
-	if code := d.execute("binh", "other2", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[testLayer].Page(0)[0]}); code != string(meeting.Exists) {
+	if code := d.execute("binh", "other2", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[testLayer].StrokesOnPage(0)[0]}); code != string(meeting.Exists) {
 		t.Fatal(code)
 	}
-	other := d.state.Layers[testLayer].Page(0)[0]
+	other := d.state.Layers[testLayer].StrokesOnPage(0)[0]
 	other.ID = "b1"
 	if code := d.execute("binh", "other3", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: other}); code != "" {
 		t.Fatal(code)
@@ -46,8 +46,8 @@ func TestSharedLayerAcrossDisconnect(t *testing.T) {
 	if got := strokeIDs(d.state.Layers[testLayer]); !slices.Equal(got, []string{"s1", "b1", "s2", "s3"}) || x.PendingCount() != 0 {
 		t.Errorf("the server has %v, %d wait", got, x.PendingCount())
 	}
-	if !slices.Equal(x.done, []string{"k-s1", "k-s2", "k-s3"}) {
-		t.Errorf("done: %v", x.done)
+	if !slices.Equal(x.doneCommandIDs, []string{"k-s1", "k-s2", "k-s3"}) {
+		t.Errorf("done: %v", x.doneCommandIDs)
 	}
 }
 
@@ -61,7 +61,8 @@ func pendingCommandBody(t *testing.T, tab *tablet, i int) json.RawMessage {
 	return data
 }
 
-// A hidden layer's strokes are removed from all devices but the chair's, and return when it is shown again.
+// When a layer is hidden, every device except the chair's removes its strokes. The strokes return when the layer is
+// shown again.
 func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 	d := newInkServer(t)
 	chair, x := newTablet(t, d, "an"), newTablet(t, d, "binh")
@@ -73,12 +74,12 @@ func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 	told := 0
 	tell := func(to ...*tablet) {
 		t.Helper()
-		for _, e := range d.log[layerStream][told:] {
+		for _, e := range d.eventsByStream[layerStream][told:] {
 			for _, y := range to {
 				y.receive(protocol.Message{Type: protocol.TypeEvent, Stream: layerStream, Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
 			}
 		}
-		told = len(d.log[layerStream])
+		told = len(d.eventsByStream[layerStream])
 	}
 	hide := func(id string, on bool) {
 		t.Helper()
@@ -97,7 +98,7 @@ func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 		t.Error("the layer is not hidden")
 	}
 	chair.addStroke(layerStream, "s2")
-	told = len(d.log[layerStream])
+	told = len(d.eventsByStream[layerStream])
 	x.disconnect()
 	x.connect()
 	x.wantLayer()
@@ -121,23 +122,23 @@ func TestLayerIsEvictedWhenAccessIsLost(t *testing.T) {
 	y.applyEffects(y.OpenLayer("m1", testLayer))
 	y.connect()
 	y.addStroke(layerStream, "s1")
-	e := d.log[layerStream][0]
+	e := d.eventsByStream[layerStream][0]
 	x.receive(protocol.Message{Type: protocol.TypeEvent, Stream: layerStream, Seq: 1, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
 	x.wantLayer("s1")
-	// The command is refused and returned to its author.
-	_, err := x.Submit(midday, "k-no", layerStream, meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[testLayer].Page(0)[0]})
+	// The server refuses the command, and the replica reports the refusal.
+	_, err := x.Submit(midday, "k-no", layerStream, meeting.AddStroke{Item: "i1", Document: "d1", Stroke: d.state.Layers[testLayer].StrokesOnPage(0)[0]})
 	if err != nil {
 		t.Fatal(err)
 	}
 	x.receive(protocol.Message{Type: protocol.TypeRefused, Command: "k-no", Stream: layerStream, Code: string(meeting.NotAllowed)})
-	if len(x.refused) != 1 || x.refused[0].Command.(meeting.AddStroke).Stroke.ID != "s1" {
-		t.Errorf("refused: %+v", x.refused)
+	if len(x.refusedCommands) != 1 || x.refusedCommands[0].Command.(meeting.AddStroke).Stroke.ID != "s1" {
+		t.Errorf("refused: %+v", x.refusedCommands)
 	}
-	before := len(d.log["meeting/m1"])
+	before := len(d.eventsByStream["meeting/m1"])
 	if code := d.execute("desk", "shut", meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"an"}}); code != "" {
 		t.Fatal(code)
 	}
-	for _, e := range d.log["meeting/m1"][before:] {
+	for _, e := range d.eventsByStream["meeting/m1"][before:] {
 		x.receive(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: e.Seq, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
 	}
 	x.wantLayer()
@@ -197,13 +198,13 @@ func TestOfflineNotesSurviveRestart(t *testing.T) {
 		t.Errorf("the server has %v, %d wait", got, again.PendingCount())
 	}
 	for _, s := range []string{"meeting/m1", layerStream} {
-		for _, e := range d.log[s] {
+		for _, e := range d.eventsByStream[s] {
 			if slices.Contains([]string{"k-n1", "k-n2", "k-n3"}, e.Command) {
 				t.Errorf("a note is in %s", s)
 			}
 		}
 	}
-	if err := again.TryNotes(midday, "m1", meeting.Publish{}); err == nil {
+	if err := again.CheckNotesCommand(midday, "m1", meeting.Publish{}); err == nil {
 		t.Error("a meeting's command on notes would be carried out")
 	}
 	again.applyEffects(again.CloseNotes("m1"))
@@ -235,8 +236,8 @@ func TestCorruptInkIsRejected(t *testing.T) {
 	x.wantNotes("n1")
 }
 
-// Only the last pending reading position of a document is sent. Superseded ones count as done, and other commands
-// stay.
+// Only the last pending reading position of a document is sent. The earlier positions are reported as done. Other
+// commands stay pending.
 func TestPendingReadingPositionsAreSuperseded(t *testing.T) {
 	r := replica.New(replica.Options{Person: "an"})
 	r.Open("m1")
@@ -254,8 +255,8 @@ func TestPendingReadingPositionsAreSuperseded(t *testing.T) {
 	submit("a", at("d1", 3))
 	submit("b", at("d2", 5))
 	submit("c", meeting.BookmarkPage{Item: "i1", PageRef: at("d1", 3).PageRef, On: true})
-	if e := submit("d", at("d1", 9)); !slices.Equal(e.Done, []string{"a"}) {
-		t.Errorf("done: %v", e.Done)
+	if e := submit("d", at("d1", 9)); !slices.Equal(e.DoneCommandIDs, []string{"a"}) {
+		t.Errorf("done: %v", e.DoneCommandIDs)
 	}
 	var ids []string
 	for _, p := range r.Pending() {
@@ -265,10 +266,10 @@ func TestPendingReadingPositionsAreSuperseded(t *testing.T) {
 		t.Errorf("waiting: %v", ids)
 	}
 	s, _ := r.Notes("m1")
-	if p, _ := s.Position(testLayer); p.Page != 9 || !s.IsBookmarked(testLayer, 1, 3) {
+	if p, _ := s.ReadingPosition(testLayer); p.Page != 9 || !s.IsBookmarked(testLayer, 1, 3) {
 		t.Errorf("at %+v, marks %v", p, s.Bookmarks(testLayer))
 	}
-	for n := range replica.MaxPending * 2 {
+	for n := range replica.MaxPendingCommands * 2 {
 		submit(fmt.Sprint("more-", n), at("d1", n%9+1))
 	}
 	if n := r.PendingCount(); n != 3 {

@@ -8,9 +8,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// An item's stream arrives a round trip after the item itself, or much later when offline.
+// A new item's content must stay visible until its stream arrives. The stream arrives one round trip after the item, or
+// much later if the device is offline.
 func TestContentOfNewItemStaysVisible(t *testing.T) { // [C9]
-	state := liveState()
+	state := newRunningMeetingState()
 	state.People["member"] = meeting.Participant{Person: "member", Name: "Thư ký", Roles: []meeting.Role{meeting.Secretary}}
 	add := meeting.AddItem{ID: "i2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Hai"}}
 	events, err := meeting.Decide(state, meeting.Actor{Person: "member"}, add, noon)
@@ -30,18 +31,18 @@ func TestContentOfNewItemStaysVisible(t *testing.T) { // [C9]
 	} {
 		c := newClient(t, "member")
 		c.Open("m1")
-		c.welcome()
+		c.receiveWelcome()
 		c.receive(snapshotMessage("meeting/m1", "e", 5, state))
 		for i, wish := range []meeting.Command{add, attachDocumentCommand("i2"), attachDocumentCommand("i1")} {
 			if _, err := c.Submit(noon, fmt.Sprint("k", i), "meeting/m1", wish); err != nil {
 				t.Fatal(err)
 			}
 		}
-		c.welcome()
+		c.receiveWelcome()
 		news(c)
 		c.Disconnected()
 		s, _ := c.Meeting("m1")
-		if confirmed, _ := c.Confirmed("m1"); len(confirmed.Agenda) != 2 || len(s.Contents["i2"].Documents) != 1 {
+		if confirmed, _ := c.ConfirmedMeeting("m1"); len(confirmed.Agenda) != 2 || len(s.Contents["i2"].Documents) != 1 {
 			t.Errorf("%s: the agenda is %v, and the new item has %v", name, confirmed.Agenda, s.Contents["i2"].Documents)
 		}
 		if part, ok := s.Contents["i1"]; ok {

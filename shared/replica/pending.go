@@ -21,15 +21,16 @@ type pendingCommand struct {
 	command     meeting.Command // nil if this version does not know the kind
 	body        json.RawMessage
 	submittedAt time.Time // estimated server time at submission
-	// applied is true once one of the command's events is confirmed; the command is then no longer predicted.
-	applied bool
-	// acked is true once the server has executed the command. The command stays pending until the confirmed state
-	// reaches positions.
-	acked     bool
-	positions []protocol.Position
-	// settled is true if the command was already reported as done. It is predicted only until the confirmed state
-	// catches up.
-	settled bool
+	// hasConfirmedEvent is true once the server has sent one of the command's events. The replica then stops applying
+	// the command optimistically.
+	hasConfirmedEvent bool
+	// acked is true once the server has executed the command. The command stays pending until the replica has received
+	// all its events.
+	acked                 bool
+	positionsAfterCommand []protocol.Position
+	// reportedAsDone is true if the command was already reported as done. The replica applies it optimistically only
+	// until the confirmed state includes it.
+	reportedAsDone bool
 	// needsRetry is true after a transient refusal.
 	needsRetry bool
 }
@@ -50,7 +51,7 @@ type Pending struct {
 func (r *Replica) Pending() []Pending {
 	out := make([]Pending, len(r.pending))
 	for i, p := range r.pending {
-		out[i] = Pending{p.id, p.stream, p.command, p.submittedAt, p.acked, p.settled}
+		out[i] = Pending{p.id, p.stream, p.command, p.submittedAt, p.acked, p.reportedAsDone}
 	}
 	return out
 }
@@ -59,32 +60,32 @@ func (r *Replica) Pending() []Pending {
 func (r *Replica) PendingCount() int { return len(r.pending) }
 
 // Submit queues a command on one of a meeting's streams and predicts its effect where possible. It is sent now or on
-// the next connection, and yields exactly one entry in Effects.Done or Effects.Refused. A pending reading position is
+// the next connection, and yields exactly one entry in DoneCommandIDs or RefusedCommands. A pending reading position is
 // also done when a later one supersedes it. commandID must be random and unique across all clients.
 func (r *Replica) Submit(localNow time.Time, commandID, stream string, c meeting.Command) (Effects, error) {
 	var e Effects
 	name, ok := protocol.ParseStream(stream)
 	if !ok || name.Meeting == "" {
-		return e, fmt.Errorf("%w: stream %q", ErrCommand, stream)
+		return e, fmt.Errorf("%w: stream %q", ErrInvalidCommand, stream)
 	}
 	if err := r.checkCommandID(commandID); err != nil {
 		return e, err
 	}
-	r.supersede(stream, c, &e)
+	r.dropOlderReadingPosition(stream, c, &e)
 	body, err := meeting.EncodeCommand(c)
 	p := &pendingCommand{id: commandID, stream: stream, meetingID: name.Meeting, command: c, body: body, submittedAt: r.ServerTime(localNow)}
 	if err := r.enqueue(p, err); err != nil {
 		return e, err
 	}
 	f := r.meeting(name.Meeting)
-	if len(e.Done) > 0 {
-		r.rebase(f, &e)
+	if len(e.DoneCommandIDs) > 0 {
+		r.recomputePrediction(f, &e)
 	} else {
-		r.predict(f, p)
+		r.predictCommand(f, p)
 		e.markChanged(f.predictedStreams...)
 	}
 	if r.phase == ready {
-		e.Send = append(e.Send, r.message(p))
+		e.MessagesToSend = append(e.MessagesToSend, r.commandMessage(p))
 	}
 	return e, nil
 }
@@ -92,33 +93,34 @@ func (r *Replica) Submit(localNow time.Time, commandID, stream string, c meeting
 // checkCommandID checks that id is valid and not already pending.
 func (r *Replica) checkCommandID(id string) error {
 	if !text.ValidID(id) || slices.ContainsFunc(r.pending, func(p *pendingCommand) bool { return p.id == id }) {
-		return fmt.Errorf("%w: id %q", ErrCommand, id)
+		return fmt.Errorf("%w: id %q", ErrInvalidCommand, id)
 	}
 	return nil
 }
 
 // enqueue appends a command to the outbox. err is the result of encoding it.
 func (r *Replica) enqueue(p *pendingCommand, err error) error {
-	if len(r.pending) >= MaxPending {
-		i := slices.IndexFunc(r.pending, func(p *pendingCommand) bool { return p.settled })
+	if len(r.pending) >= MaxPendingCommands {
+		i := slices.IndexFunc(r.pending, func(p *pendingCommand) bool { return p.reportedAsDone })
 		if i < 0 {
-			return ErrFull
+			return ErrOutboxFull
 		}
 		r.pending = slices.Delete(r.pending, i, i+1)
 	}
 	if err != nil {
-		return fmt.Errorf("%w: %w", ErrCommand, err)
+		return fmt.Errorf("%w: %w", ErrInvalidCommand, err)
 	}
 	if len(p.body) > MaxCommandSize {
-		return fmt.Errorf("%w: %s of %d bytes", ErrCommand, p.command.Kind(), len(p.body))
+		return fmt.Errorf("%w: %s of %d bytes", ErrInvalidCommand, p.command.Kind(), len(p.body))
 	}
 	r.pending = append(r.pending, p)
 	return nil
 }
 
-// supersede drops an unacknowledged reading position when a later one for the same document is submitted, so a day
-// offline sends only one per document. If the server already has the earlier one, it applies before the later one.
-func (r *Replica) supersede(stream string, c meeting.Command, effects *Effects) {
+// dropOlderReadingPosition removes an unacknowledged reading position from the outbox when a newer one for the same
+// document is submitted. So a device that was offline sends only one position per document. If the server has already
+// received the older position, it applies that one first, and the newer one still wins.
+func (r *Replica) dropOlderReadingPosition(stream string, c meeting.Command, effects *Effects) {
 	later, ok := c.(meeting.SaveReadingPosition)
 	if !ok {
 		return
@@ -128,14 +130,14 @@ func (r *Replica) supersede(stream string, c meeting.Command, effects *Effects) 
 		if !ok || p.stream != stream || p.acked || meeting.TargetLayer(earlier) != meeting.TargetLayer(later) {
 			return false
 		}
-		effects.Done = append(effects.Done, p.id)
+		effects.DoneCommandIDs = append(effects.DoneCommandIDs, p.id)
 		return true
 	})
 }
 
-// message builds the wire message for a command. After names the command that it must not overtake, which may have
-// been refused transiently while this one was in flight.
-func (r *Replica) message(p *pendingCommand) protocol.Message {
+// commandMessage builds the wire message for a command. Its After field names the previous command, so that the server
+// keeps the order even if it temporarily refuses that previous command.
+func (r *Replica) commandMessage(p *pendingCommand) protocol.Message {
 	p.needsRetry = false
 	m := protocol.Message{Type: protocol.TypeCommand, Command: p.id, Stream: p.stream, Body: p.body}
 	for _, o := range r.pending {
@@ -159,7 +161,7 @@ func (r *Replica) Retry() Effects {
 	var e Effects
 	for _, p := range r.pending {
 		if p.needsRetry && !p.acked && r.phase == ready {
-			e.Send = append(e.Send, r.message(p))
+			e.MessagesToSend = append(e.MessagesToSend, r.commandMessage(p))
 		}
 	}
 	return e
@@ -173,13 +175,13 @@ func (r *Replica) handleDone(m protocol.Message, effects *Effects) {
 		return
 	}
 	p := r.pending[i]
-	p.acked, p.positions = true, m.Positions
+	p.acked, p.positionsAfterCommand = true, m.Positions
 	if p.meetingID == "" {
 		return
 	}
-	// A meeting that was missing or denied may be available now.
+	// The command may have created the meeting or granted access to it, so retry a denied subscription.
 	if f := r.meeting(p.meetingID); f.isOpen && f.status() == Denied {
-		effects.subscribe(requestStream(&f.subscription, protocol.MeetingStream(f.id)))
+		effects.subscribe(markSubscriptionRequested(&f.subscription, protocol.MeetingStream(f.id)))
 	}
 }
 
@@ -190,67 +192,69 @@ func (r *Replica) handleRefused(m protocol.Message, effects *Effects) {
 	}
 	p := r.pending[i]
 	if protocol.IsTransient(m.Code) {
-		p.needsRetry, effects.RetryCode = true, m.Code
+		p.needsRetry, effects.TransientRefusalCode = true, m.Code
 		return
 	}
 	r.pending = slices.Delete(r.pending, i, i+1)
-	effects.Refused = append(effects.Refused, Refused{p.id, p.stream, p.command, m.Code, m.What})
+	effects.RefusedCommands = append(effects.RefusedCommands, RefusedCommand{p.id, p.stream, p.command, m.Code, m.What})
 	effects.SaveOutbox = true
-	r.rebaseFor(p, effects)
+	r.recomputePredictionFor(p, effects)
 }
 
-// markApplied records that an event of one of the user's pending commands is confirmed.
-func (r *Replica) markApplied(ev protocol.Event) {
+// markCommandApplied records that an event of one of the user's pending commands is confirmed.
+func (r *Replica) markCommandApplied(ev protocol.Event) {
 	if ev.Command == "" || ev.By != string(r.options.Person) {
 		return
 	}
 	for _, p := range r.pending {
 		if p.id == ev.Command {
-			p.applied = true
+			p.hasConfirmedEvent = true
 		}
 	}
 }
 
-// completeAcknowledged completes the acknowledged commands whose events are all confirmed.
-func (r *Replica) completeAcknowledged(effects *Effects) {
+// completeAcknowledgedCommands completes the acknowledged commands whose events are all confirmed.
+func (r *Replica) completeAcknowledgedCommands(effects *Effects) {
 	var changed []*pendingCommand
 	r.pending = slices.DeleteFunc(r.pending, func(p *pendingCommand) bool {
-		if !p.acked || !r.hasReachedPositions(p.positions) {
+		if !p.acked || !r.hasReachedPositions(p.positionsAfterCommand) {
 			return false
 		}
-		if !p.settled {
-			effects.Done = append(effects.Done, p.id)
+		if !p.reportedAsDone {
+			effects.DoneCommandIDs = append(effects.DoneCommandIDs, p.id)
 		}
-		p.settled = true
+		p.reportedAsDone = true
 		changed = append(changed, p)
-		if len(p.positions) == 0 {
+		if len(p.positionsAfterCommand) == 0 {
 			effects.SaveOutbox = true
-		} else if len(r.settled) < MaxPending {
-			r.settled = append(r.settled, p)
+		} else if len(r.completedCommands) < MaxPendingCommands {
+			r.completedCommands = append(r.completedCommands, p)
 		}
 		return true
 	})
 	for _, p := range changed {
-		r.rebaseFor(p, effects)
+		r.recomputePredictionFor(p, effects)
 	}
 }
 
-// rebaseFor recomputes the prediction for the meeting or tasks that a command targets.
-func (r *Replica) rebaseFor(p *pendingCommand, effects *Effects) {
+// recomputePredictionFor recomputes the prediction for the meeting or tasks that a command targets.
+func (r *Replica) recomputePredictionFor(p *pendingCommand, effects *Effects) {
 	if p.meetingID == "" {
-		r.rebaseTasks(effects)
+		r.recomputePredictedTasks(effects)
 		return
 	}
-	r.rebase(r.meeting(p.meetingID), effects)
+	r.recomputePrediction(r.meeting(p.meetingID), effects)
 }
 
-// SettledCount returns the number of completed commands that ExportOutbox still includes. Without them, a device that
-// saved the outbox but not the state would show stale data after an offline restart.
-func (r *Replica) SettledCount() int { return len(r.settled) }
+// CompletedCommandCount returns the number of completed commands that ExportOutbox still includes. They are kept until
+// the state is saved. Otherwise a device that saved the outbox but not the state would show old data after an offline
+// restart.
+func (r *Replica) CompletedCommandCount() int { return len(r.completedCommands) }
 
-// DiscardSettled removes the first n settled commands. Call it once the states that include their effects are saved.
-func (r *Replica) DiscardSettled(n int) {
-	r.settled = slices.Delete(r.settled, 0, min(max(n, 0), len(r.settled)))
+// DiscardCompletedCommands removes the first n completed commands from the outbox. Call it after saving the states
+// that include their effects.
+func (r *Replica) DiscardCompletedCommands(n int) {
+	r.completedCommands = slices.Delete(r.completedCommands, 0, min(max(n, 0), len(r.completedCommands)))
 }
 
 // hasReachedPositions reports whether the subscribed streams have reached the positions.
@@ -260,7 +264,7 @@ func (r *Replica) hasReachedPositions(positions []protocol.Position) bool {
 		if !ok {
 			continue
 		}
-		l, _ := r.find(name)
+		l, _ := r.findSubscription(name)
 		switch {
 		case l == nil:
 		case l.isAwaitingResponse():
@@ -272,37 +276,37 @@ func (r *Replica) hasReachedPositions(positions []protocol.Position) bool {
 	return true
 }
 
-func (r *Replica) rebaseAll(effects *Effects) {
+func (r *Replica) recomputeAllPredictions(effects *Effects) {
 	for _, f := range r.meetings {
-		r.rebase(f, effects)
+		r.recomputePrediction(f, effects)
 	}
-	r.rebaseTasks(effects)
+	r.recomputePredictedTasks(effects)
 }
 
-// rebase recomputes the prediction by applying the pending commands to the confirmed state, in order. A command that
-// no longer applies is not shown; the server decides it.
-func (r *Replica) rebase(sub *meetingSubscription, effects *Effects) {
+// recomputePrediction recomputes the predicted state by applying the pending commands to the confirmed state, in
+// order. A command that is no longer valid is skipped but stays pending, because only the server may refuse it.
+func (r *Replica) recomputePrediction(sub *meetingSubscription, effects *Effects) {
 	effects.markChanged(sub.predictedStreams...)
-	sub.predicted, sub.predictedStreams = sub.confirmed, nil
-	sub.notes.predicted = sub.notes.confirmed
+	sub.predictedState, sub.predictedStreams = sub.confirmedState, nil
+	sub.notes.predictedNotes = sub.notes.confirmedNotes
 	for _, p := range r.pending {
-		if p.meetingID == sub.id && !p.applied {
-			r.predict(sub, p)
+		if p.meetingID == sub.id && !p.hasConfirmedEvent {
+			r.predictCommand(sub, p)
 		}
 	}
 	effects.markChanged(sub.predictedStreams...)
 }
 
-// predict applies a pending command to the predicted state.
-func (r *Replica) predict(sub *meetingSubscription, p *pendingCommand) {
+// predictCommand applies a pending command to the predicted state.
+func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 	if p.command == nil {
 		return
 	}
 	if name, ok := protocol.ParseStream(p.stream); ok && name.Private {
-		r.predictNotes(sub, p)
+		r.predictNotesCommand(sub, p)
 		return
 	}
-	events, err := meeting.Decide(sub.predicted, r.actor(), r.withRosterNames(p.command), p.submittedAt)
+	events, err := meeting.Decide(sub.predictedState, r.actor(), r.withRosterNames(p.command), p.submittedAt)
 	if err != nil {
 		return
 	}
@@ -312,7 +316,7 @@ func (r *Replica) predict(sub *meetingSubscription, p *pendingCommand) {
 		}
 		stream := protocol.MeetingStream(sub.id)
 		if ev.Secretariat || ev.Absence || ev.To != "" {
-			if !sub.predicted.MayReceive(r.options.Person, ev) {
+			if !sub.predictedState.MayReceive(r.options.Person, ev) {
 				continue // addressed to someone else
 			}
 			stream = protocol.InboxStream(sub.id, string(ev.To))
@@ -326,15 +330,15 @@ func (r *Replica) predict(sub *meetingSubscription, p *pendingCommand) {
 			if ev.Document != "" {
 				stream = protocol.InkStream(sub.id, string(ev.Item), string(ev.Document))
 			}
-			_, known := sub.predicted.Contents[ev.Item]
-			_, old := sub.confirmed.Items[ev.Item]
-			if old && !known && !sub.addedLocally[ev.Item] {
+			_, known := sub.predictedState.Contents[ev.Item]
+			_, old := sub.confirmedState.Items[ev.Item]
+			if old && !known && !sub.locallyAddedItems[ev.Item] {
 				continue // the item's content is not loaded, so it would be partial
 			}
 		} else if added, ok := ev.Body.(meeting.ItemAdded); ok {
-			sub.addedLocally[added.ID] = true
+			sub.locallyAddedItems[added.ID] = true
 		}
-		sub.predicted = meeting.Apply(sub.predicted, ev)
+		sub.predictedState = meeting.Apply(sub.predictedState, ev)
 		if !slices.Contains(sub.predictedStreams, stream) {
 			sub.predictedStreams = append(sub.predictedStreams, stream)
 		}

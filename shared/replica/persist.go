@@ -12,9 +12,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// storageFormat is the version of the exported data. Pending commands can be imported under any reducer version;
-// states cannot.
-const storageFormat = 1
+// storageFormatVersion is the version of the exported data. Saved states also depend on the versions of the Apply
+// functions (reducer versions), but saved commands do not.
+const storageFormatVersion = 1
 
 // rosterReducerVersion is the version of roster.Apply, like meeting.ReducerVersion for meeting.Apply.
 const rosterReducerVersion = 3
@@ -54,21 +54,22 @@ type savedStream struct {
 
 // ExportOutbox serializes the settled commands followed by the pending ones, for storage.
 func (r *Replica) ExportOutbox() ([]byte, error) {
-	out := savedOutbox{FormatVersion: storageFormat, Person: r.options.Person, Pending: make([]savedCommand, 0, len(r.settled)+len(r.pending))}
-	free := max(0, MaxPending-len(r.pending)) // settled commands must not crowd out pending ones
-	for _, p := range slices.Concat(r.settled[max(0, len(r.settled)-free):], r.pending) {
-		out.Pending = append(out.Pending, savedCommand{p.id, p.stream, p.submittedAt, p.body, p.acked, p.positions, p.settled})
+	out := savedOutbox{FormatVersion: storageFormatVersion, Person: r.options.Person, Pending: make([]savedCommand, 0, len(r.completedCommands)+len(r.pending))}
+	free := max(0, MaxPendingCommands-len(r.pending)) // settled commands must not crowd out pending ones
+	for _, p := range slices.Concat(r.completedCommands[max(0, len(r.completedCommands)-free):], r.pending) {
+		out.Pending = append(out.Pending, savedCommand{p.id, p.stream, p.submittedAt, p.body, p.acked, p.positionsAfterCommand, p.reportedAsDone})
 	}
 	return json.Marshal(out)
 }
 
 // ImportOutbox loads saved commands and queues them before those already pending. Call it before the first connection.
-// It imports nothing if it returns ErrFormat, ErrOtherRoom, or ErrFull when the commands do not fit.
+// It imports nothing if it returns ErrUnreadableSavedState, ErrOtherRoom, or ErrOutboxFull when the commands do not
+// fit.
 func (r *Replica) ImportOutbox(data []byte) (Effects, error) {
 	var e Effects
 	var in savedOutbox
-	if err := json.Unmarshal(data, &in); err != nil || in.FormatVersion != storageFormat {
-		return e, fmt.Errorf("%w: commands", ErrFormat)
+	if err := json.Unmarshal(data, &in); err != nil || in.FormatVersion != storageFormatVersion {
+		return e, fmt.Errorf("%w: commands", ErrUnreadableSavedState)
 	}
 	if in.Person != r.options.Person {
 		return e, ErrOtherRoom
@@ -77,14 +78,14 @@ func (r *Replica) ImportOutbox(data []byte) (Effects, error) {
 	for _, p := range r.pending {
 		taken[p.id] = p
 	}
-	free := MaxPending - len(r.pending) // space left for settled commands; pending ones have priority
+	free := MaxPendingCommands - len(r.pending) // space left for settled commands; pending ones have priority
 	for _, k := range in.Pending {
 		if !k.Settled && taken[k.ID] == nil {
 			free--
 		}
 	}
 	if free < 0 && len(r.pending) > 0 {
-		return e, ErrFull
+		return e, ErrOutboxFull
 	}
 	var all []*pendingCommand
 	for _, k := range in.Pending {
@@ -92,28 +93,28 @@ func (r *Replica) ImportOutbox(data []byte) (Effects, error) {
 		if err != nil {
 			return e, err
 		}
-		p.applied = p.acked && r.cacheIncludes(p.positions)
+		p.hasConfirmedEvent = p.acked && r.cacheHasReachedPositions(p.positionsAfterCommand)
 		if other := taken[p.id]; other != nil {
 			other.mergeAck(p)
 			continue
 		}
-		if p.settled && (free <= 0 || len(p.positions) == 0) || len(all)+len(r.pending) >= MaxPending {
+		if p.reportedAsDone && (free <= 0 || len(p.positionsAfterCommand) == 0) || len(all)+len(r.pending) >= MaxPendingCommands {
 			continue
 		}
-		if p.settled {
+		if p.reportedAsDone {
 			free--
 		}
 		taken[p.id] = p
 		all = append(all, p)
 	}
 	r.pending = append(all, r.pending...)
-	r.ensurePendingMeetings()
-	r.rebaseAll(&e)
+	r.addMeetingsOfPendingCommands()
+	r.recomputeAllPredictions(&e)
 	return e, nil
 }
 
-// ensurePendingMeetings creates an entry for each meeting that has a pending command.
-func (r *Replica) ensurePendingMeetings() {
+// addMeetingsOfPendingCommands creates an entry for each meeting that has a pending command.
+func (r *Replica) addMeetingsOfPendingCommands() {
 	for _, p := range r.pending {
 		if p.meetingID != "" {
 			r.meeting(p.meetingID)
@@ -124,9 +125,9 @@ func (r *Replica) ensurePendingMeetings() {
 func (k savedCommand) decode() (*pendingCommand, error) {
 	name, ok := protocol.ParseStream(k.Stream)
 	if !ok || name.Meeting == "" && !name.IsTasks() || len(k.Body) == 0 || len(k.Body) > MaxCommandSize {
-		return nil, fmt.Errorf("%w: command %q", ErrFormat, k.ID)
+		return nil, fmt.Errorf("%w: command %q", ErrUnreadableSavedState, k.ID)
 	}
-	p := &pendingCommand{id: k.ID, stream: k.Stream, meetingID: name.Meeting, body: k.Body, submittedAt: k.At, acked: k.Acked, positions: k.Positions, settled: k.Acked && k.Settled}
+	p := &pendingCommand{id: k.ID, stream: k.Stream, meetingID: name.Meeting, body: k.Body, submittedAt: k.At, acked: k.Acked, positionsAfterCommand: k.Positions, reportedAsDone: k.Acked && k.Settled}
 	if name.IsTasks() {
 		if c, err := task.DecodeCommand(k.Body); err == nil {
 			p.command = c
@@ -140,7 +141,7 @@ func (k savedCommand) decode() (*pendingCommand, error) {
 // mergeAck copies the server's acknowledgement from another copy of the command.
 func (p *pendingCommand) mergeAck(other *pendingCommand) {
 	if other.acked && !p.acked {
-		p.acked, p.positions, p.settled = true, other.positions, other.settled
+		p.acked, p.positionsAfterCommand, p.reportedAsDone = true, other.positionsAfterCommand, other.reportedAsDone
 	}
 }
 
@@ -148,22 +149,22 @@ func (p *pendingCommand) mergeAck(other *pendingCommand) {
 // for unreadable data, which another program version may understand.
 func HasUnacknowledged(outbox []byte) bool {
 	var in savedOutbox
-	if err := json.Unmarshal(outbox, &in); err != nil || in.FormatVersion != storageFormat {
+	if err := json.Unmarshal(outbox, &in); err != nil || in.FormatVersion != storageFormatVersion {
 		return true
 	}
 	return slices.ContainsFunc(in.Pending, func(k savedCommand) bool { return !k.Acked })
 }
 
-// cacheIncludes reports whether the cached state has reached all the positions, so that their command must not be
-// predicted again on top of later events.
-func (r *Replica) cacheIncludes(positions []protocol.Position) bool {
+// cacheHasReachedPositions reports whether the cached state has reached all the given positions. If so, it already
+// includes the command that produced them, and that command must not be applied again.
+func (r *Replica) cacheHasReachedPositions(positions []protocol.Position) bool {
 	for _, at := range positions {
 		name, ok := protocol.ParseStream(at.Stream)
 		if !ok {
 			return false
 		}
-		l, _ := r.find(name)
-		if l == nil || !l.isCached || l.seq < at.Seq || at.Epoch != "" && at.Epoch != l.epoch {
+		l, _ := r.findSubscription(name)
+		if l == nil || !l.hasCachedState || l.seq < at.Seq || at.Epoch != "" && at.Epoch != l.epoch {
 			return false
 		}
 	}
@@ -173,15 +174,15 @@ func (r *Replica) cacheIncludes(positions []protocol.Position) bool {
 // ExportRoom serializes the roster and the user's tasks, for storage.
 func (r *Replica) ExportRoom() ([]byte, error) {
 	out := r.newSavedState()
-	if r.rosterSub.isCached {
+	if r.rosterSub.hasCachedState {
 		snapshot, err := r.roster.Snapshot()
 		if err != nil {
 			return nil, fmt.Errorf("cannot export roster: %w", err)
 		}
 		out.add(protocol.RoomStream, &r.rosterSub, snapshot)
 	}
-	if r.tasks.isCached {
-		snapshot, err := r.tasks.confirmed.Snapshot()
+	if r.tasks.hasCachedState {
+		snapshot, err := r.tasks.confirmedTasks.Snapshot()
 		if err != nil {
 			return nil, fmt.Errorf("cannot export tasks: %w", err)
 		}
@@ -195,17 +196,17 @@ func (r *Replica) ExportRoom() ([]byte, error) {
 func (r *Replica) ExportMeeting(meetingID string) ([]byte, error) {
 	out := r.newSavedState()
 	f, ok := r.meetings[meetingID]
-	if !ok || !f.isCached {
+	if !ok || !f.hasCachedState {
 		return json.Marshal(out)
 	}
-	snapshot, err := f.confirmed.Snapshot()
+	snapshot, err := f.confirmedState.Snapshot()
 	if err != nil {
 		return nil, fmt.Errorf("cannot export meeting %s: %w", meetingID, err)
 	}
 	out.add(protocol.MeetingStream(meetingID), &f.subscription, snapshot)
 	for _, item := range sortedItems(f.items) {
-		if l := f.items[item]; l.isCached {
-			snapshot, err := f.confirmed.ItemSnapshot(item)
+		if l := f.items[item]; l.hasCachedState {
+			snapshot, err := f.confirmedState.ItemSnapshot(item)
 			if err != nil {
 				return nil, fmt.Errorf("cannot export item %s: %w", item, err)
 			}
@@ -215,14 +216,14 @@ func (r *Replica) ExportMeeting(meetingID string) ([]byte, error) {
 	if err := r.exportSideStreams(f, &out); err != nil {
 		return nil, err
 	}
-	if f.notes.isCached {
-		snapshot, err := f.notes.confirmed.Snapshot()
+	if f.notes.hasCachedState {
+		snapshot, err := f.notes.confirmedNotes.Snapshot()
 		if err != nil {
 			return nil, fmt.Errorf("cannot export notes of %s: %w", meetingID, err)
 		}
 		out.add(protocol.PrivateStream(meetingID), &f.notes.subscription, snapshot)
 	}
-	if len(f.notes.toResubmit) > 0 {
+	if len(f.notes.commandsToResubmit) > 0 {
 		lapsed, err := f.exportResubmissions()
 		if err != nil {
 			return nil, err
@@ -234,7 +235,7 @@ func (r *Replica) ExportMeeting(meetingID string) ([]byte, error) {
 
 func (r *Replica) newSavedState() savedState {
 	return savedState{
-		FormatVersion: storageFormat, ReducerVersions: [2]int{rosterReducerVersion, meeting.ReducerVersion}, NotesReducerVersion: notes.ReducerVersion, TasksReducerVersion: task.ReducerVersion,
+		FormatVersion: storageFormatVersion, ReducerVersions: [2]int{rosterReducerVersion, meeting.ReducerVersion}, NotesReducerVersion: notes.ReducerVersion, TasksReducerVersion: task.ReducerVersion,
 		Person: r.options.Person, Room: r.roomID, Streams: []savedStream{},
 	}
 }
@@ -244,12 +245,13 @@ func (k *savedState) add(stream string, streamSub *subscription, snapshot []byte
 }
 
 // Import loads the output of ExportRoom or ExportMeeting. Call it before the first connection. It skips streams that
-// are already cached and items that the user may not see. It imports nothing if it returns ErrFormat or ErrOtherRoom.
+// are already cached and items that the user may not see. It imports nothing if it returns ErrUnreadableSavedState or
+// ErrOtherRoom.
 func (r *Replica) Import(data []byte) (Effects, error) {
 	var e Effects
 	var in savedState
-	if err := json.Unmarshal(data, &in); err != nil || in.FormatVersion != storageFormat || in.ReducerVersions != r.newSavedState().ReducerVersions {
-		return e, fmt.Errorf("%w: state", ErrFormat)
+	if err := json.Unmarshal(data, &in); err != nil || in.FormatVersion != storageFormatVersion || in.ReducerVersions != r.newSavedState().ReducerVersions {
+		return e, fmt.Errorf("%w: state", ErrUnreadableSavedState)
 	}
 	if in.Person != r.options.Person || r.roomID != "" && in.Room != "" && in.Room != r.roomID {
 		return e, ErrOtherRoom
@@ -276,7 +278,7 @@ func (r *Replica) Import(data []byte) (Effects, error) {
 func (r *Replica) importStream(k savedStream) error {
 	name, ok := protocol.ParseStream(k.Stream)
 	if !ok || len(k.Snapshot) == 0 || name.Document != "" {
-		return fmt.Errorf("%w: stream %q", ErrFormat, k.Stream)
+		return fmt.Errorf("%w: stream %q", ErrUnreadableSavedState, k.Stream)
 	}
 	var f *meetingSubscription
 	l := &r.rosterSub
@@ -294,42 +296,42 @@ func (r *Replica) importStream(k savedStream) error {
 			l = f.item(meeting.ItemID(name.Item))
 		}
 	}
-	if err := r.restore(name, f, k.Snapshot); err != nil {
-		return fmt.Errorf("%w: %w", ErrFormat, err)
+	if err := r.restoreStreamSnapshot(name, f, k.Snapshot); err != nil {
+		return fmt.Errorf("%w: %w", ErrUnreadableSavedState, err)
 	}
-	l.isCached, l.epoch, l.seq = true, k.Epoch, k.Seq
+	l.hasCachedState, l.epoch, l.seq = true, k.Epoch, k.Seq
 	return nil
 }
 
 func (r *Replica) mergeFrom(from *Replica, effects *Effects) {
-	if from.rosterSub.isCached && !r.rosterSub.isCached {
+	if from.rosterSub.hasCachedState && !r.rosterSub.hasCachedState {
 		r.rosterSub, r.roster = from.rosterSub, from.roster
 		effects.markChanged(protocol.RoomStream)
-		r.syncProjectors(effects)
+		r.copyProjectorsToMeetings(effects)
 	}
-	if from.tasks.isCached && !r.tasks.isCached {
-		r.tasks.isCached, r.tasks.epoch, r.tasks.seq = true, from.tasks.epoch, from.tasks.seq
-		r.tasks.confirmed = from.tasks.confirmed
+	if from.tasks.hasCachedState && !r.tasks.hasCachedState {
+		r.tasks.hasCachedState, r.tasks.epoch, r.tasks.seq = true, from.tasks.epoch, from.tasks.seq
+		r.tasks.confirmedTasks = from.tasks.confirmedTasks
 		effects.markChanged(r.tasksStream())
 	}
 	for id, f := range from.meetings {
 		mine := r.meeting(id)
-		if f.notes.isCached && !mine.notes.isCached {
-			mine.notes.isCached, mine.notes.epoch, mine.notes.seq = true, f.notes.epoch, f.notes.seq
-			mine.notes.confirmed = f.notes.confirmed
+		if f.notes.hasCachedState && !mine.notes.hasCachedState {
+			mine.notes.hasCachedState, mine.notes.epoch, mine.notes.seq = true, f.notes.epoch, f.notes.seq
+			mine.notes.confirmedNotes = f.notes.confirmedNotes
 			effects.markChanged(protocol.PrivateStream(id))
 		}
-		if mine.isCached || !f.isCached {
+		if mine.hasCachedState || !f.hasCachedState {
 			continue
 		}
-		mine.isCached, mine.epoch, mine.seq = true, f.epoch, f.seq
-		mine.items, mine.sideStreams, mine.confirmed = f.items, f.sideStreams, f.confirmed
-		mine.confirmed.RoomProjectors = r.roster.Projectors()
+		mine.hasCachedState, mine.epoch, mine.seq = true, f.epoch, f.seq
+		mine.items, mine.sideStreams, mine.confirmedState = f.items, f.sideStreams, f.confirmedState
+		mine.confirmedState.RoomProjectors = r.roster.Projectors()
 		effects.markChanged(protocol.MeetingStream(id))
 		for _, item := range sortedItems(mine.items) {
 			effects.markChanged(protocol.ItemStream(id, string(item)))
 		}
-		r.reconcile(mine, effects)
+		r.reconcileSubscriptions(mine, effects)
 	}
-	r.rebaseAll(effects)
+	r.recomputeAllPredictions(effects)
 }

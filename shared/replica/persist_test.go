@@ -27,17 +27,18 @@ func doneMessage(command string, seq uint64) protocol.Message {
 	return protocol.Message{Type: protocol.TypeDone, Command: command, Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: seq}}}
 }
 
-// Whether the state or the outbox was saved last, an offline restart shows the same as before.
+// After an offline restart, the client shows the same state as before. It does not matter whether the state or the
+// outbox was saved last.
 func TestSettledCommandsLastUntilStateIsSaved(t *testing.T) {
-	c := newLiveClient(t)
+	c := newSubscribedClient(t)
 	before := must(c.ExportMeeting("m1"))
 	if _, err := c.Submit(noon, "k1", "item/m1/i1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
 	c.receive(pageShownMessage(4, 3, "k1", "member"))
 	c.receive(doneMessage("k1", 4))
-	if c.PendingCount() != 0 || c.SettledCount() != 1 {
-		t.Fatalf("%d wait, %d are settled", c.PendingCount(), c.SettledCount())
+	if c.PendingCount() != 0 || c.CompletedCommandCount() != 1 {
+		t.Fatalf("%d wait, %d are settled", c.PendingCount(), c.CompletedCommandCount())
 	}
 	outbox := must(c.ExportOutbox())
 	if next := c.restart(before, outbox); next.presentedPage() != 3 {
@@ -53,24 +54,24 @@ func TestSettledCommandsLastUntilStateIsSaved(t *testing.T) {
 	// After connecting, the completed command is neither resent nor reported again.
 	next.Connected(noon)
 	e := next.receive(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"})
-	for _, m := range e.Send {
+	for _, m := range e.MessagesToSend {
 		if m.Type == protocol.TypeCommand {
 			t.Errorf("%s is sent again", m.Command)
 		}
 	}
 	next.receive(protocol.Message{Type: protocol.TypeStream, Stream: "meeting/m1", Epoch: "e", Seq: 5})
 	e = next.receive(protocol.Message{Type: protocol.TypeStream, Stream: "item/m1/i1", Epoch: "e", Seq: 5})
-	if len(e.Done) != 0 || next.PendingCount() != 0 {
-		t.Errorf("done %v, %d wait", e.Done, next.PendingCount())
+	if len(e.DoneCommandIDs) != 0 || next.PendingCount() != 0 {
+		t.Errorf("done %v, %d wait", e.DoneCommandIDs, next.PendingCount())
 	}
-	c.DiscardSettled(c.SettledCount() + 1)
+	c.DiscardCompletedCommands(c.CompletedCommandCount() + 1)
 	if next := c.restart(before, must(c.ExportOutbox())); next.presentedPage() == 3 {
 		t.Error("what is forgotten is shown")
 	}
 }
 
 func TestSettledCommandsDoNotDisplacePending(t *testing.T) {
-	c := newLiveClient(t)
+	c := newSubscribedClient(t)
 	for i := range 3 {
 		id := fmt.Sprint("k", i)
 		if _, err := c.Submit(noon, id, "item/m1/i1", showPageCommand(i+2)); err != nil {
@@ -79,7 +80,7 @@ func TestSettledCommandsDoNotDisplacePending(t *testing.T) {
 		c.receive(pageShownMessage(uint64(4+i), i+2, id, "member"))
 		c.receive(doneMessage(id, uint64(4+i)))
 	}
-	for i := range replica.MaxPending - 1 {
+	for i := range replica.MaxPendingCommands - 1 {
 		if _, err := c.Submit(noon, fmt.Sprint("w", i), "item/m1/i1", showPageCommand(1+i%9)); err != nil {
 			t.Fatal(err)
 		}
@@ -89,15 +90,15 @@ func TestSettledCommandsDoNotDisplacePending(t *testing.T) {
 		t.Fatal(err)
 	}
 	all := next.Pending()
-	if n := len(all); n != replica.MaxPending || all[0].ID != "k2" || all[n-1].ID != fmt.Sprint("w", replica.MaxPending-2) {
+	if n := len(all); n != replica.MaxPendingCommands || all[0].ID != "k2" || all[n-1].ID != fmt.Sprint("w", replica.MaxPendingCommands-2) {
 		t.Errorf("%d of %s to %s", n, all[0].ID, all[n-1].ID)
 	}
 }
 
-// An outbox that does not fit is not imported at all, so that the caller keeps it.
+// If a saved outbox has too many commands, none of them is imported, so that the caller can keep the saved outbox.
 func TestImportOutboxIsAllOrNothing(t *testing.T) {
 	outbox := func(prefix string, n int) (*client, []byte) {
-		c := newLiveClient(t)
+		c := newSubscribedClient(t)
 		for i := range n {
 			if _, err := c.Submit(noon, fmt.Sprint(prefix, i), "item/m1/i1", showPageCommand(1+i%9)); err != nil {
 				t.Fatal(err)
@@ -105,24 +106,24 @@ func TestImportOutboxIsAllOrNothing(t *testing.T) {
 		}
 		return c, must(c.ExportOutbox())
 	}
-	mine, _ := outbox("mine", replica.MaxPending-10)
+	mine, _ := outbox("mine", replica.MaxPendingCommands-10)
 	_, other := outbox("other", 11)
-	if _, err := mine.ImportOutbox(other); !errors.Is(err, replica.ErrFull) || len(mine.Pending()) != replica.MaxPending-10 {
+	if _, err := mine.ImportOutbox(other); !errors.Is(err, replica.ErrOutboxFull) || len(mine.Pending()) != replica.MaxPendingCommands-10 {
 		t.Errorf("%v, %d wait", err, len(mine.Pending()))
 	}
 	_, other = outbox("other", 10)
-	if _, err := mine.ImportOutbox(other); err != nil || len(mine.Pending()) != replica.MaxPending {
+	if _, err := mine.ImportOutbox(other); err != nil || len(mine.Pending()) != replica.MaxPendingCommands {
 		t.Errorf("what has room: %v, %d wait", err, len(mine.Pending()))
 	}
-	if _, err := mine.ImportOutbox(other); err != nil || len(mine.Pending()) != replica.MaxPending {
+	if _, err := mine.ImportOutbox(other); err != nil || len(mine.Pending()) != replica.MaxPendingCommands {
 		t.Errorf("what waits here already: %v, %d wait", err, len(mine.Pending()))
 	}
 }
 
-// Pending commands are imported before settled ones, and new ones still fit.
+// Pending commands are imported in preference to completed ones, and there is still room for new commands.
 func TestImportPrefersPendingOverSettled(t *testing.T) {
-	c := newLiveClient(t)
-	for i := range replica.MaxPending - 1 {
+	c := newSubscribedClient(t)
+	for i := range replica.MaxPendingCommands - 1 {
 		id := fmt.Sprint("k", i)
 		if _, err := c.Submit(noon, id, "item/m1/i1", showPageCommand(1+i%9)); err != nil {
 			t.Fatal(err)
@@ -141,7 +142,7 @@ func TestImportPrefersPendingOverSettled(t *testing.T) {
 	if _, err := next.ImportOutbox(outbox); err != nil {
 		t.Fatal(err)
 	}
-	if all := next.Pending(); len(all) != replica.MaxPending || all[len(all)-2].ID != "w" {
+	if all := next.Pending(); len(all) != replica.MaxPendingCommands || all[len(all)-2].ID != "w" {
 		t.Errorf("%d, the last but one %s", len(all), all[len(all)-2].ID)
 	}
 	for i := range 3 {
@@ -149,19 +150,19 @@ func TestImportPrefersPendingOverSettled(t *testing.T) {
 			t.Fatalf("nothing more is taken: %v", err)
 		}
 	}
-	if all := next.Pending(); len(all) != replica.MaxPending || all[len(all)-5].ID != "w" {
+	if all := next.Pending(); len(all) != replica.MaxPendingCommands || all[len(all)-5].ID != "w" {
 		t.Errorf("%d, %s", len(all), all[len(all)-5].ID)
 	}
 }
 
 // A command without events leaves no record in the saved state, so the outbox must be saved to avoid repeating it.
 func TestDoneWithoutEventsSavesOutbox(t *testing.T) {
-	c := newLiveClient(t)
+	c := newSubscribedClient(t)
 	c.receive(pageShownMessage(4, 3, "k0", "head"))
 	if _, err := c.Submit(noon, "k1", "item/m1/i1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
-	if e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1"}); !e.SaveOutbox || len(e.Done) != 1 {
+	if e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1"}); !e.SaveOutbox || len(e.DoneCommandIDs) != 1 {
 		t.Errorf("%+v", e)
 	}
 	outbox := must(c.ExportOutbox())
@@ -172,7 +173,7 @@ func TestDoneWithoutEventsSavesOutbox(t *testing.T) {
 }
 
 func TestAcknowledgedCopyOfCommandWins(t *testing.T) {
-	c := newLiveClient(t)
+	c := newSubscribedClient(t)
 	if _, err := c.Submit(noon, "k1", "item/m1/i1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
@@ -193,7 +194,7 @@ func TestAcknowledgedCopyOfCommandWins(t *testing.T) {
 		}
 	}
 	next.Connected(noon)
-	for _, m := range next.receive(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"}).Send {
+	for _, m := range next.receive(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"}).MessagesToSend {
 		if m.Type == protocol.TypeCommand {
 			t.Errorf("%s is sent again", m.Command)
 		}

@@ -7,7 +7,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Every new event kind must be classified here. What others did, tallies and notifications are never predicted.
+// Every new event kind must be classified here as predictable or not. Other people's actions, tallies and notifications
+// are never predictable.
 func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 	server := []string{"vote.posed", "vote.opened", "vote.held", "vote.closed", "vote.counted", "vote.tallied", "vote.announced", "vote.corrected",
 		"vote.reminded", "answer.reminded", "papers.reminded", "followers.recalled", "chair.cut_off", "chair.back"}

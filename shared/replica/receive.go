@@ -33,14 +33,14 @@ func (r *Replica) Receive(localNow time.Time, m protocol.Message) (Effects, erro
 	case protocol.TypeRefused:
 		r.handleRefused(m, &e)
 	case protocol.TypeDropped:
-		r.handleDropped(m, &e)
+		r.handleStreamDropped(m, &e)
 	case protocol.TypePresence:
 		r.handlePresence(m, &e)
 	}
 	if err != nil {
 		return Effects{}, err
 	}
-	r.completeAcknowledged(&e)
+	r.completeAcknowledgedCommands(&e)
 	return e, nil
 }
 
@@ -53,51 +53,51 @@ func (r *Replica) handleWelcome(localNow time.Time, m protocol.Message, effects 
 	}
 	r.roomID, r.phase = m.Room, ready
 	if !m.Now.IsZero() {
-		// The server read its clock about halfway between hello and welcome.
+		// Assume that the server read its clock halfway between the "hello" and "welcome" messages.
 		r.clockOffset = m.Now.Sub(r.helloSentAt.Add(localNow.Sub(r.helloSentAt) / 2))
 		r.hasClockOffset = true
 	}
 	for _, p := range r.pending {
 		if !p.acked {
-			effects.Send = append(effects.Send, r.message(p))
+			effects.MessagesToSend = append(effects.MessagesToSend, r.commandMessage(p))
 		}
 	}
 	return nil
 }
 
-// clockJumpThreshold is the difference between a live event's time and the estimated server time above which a clock
-// must have been changed. Smaller differences are network delay.
+// clockJumpThreshold is used to detect a changed clock. If a new event's time differs from the estimated server time by
+// more than this, a clock was changed. Smaller differences are network delay.
 const clockJumpThreshold = 5 * time.Second
 
-// adjustClockOffset corrects the offset from a live event. Otherwise a device whose clock was changed could treat an
-// open vote as expired.
+// adjustClockOffset corrects the offset between the device's and the server's clocks, using the time of a new event.
+// Otherwise a device whose clock was changed could treat an open vote as expired.
 func (r *Replica) adjustClockOffset(localNow, at time.Time) {
 	if off := at.Sub(r.ServerTime(localNow)); !at.IsZero() && off.Abs() > clockJumpThreshold {
 		r.clockOffset += off
 	}
 }
 
-// handleStream handles the response to a hello or subscribe for one stream.
+// handleStream handles the server's response, for one stream, to a "hello" or "subscribe" message.
 func (r *Replica) handleStream(m protocol.Message, effects *Effects) error {
 	name, ok := protocol.ParseStream(m.Stream)
 	if !ok {
 		return nil
 	}
-	l, f := r.find(name)
+	l, f := r.findSubscription(name)
 	if l == nil || l.pendingResponses == 0 {
 		return nil
 	}
 	if l.pendingResponses > 1 || l.ignoreResponses {
 		l.pendingResponses--
 		if l.pendingResponses == 0 && isSideStream(name) {
-			if !l.isCached {
+			if !l.hasCachedState {
 				delete(f.sideStreams, name)
 			}
 		} else if l.pendingResponses == 0 && name.Document != "" {
 			if at := layerIDOf(name); !f.layers[at].isOpen {
 				delete(f.layers, at)
 			}
-		} else if l.pendingResponses == 0 && name.Item != "" && !l.isCached {
+		} else if l.pendingResponses == 0 && name.Item != "" && !l.hasCachedState {
 			delete(f.items, meeting.ItemID(name.Item))
 		}
 		l.ignoreResponses = l.ignoreResponses && l.pendingResponses > 0
@@ -105,7 +105,7 @@ func (r *Replica) handleStream(m protocol.Message, effects *Effects) error {
 	}
 	if m.Code != "" {
 		l.pendingResponses = 0
-		r.markDenied(l, f, m, effects)
+		r.markStreamDenied(l, f, m, effects)
 		return nil
 	}
 	took, err := r.applyStreamMessage(name, l, f, m, effects)
@@ -118,11 +118,11 @@ func (r *Replica) handleStream(m protocol.Message, effects *Effects) error {
 			return protocolError("%s does not begin", m.Stream)
 		}
 		l.wantSnapshot = true
-		effects.subscribe(requestStream(l, m.Stream))
+		effects.subscribe(markSubscriptionRequested(l, m.Stream))
 		return nil
 	}
-	l.isCached, l.isLive, l.wantSnapshot, l.epoch, l.seq = true, true, false, m.Epoch, m.Seq
-	r.onConfirmedChange(name, f, effects)
+	l.hasCachedState, l.isLive, l.wantSnapshot, l.epoch, l.seq = true, true, false, m.Epoch, m.Seq
+	r.onConfirmedStateChange(name, f, effects)
 	return nil
 }
 
@@ -135,11 +135,11 @@ func (r *Replica) applyStreamMessage(name protocol.StreamName, streamSub *subscr
 			return true, r.applyTasksRollback(m, effects)
 		}
 		if sub == nil || !streamSub.isRolledBack(m) {
-			return true, r.restore(name, sub, m.Snapshot)
+			return true, r.restoreStreamSnapshot(name, sub, m.Snapshot)
 		}
 		return true, r.applyRollback(name, sub, m, effects)
 	}
-	if !streamSub.isCached || streamSub.wantSnapshot || streamSub.epoch != m.Epoch {
+	if !streamSub.hasCachedState || streamSub.wantSnapshot || streamSub.epoch != m.Epoch {
 		return false, nil
 	}
 	events := slices.Clone(m.Events)
@@ -152,12 +152,12 @@ func (r *Replica) applyStreamMessage(name protocol.StreamName, streamSub *subscr
 	return true, r.applyEvents(name, sub, events)
 }
 
-// restore replaces the state of one stream with a snapshot.
-func (r *Replica) restore(name protocol.StreamName, sub *meetingSubscription, snapshot []byte) error {
+// restoreStreamSnapshot replaces the state of one stream with a snapshot.
+func (r *Replica) restoreStreamSnapshot(name protocol.StreamName, sub *meetingSubscription, snapshot []byte) error {
 	var err error
 	switch {
 	case name.IsTasks():
-		r.tasks.confirmed, err = restoreTasks(r.tasks.confirmed, snapshot)
+		r.tasks.confirmedTasks, err = restoreTasks(r.tasks.confirmedTasks, snapshot)
 	case sub == nil:
 		var s roster.State
 		if s, err = roster.Restore(snapshot); err == nil {
@@ -166,20 +166,20 @@ func (r *Replica) restore(name protocol.StreamName, sub *meetingSubscription, sn
 	case name.Private:
 		var s notes.State
 		if s, err = notes.Restore(snapshot); err == nil {
-			sub.notes.confirmed = s
+			sub.notes.confirmedNotes = s
 		}
 	case name.Absence:
-		sub.confirmed, err = sub.confirmed.RestoreAbsences(snapshot)
+		sub.confirmedState, err = sub.confirmedState.RestoreAbsences(snapshot)
 	case name.Secretariat:
-		sub.confirmed, err = sub.confirmed.RestoreSecretariat(meeting.ItemID(name.Item), snapshot)
+		sub.confirmedState, err = sub.confirmedState.RestoreSecretariatStream(meeting.ItemID(name.Item), snapshot)
 	case name.Person != "":
-		sub.confirmed, err = sub.confirmed.RestoreInbox(meeting.PersonID(name.Person), snapshot)
+		sub.confirmedState, err = sub.confirmedState.RestoreInbox(meeting.PersonID(name.Person), snapshot)
 	case name.Document != "":
-		sub.confirmed, err = sub.confirmed.RestoreLayer(layerIDOf(name), snapshot)
+		sub.confirmedState, err = sub.confirmedState.RestoreLayer(layerIDOf(name), snapshot)
 	case name.Item == "":
-		sub.confirmed, err = sub.confirmed.RestoreMeeting(snapshot)
+		sub.confirmedState, err = sub.confirmedState.RestoreMeeting(snapshot)
 	default:
-		sub.confirmed, err = sub.confirmed.RestoreItem(meeting.ItemID(name.Item), snapshot)
+		sub.confirmedState, err = sub.confirmedState.RestoreItem(meeting.ItemID(name.Item), snapshot)
 	}
 	if err != nil {
 		return protocolError("snapshot of %s: %v", name, err)
@@ -207,7 +207,7 @@ func (r *Replica) applyEvents(name protocol.StreamName, sub *meetingSubscription
 	if name.Private {
 		return r.applyNoteEvents(sub, events)
 	}
-	s := sub.confirmed
+	s := sub.confirmedState
 	for _, ev := range events {
 		body, err := meeting.DecodeBody(ev.Body)
 		if err != nil {
@@ -217,9 +217,9 @@ func (r *Replica) applyEvents(name protocol.StreamName, sub *meetingSubscription
 			Item: meeting.ItemID(name.Item), Document: meeting.DocumentID(name.Document), Secretariat: name.Secretariat, Absence: name.Absence, To: meeting.PersonID(name.Person), By: meeting.PersonID(ev.By), For: meeting.PersonID(ev.For), At: ev.At, Body: body,
 		})
 	}
-	sub.confirmed = s
+	sub.confirmedState = s
 	for _, ev := range events {
-		r.markApplied(ev)
+		r.markCommandApplied(ev)
 	}
 	return nil
 }
@@ -231,7 +231,7 @@ func (r *Replica) handleEvents(localNow time.Time, stream string, events []proto
 	if !ok {
 		return nil
 	}
-	l, f := r.find(name)
+	l, f := r.findSubscription(name)
 	if l == nil || !l.isLive {
 		return nil
 	}
@@ -245,18 +245,18 @@ func (r *Replica) handleEvents(localNow time.Time, stream string, events []proto
 		r.adjustClockOffset(localNow, events[len(events)-1].At)
 	}
 	if !areContiguous(events, l.seq) {
-		effects.subscribe(requestStream(l, stream))
+		effects.subscribe(markSubscriptionRequested(l, stream))
 		return nil
 	}
 	if err := r.applyEvents(name, f, events); err != nil {
 		return err
 	}
 	l.seq = events[len(events)-1].Seq
-	r.onConfirmedChange(name, f, effects)
+	r.onConfirmedStateChange(name, f, effects)
 	hidden := func(ev protocol.Event) bool { return r.hidesLayer(f, layerIDOf(name), ev.Body) }
 	if name.Document != "" && slices.ContainsFunc(events, hidden) {
 		l.wantSnapshot = true // the response has no strokes and replaces the cached ones
-		effects.subscribe(requestStream(l, stream))
+		effects.subscribe(markSubscriptionRequested(l, stream))
 	}
 	return nil
 }
@@ -275,19 +275,19 @@ func areContiguous(events []protocol.Event, from uint64) bool {
 func (r *Replica) hidesLayer(sub *meetingSubscription, layerID meeting.LayerID, event json.RawMessage) bool {
 	body, err := meeting.DecodeBody(event)
 	h, ok := body.(ink.LayerHidden)
-	return err == nil && ok && h.On && !sub.confirmed.MayChair(r.options.Person) && sub.confirmed.Layers[layerID].Len() > 0
+	return err == nil && ok && h.On && !sub.confirmedState.MayChair(r.options.Person) && sub.confirmedState.Layers[layerID].Len() > 0
 }
 
-// onConfirmedChange updates subscriptions and predictions after a stream's confirmed state has changed.
-func (r *Replica) onConfirmedChange(name protocol.StreamName, sub *meetingSubscription, effects *Effects) {
+// onConfirmedStateChange updates subscriptions and predictions after a stream's confirmed state has changed.
+func (r *Replica) onConfirmedStateChange(name protocol.StreamName, sub *meetingSubscription, effects *Effects) {
 	effects.markChanged(name.String())
 	if name.IsTasks() {
-		r.rebaseTasks(effects)
+		r.recomputePredictedTasks(effects)
 		return
 	}
 	if sub == nil {
-		r.syncProjectors(effects)
-		r.rebaseAll(effects) // names and the right to create meetings come from the roster
+		r.copyProjectorsToMeetings(effects)
+		r.recomputeAllPredictions(effects) // names and the right to create meetings come from the roster
 		return
 	}
 	if name.Item == "" && !name.Private && !isSideStream(name) {
@@ -302,29 +302,29 @@ func (r *Replica) onConfirmedChange(name protocol.StreamName, sub *meetingSubscr
 				l.refusalCode = ""
 			}
 		}
-		r.reconcile(sub, effects)
+		r.reconcileSubscriptions(sub, effects)
 	}
-	r.rebase(sub, effects)
+	r.recomputePrediction(sub, effects)
 }
 
-// handleDropped handles the notice that the user has lost access to a stream. It is ignored as stale while a
-// subscription response is outstanding.
-func (r *Replica) handleDropped(m protocol.Message, effects *Effects) {
+// handleStreamDropped handles the server's notice that the user has lost access to a stream. It ignores the notice
+// while a newer subscription request for that stream awaits its response.
+func (r *Replica) handleStreamDropped(m protocol.Message, effects *Effects) {
 	name, ok := protocol.ParseStream(m.Stream)
 	if !ok {
 		return
 	}
-	l, f := r.find(name)
+	l, f := r.findSubscription(name)
 	if l == nil || !l.isLive {
 		return
 	}
 	l.isLive = false
-	r.markDenied(l, f, m, effects)
+	r.markStreamDenied(l, f, m, effects)
 }
 
-// markDenied records that a stream is unavailable, and evicts it if the user has no access. Transient codes such as
-// "unavailable" evict nothing.
-func (r *Replica) markDenied(streamSub *subscription, sub *meetingSubscription, m protocol.Message, effects *Effects) {
+// markStreamDenied records that a stream is unavailable, and evicts it if the user has no access. Transient codes such
+// as "unavailable" evict nothing.
+func (r *Replica) markStreamDenied(streamSub *subscription, sub *meetingSubscription, m protocol.Message, effects *Effects) {
 	name, _ := protocol.ParseStream(m.Stream)
 	effects.LostStreams = append(effects.LostStreams, LostStream{m.Stream, m.Code})
 	streamSub.refusalCode = m.Code
@@ -333,8 +333,8 @@ func (r *Replica) markDenied(streamSub *subscription, sub *meetingSubscription, 
 	}
 	switch {
 	case name.Private:
-		if len(sub.notes.confirmed.LayerIDs()) > 0 { // a server that has the notes serves them even to former participants
-			effects.LostByRestore = append(effects.LostByRestore, cmp.Or(sub.confirmed.Title, sub.title))
+		if len(sub.notes.confirmedNotes.LayerIDs()) > 0 { // a server that has the notes serves them even to former participants
+			effects.LostByServerRestore = append(effects.LostByServerRestore, cmp.Or(sub.confirmedState.Title, sub.title))
 		}
 		r.evictNotes(sub, effects)
 	case isSideStream(name):
@@ -346,7 +346,7 @@ func (r *Replica) markDenied(streamSub *subscription, sub *meetingSubscription, 
 	default:
 		r.evictItem(sub, meeting.ItemID(name.Item), effects)
 	}
-	r.rebase(sub, effects)
+	r.recomputePrediction(sub, effects)
 }
 
 func (r *Replica) handlePresence(m protocol.Message, effects *Effects) {
@@ -354,7 +354,7 @@ func (r *Replica) handlePresence(m protocol.Message, effects *Effects) {
 	if !ok {
 		return
 	}
-	if l, _ := r.find(name); l == nil || !l.isLive {
+	if l, _ := r.findSubscription(name); l == nil || !l.isLive {
 		return
 	}
 	var p protocol.Presence
@@ -365,7 +365,7 @@ func (r *Replica) handlePresence(m protocol.Message, effects *Effects) {
 	if p.Kind == protocol.PresenceMeetings {
 		for _, f := range r.openMeetings() {
 			if f.status() == Denied {
-				effects.subscribe(requestStream(&f.subscription, protocol.MeetingStream(f.id)))
+				effects.subscribe(markSubscriptionRequested(&f.subscription, protocol.MeetingStream(f.id)))
 			}
 		}
 	}

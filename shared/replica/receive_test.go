@@ -36,25 +36,25 @@ func (c *client) receive(m protocol.Message) replica.Effects {
 	return e
 }
 
-func (c *client) welcome() {
+func (c *client) receiveWelcome() {
 	c.Connected(noon)
 	c.receive(protocol.Message{Type: protocol.TypeWelcome, Now: noon, Person: "member", Room: "room-1"})
 }
 
-// newLiveClient returns the member's client, subscribed to a meeting with one running item and a document.
-func newLiveClient(t testing.TB) *client {
+// newSubscribedClient returns the member's client, subscribed to a meeting with one running item and a document.
+func newSubscribedClient(t testing.TB) *client {
 	c := newClient(t, "member")
 	c.Open("m1")
-	c.welcome()
-	c.receive(snapshotMessage("meeting/m1", "e", 5, liveState()))
-	c.receive(snapshotMessage("item/m1/i1", "e", 3, liveContent()))
+	c.receiveWelcome()
+	c.receive(snapshotMessage("meeting/m1", "e", 5, newRunningMeetingState()))
+	c.receive(snapshotMessage("item/m1/i1", "e", 3, newRunningItemContent()))
 	if s, _ := c.Status("item/m1/i1"); s != replica.Live {
 		t.Fatalf("the item is %v", s)
 	}
 	return c
 }
 
-func liveState() meeting.State {
+func newRunningMeetingState() meeting.State {
 	return meeting.State{
 		Description: meeting.Description{Title: "Phiên họp"}, Phase: meeting.Open, Presiding: "head", Current: "i1",
 		People: map[meeting.PersonID]meeting.Participant{
@@ -67,7 +67,7 @@ func liveState() meeting.State {
 	}
 }
 
-func liveContent() meeting.Content {
+func newRunningItemContent() meeting.Content {
 	return meeting.Content{Details: meeting.ItemDetails{Title: "Một"}, Presenter: "member", Documents: []meeting.Document{
 		{ID: "d1", Title: "Báo cáo", Versions: []meeting.Version{{Number: 1, Hash: fakeHash("a"), Name: "a.pdf", Pages: 9, Bytes: 9}}},
 	}}
@@ -99,9 +99,9 @@ func showPageCommand(page int) meeting.Command {
 }
 
 func TestResumeOverlapsCachedEvents(t *testing.T) { // [R5]
-	c := newLiveClient(t)
+	c := newSubscribedClient(t)
 	c.Disconnected()
-	c.welcome()
+	c.receiveWelcome()
 	body := func(page int) json.RawMessage { return pageShownMessage(0, page, "", "member").Body }
 	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: "item/m1/i1", Epoch: "e", Seq: 5, Events: []protocol.Event{
 		{Seq: 3, At: noon, Body: body(2)}, {Seq: 4, At: noon, Body: body(4)}, {Seq: 5, At: noon, Body: body(5)},
@@ -121,14 +121,14 @@ func TestMismatchedEventsTriggerSnapshotRequest(t *testing.T) { // [R6]
 		"older than held":    {Epoch: "e", Seq: 2},
 	} {
 		t.Run(name, func(t *testing.T) {
-			c := newLiveClient(t)
+			c := newSubscribedClient(t)
 			c.Disconnected()
-			c.welcome()
+			c.receiveWelcome()
 			m.Type, m.Stream = protocol.TypeStream, "item/m1/i1"
 			e := c.receive(m)
 			want := protocol.Position{Stream: "item/m1/i1"}
-			if len(e.Send) != 1 || e.Send[0].Type != protocol.TypeSubscribe || len(e.Send[0].Streams) != 1 || e.Send[0].Streams[0] != want {
-				t.Fatalf("sent %+v", e.Send)
+			if len(e.MessagesToSend) != 1 || e.MessagesToSend[0].Type != protocol.TypeSubscribe || len(e.MessagesToSend[0].Streams) != 1 || e.MessagesToSend[0].Streams[0] != want {
+				t.Fatalf("sent %+v", e.MessagesToSend)
 			}
 			if at, _ := c.Position("item/m1/i1"); at.Seq != 3 || c.presentedPage() != 0 {
 				t.Errorf("part of it was taken: %+v, page %d", at, c.presentedPage())
@@ -141,17 +141,17 @@ func TestMismatchedEventsTriggerSnapshotRequest(t *testing.T) { // [R6]
 }
 
 func TestDuplicateEventIsIgnored(t *testing.T) { // [R3]
-	c := newLiveClient(t)
+	c := newSubscribedClient(t)
 	recalled := protocol.Message{Type: protocol.TypeEvent, Stream: "item/m1/i1", Seq: 4, At: noon, Body: []byte(`{"kind":"followers.recalled","v":1}`)}
 	c.receive(recalled)
 	c.receive(recalled)
-	if s, _ := c.Confirmed("m1"); s.Contents["i1"].RecallCount != 1 {
+	if s, _ := c.ConfirmedMeeting("m1"); s.Contents["i1"].RecallCount != 1 {
 		t.Errorf("recalled %d times", s.Contents["i1"].RecallCount)
 	}
 }
 
 func TestDroppedStreamIsEvicted(t *testing.T) { // [A6]
-	c := newLiveClient(t)
+	c := newSubscribedClient(t)
 	e := c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
 	s, _ := c.Meeting("m1")
 	if _, held := s.Contents["i1"]; held || len(e.LostStreams) != 1 {
@@ -161,7 +161,7 @@ func TestDroppedStreamIsEvicted(t *testing.T) { // [A6]
 		t.Error("a position is left")
 	}
 	// The refusal code "unavailable" is temporary, so the cached stream is kept.
-	c = newLiveClient(t)
+	c = newSubscribedClient(t)
 	c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeUnavailable})
 	if s, _ := c.Meeting("m1"); len(s.Contents["i1"].Documents) != 1 {
 		t.Error("the documents are gone")
@@ -169,9 +169,9 @@ func TestDroppedStreamIsEvicted(t *testing.T) { // [A6]
 }
 
 func TestStaleDropIsIgnored(t *testing.T) { // [A6]
-	c := newLiveClient(t)
+	c := newSubscribedClient(t)
 	c.Disconnected()
-	c.welcome()
+	c.receiveWelcome()
 	e := c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
 	if len(e.LostStreams) != 0 {
 		t.Errorf("lost %+v, while the answer is under way", e.LostStreams)
@@ -179,7 +179,7 @@ func TestStaleDropIsIgnored(t *testing.T) { // [A6]
 }
 
 func TestConfirmedCommandDoesNotOverrideLaterEvents(t *testing.T) { // [C9]
-	c := newLiveClient(t)
+	c := newSubscribedClient(t)
 	if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
@@ -192,29 +192,29 @@ func TestConfirmedCommandDoesNotOverrideLaterEvents(t *testing.T) { // [C9]
 		t.Errorf("page %d", c.presentedPage())
 	}
 	e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
-	if len(e.Done) != 1 || c.presentedPage() != 7 {
-		t.Errorf("done %v, page %d", e.Done, c.presentedPage())
+	if len(e.DoneCommandIDs) != 1 || c.presentedPage() != 7 {
+		t.Errorf("done %v, page %d", e.DoneCommandIDs, c.presentedPage())
 	}
 }
 
 func TestCommandIsDoneOnlyAfterItsEvents(t *testing.T) { // [C9]
-	c := newLiveClient(t)
+	c := newSubscribedClient(t)
 	if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
 	e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "item/m1/i1", Epoch: "e", Seq: 4}}})
-	if len(e.Done) != 0 || c.presentedPage() != 3 || !c.Pending()[0].Acknowledged {
-		t.Fatalf("done %v, page %d, %+v", e.Done, c.presentedPage(), c.Pending())
+	if len(e.DoneCommandIDs) != 0 || c.presentedPage() != 3 || !c.Pending()[0].Acknowledged {
+		t.Fatalf("done %v, page %d, %+v", e.DoneCommandIDs, c.presentedPage(), c.Pending())
 	}
-	if e = c.receive(pageShownMessage(4, 3, "k1", "member")); len(e.Done) != 1 || c.presentedPage() != 3 || c.PendingCount() != 0 {
-		t.Errorf("done %v, page %d", e.Done, c.presentedPage())
+	if e = c.receive(pageShownMessage(4, 3, "k1", "member")); len(e.DoneCommandIDs) != 1 || c.presentedPage() != 3 || c.PendingCount() != 0 {
+		t.Errorf("done %v, page %d", e.DoneCommandIDs, c.presentedPage())
 	}
 }
 
 func TestCreatedMeetingIsResubscribed(t *testing.T) { // [S6]
 	c := newClient(t, "member")
 	c.Open("m9")
-	c.welcome()
+	c.receiveWelcome()
 	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: "meeting/m9", Code: protocol.CodeNotFound})
 	if s, code := c.Status("meeting/m9"); s != replica.Denied || code != protocol.CodeNotFound {
 		t.Fatalf("%v %s", s, code)
@@ -223,21 +223,21 @@ func TestCreatedMeetingIsResubscribed(t *testing.T) { // [S6]
 		t.Fatal(err)
 	}
 	e := c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Positions: []protocol.Position{{Stream: "meeting/m9", Epoch: "e", Seq: 2}}})
-	if len(e.Send) != 1 || e.Send[0].Type != protocol.TypeSubscribe || len(e.Done) != 0 {
-		t.Fatalf("sent %+v, done %v", e.Send, e.Done)
+	if len(e.MessagesToSend) != 1 || e.MessagesToSend[0].Type != protocol.TypeSubscribe || len(e.DoneCommandIDs) != 0 {
+		t.Fatalf("sent %+v, done %v", e.MessagesToSend, e.DoneCommandIDs)
 	}
-	if e = c.receive(snapshotMessage("meeting/m9", "e", 2, meeting.State{Phase: meeting.Published})); len(e.Done) != 1 {
-		t.Errorf("done %v", e.Done)
+	if e = c.receive(snapshotMessage("meeting/m9", "e", 2, meeting.State{Phase: meeting.Published})); len(e.DoneCommandIDs) != 1 {
+		t.Errorf("done %v", e.DoneCommandIDs)
 	}
 }
 
 func TestDeniedItemIsRetriedAfterSnapshot(t *testing.T) { // [A5]
-	c := newLiveClient(t)
+	c := newSubscribedClient(t)
 	c.receive(protocol.Message{Type: protocol.TypeDropped, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
 	c.receive(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: 9, At: noon, Body: []byte(`{"kind":"sitting.paused","v":1}`)})
-	e := c.receive(snapshotMessage("meeting/m1", "e", 9, liveState()))
-	if len(e.Send) != 1 || len(e.Send[0].Streams) != 1 || e.Send[0].Streams[0].Stream != "item/m1/i1" {
-		t.Errorf("sent %+v", e.Send)
+	e := c.receive(snapshotMessage("meeting/m1", "e", 9, newRunningMeetingState()))
+	if len(e.MessagesToSend) != 1 || len(e.MessagesToSend[0].Streams) != 1 || e.MessagesToSend[0].Streams[0].Stream != "item/m1/i1" {
+		t.Errorf("sent %+v", e.MessagesToSend)
 	}
 }
 
@@ -246,38 +246,38 @@ func TestWelcomeFromOtherRoomIsRejected(t *testing.T) { // [M6]
 		"person": {Type: protocol.TypeWelcome, Person: "head", Room: "room-1"},
 		"room":   {Type: protocol.TypeWelcome, Person: "member", Room: "room-2"},
 	} {
-		c := newLiveClient(t)
+		c := newSubscribedClient(t)
 		c.Disconnected()
 		c.Connected(noon)
 		if _, err := c.Receive(noon, m); !errors.Is(err, replica.ErrOtherRoom) {
 			t.Errorf("%s: %v", name, err)
 		}
-		if c.Ready() || c.Room() != "room-1" {
+		if c.IsReady() || c.Room() != "room-1" {
 			t.Errorf("%s: taken over", name)
 		}
 	}
 }
 
 func TestSubmitRefusesWhatCannotBeSent(t *testing.T) { // [C2]
-	c := newLiveClient(t)
+	c := newSubscribedClient(t)
 	for name, err := range map[string]error{
 		"stream": errOf(c.Submit(noon, "k1", "room", showPageCommand(1))),
 		"id":     errOf(c.Submit(noon, "not an id", "meeting/m1", showPageCommand(1))),
 		"length": errOf(c.Submit(noon, "k1", "meeting/m1", meeting.Describe{Description: meeting.Description{Title: strings.Repeat("x", replica.MaxCommandSize)}})),
 	} {
-		if !errors.Is(err, replica.ErrCommand) {
+		if !errors.Is(err, replica.ErrInvalidCommand) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	for i := range replica.MaxPending {
+	for i := range replica.MaxPendingCommands {
 		if _, err := c.Submit(noon, fmt.Sprint("k", i), "meeting/m1", meeting.RequestPresenter{Item: "i1"}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := errOf(c.Submit(noon, "k0", "meeting/m1", showPageCommand(1))); !errors.Is(err, replica.ErrCommand) {
+	if err := errOf(c.Submit(noon, "k0", "meeting/m1", showPageCommand(1))); !errors.Is(err, replica.ErrInvalidCommand) {
 		t.Errorf("taken id: %v", err)
 	}
-	if err := errOf(c.Submit(noon, "more", "meeting/m1", showPageCommand(1))); !errors.Is(err, replica.ErrFull) {
+	if err := errOf(c.Submit(noon, "more", "meeting/m1", showPageCommand(1))); !errors.Is(err, replica.ErrOutboxFull) {
 		t.Errorf("too many: %v", err)
 	}
 }
@@ -291,7 +291,7 @@ func TestServerClockOffset(t *testing.T) { // [M5]
 	if _, err := c.Receive(noon.Add(2*time.Second), m); err != nil {
 		t.Fatal(err)
 	}
-	if d, ok := c.Offset(); !ok || d != time.Hour-time.Second {
+	if d, ok := c.ClockOffset(); !ok || d != time.Hour-time.Second {
 		t.Errorf("offset %v %v", d, ok)
 	}
 }
@@ -299,7 +299,7 @@ func TestServerClockOffset(t *testing.T) { // [M5]
 // The clock offset is corrected when the device's or the server's clock is changed during a connection.
 func TestClockJumpUpdatesOffset(t *testing.T) { // [M5]
 	for _, by := range []time.Duration{time.Hour, -time.Hour, time.Second} {
-		c := newLiveClient(t)
+		c := newSubscribedClient(t)
 		m := pageShownMessage(4, 2, "", "member")
 		m.At = noon.Add(by)
 		c.receive(m)
@@ -307,7 +307,7 @@ func TestClockJumpUpdatesOffset(t *testing.T) { // [M5]
 		if by == time.Second {
 			want = 0 // within normal network delay
 		}
-		if d, _ := c.Offset(); d != want {
+		if d, _ := c.ClockOffset(); d != want {
 			t.Errorf("offset %v after an event %v from here", d, by)
 		}
 	}
@@ -316,7 +316,7 @@ func TestClockJumpUpdatesOffset(t *testing.T) { // [M5]
 func TestHelloFitsIntoAMessage(t *testing.T) { // [L1]
 	c := newClient(t, "member")
 	long := func(c string, i int) string { return fmt.Sprintf("%s%04d", strings.Repeat(c, 60), i) }
-	s := liveState()
+	s := newRunningMeetingState()
 	s.Agenda, s.Items, s.Current = nil, map[meeting.ItemID]meeting.AgendaItem{}, ""
 	for i := range meeting.MaxItems {
 		id := meeting.ItemID(long("i", i))
@@ -326,12 +326,12 @@ func TestHelloFitsIntoAMessage(t *testing.T) { // [L1]
 	for i := range 3 {
 		c.Open(long("m", i))
 	}
-	c.welcome()
+	c.receiveWelcome()
 	for i := range 3 {
 		stream := protocol.MeetingStream(long("m", i))
 		c.receive(snapshotMessage(stream, strings.Repeat("e", 64), 1<<62, s))
 		for _, id := range s.Agenda {
-			c.receive(snapshotMessage(protocol.ItemStream(long("m", i), string(id)), strings.Repeat("e", 64), 1<<62, liveContent()))
+			c.receive(snapshotMessage(protocol.ItemStream(long("m", i), string(id)), strings.Repeat("e", 64), 1<<62, newRunningItemContent()))
 		}
 	}
 	c.Disconnected()

@@ -20,13 +20,13 @@ import (
 
 // Limits of a replica.
 const (
-	// MaxPending is the maximum number of pending commands.
-	MaxPending = 1000
+	// MaxPendingCommands is the maximum number of pending commands.
+	MaxPendingCommands = 1000
 	// MaxCommandSize is the maximum size of a command's body in bytes.
 	MaxCommandSize = protocol.MaxClientMessage - 1024
-	// streamsPerMessage keeps hello and subscribe messages below protocol.MaxClientMessage, even with the longest
+	// maxStreamsPerMessage keeps hello and subscribe messages below protocol.MaxClientMessage, even with the longest
 	// stream names.
-	streamsPerMessage = 150
+	maxStreamsPerMessage = 150
 )
 
 // Errors returned by a Replica.
@@ -36,13 +36,13 @@ var (
 	ErrProtocol = errors.New("replica: protocol violation")
 	// ErrOtherRoom means that the session or the saved data belongs to another room or person.
 	ErrOtherRoom = errors.New("replica: belongs to another room or person")
-	// ErrFull means that MaxPending commands are already pending.
-	ErrFull = errors.New("replica: too many pending commands")
-	// ErrCommand means that a command cannot be sent: its stream is not a meeting's, its ID is invalid or in use, or
-	// it is too large.
-	ErrCommand = errors.New("replica: command cannot be sent")
-	// ErrFormat means that saved data is corrupt or from another program version. Nothing was imported.
-	ErrFormat = errors.New("replica: cannot read saved state")
+	// ErrOutboxFull means that MaxPendingCommands commands are already pending.
+	ErrOutboxFull = errors.New("replica: too many pending commands")
+	// ErrInvalidCommand means that a command cannot be sent: its stream is not a meeting's, its ID is invalid or in
+	// use, or it is too large.
+	ErrInvalidCommand = errors.New("replica: command cannot be sent")
+	// ErrUnreadableSavedState means that saved data is corrupt or from another program version. Nothing was imported.
+	ErrUnreadableSavedState = errors.New("replica: cannot read saved state")
 )
 
 // Options identify the user and client of a Replica.
@@ -57,33 +57,34 @@ type Options struct {
 
 // Effects lists what the caller must do after an input: send messages, then refresh views, then notify the user.
 type Effects struct {
-	// Send holds the messages to send, in order.
-	Send []protocol.Message
+	// MessagesToSend holds the messages to send, in order.
+	MessagesToSend []protocol.Message
 	// ChangedStreams names the streams whose visible state may have changed.
 	ChangedStreams []string
 	// ReplacedStreams names the changed streams that were replaced by a snapshot, so the events in between are
 	// unknown.
 	ReplacedStreams []string
-	// Done lists the commands that the server has executed and the confirmed state now includes.
-	Done []string
-	// Refused lists the commands that the server rejected.
-	Refused []Refused
-	// RetryCode is the code of a transient refusal. The commands stay pending; call Retry after a delay.
-	RetryCode string
-	// SaveOutbox is true if the outbox must be saved immediately: an answered command left no trace in any state, and
-	// a stale outbox would send it again.
+	// DoneCommandIDs lists the IDs of the commands that the server has executed and that the confirmed state now
+	// includes.
+	DoneCommandIDs []string
+	// RefusedCommands lists the commands that the server rejected.
+	RefusedCommands []RefusedCommand
+	// TransientRefusalCode is the code of a transient refusal. The commands stay pending; call Retry after a delay.
+	TransientRefusalCode string
+	// SaveOutbox is true if the outbox must be saved immediately. It is set when the server answers a command that
+	// changed no state. Without the save, the command would be sent again after a restart.
 	SaveOutbox bool
-	// LostByRestore names what a server restored from a backup has lost: what the user prepared as secretary, and
-	// meetings in which they had notes.
-	LostByRestore []string
+	// LostByServerRestore lists what the server lost when it was restored from a backup: the things that the user
+	// prepared as secretary, and the meetings in which the user had notes.
+	LostByServerRestore []string
 	// LostStreams lists the streams that were denied or dropped.
 	LostStreams []LostStream
 	// Presence holds the presence messages as received.
 	Presence []Presence
 }
 
-// Refused describes a command that the server rejected.
-type Refused struct {
+// RefusedCommand describes a command that the server rejected.
+type RefusedCommand struct {
 	ID      string
 	Stream  string
 	Command meeting.Command // nil if another program version submitted an unknown kind
@@ -135,8 +136,8 @@ type Replica struct {
 	meetings  map[string]*meetingSubscription
 	tasks     tasksSubscription
 	pending   []*pendingCommand
-	// settled holds completed commands until the confirmed state that includes them is saved.
-	settled []*pendingCommand
+	// completedCommands holds the completed commands until the confirmed state that includes them has been saved.
+	completedCommands []*pendingCommand
 }
 
 // New creates an empty replica.
@@ -146,15 +147,16 @@ func New(opt Options) *Replica {
 
 // subscription tracks the position and status of one stream.
 type subscription struct {
-	epoch    string
-	seq      uint64
-	isCached bool // there is a state at epoch and seq
-	isLive   bool // events are arriving from seq on
-	// pendingResponses counts the subscription responses in flight. Only the last one is used.
+	epoch          string
+	seq            uint64
+	hasCachedState bool // there is a state at epoch and seq
+	isLive         bool // events are arriving from seq on
+	// pendingResponses counts the subscription requests that the server has not answered yet. Only the response to the
+	// last request is used.
 	pendingResponses int
-	// ignoreResponses is true if the responses in flight are to be ignored.
+	// ignoreResponses is true if the responses to the unanswered subscription requests must be ignored.
 	ignoreResponses bool
-	// wantSnapshot is true if the stream was requested without a position.
+	// wantSnapshot is true if the replica asked for a full snapshot instead of the events after its position.
 	wantSnapshot bool
 	refusalCode  string // why the stream was denied
 }
@@ -183,25 +185,25 @@ func (streamSub *subscription) resetConnection() {
 // meetingSubscription holds the subscriptions and the states of one meeting.
 type meetingSubscription struct {
 	subscription
-	id               string
-	title            string // last known title, kept after eviction
-	isOpen           bool
-	items            map[meeting.ItemID]*subscription
-	layers           map[meeting.LayerID]*layerSubscription
-	sideStreams      map[protocol.StreamName]*subscription // see isSideStream
-	addedLocally     map[meeting.ItemID]bool               // items that start empty, even before their streams arrive
-	notes            notesSubscription
-	confirmed        meeting.State
-	predicted        meeting.State
-	predictedStreams []string // streams that the prediction changes
+	id                string
+	title             string // last known title, kept after eviction
+	isOpen            bool
+	items             map[meeting.ItemID]*subscription
+	layers            map[meeting.LayerID]*layerSubscription
+	sideStreams       map[protocol.StreamName]*subscription // see isSideStream
+	locallyAddedItems map[meeting.ItemID]bool               // items that start empty, even before their streams arrive
+	notes             notesSubscription
+	confirmedState    meeting.State
+	predictedState    meeting.State
+	predictedStreams  []string // streams that the prediction changes
 }
 
 func (r *Replica) meeting(id string) *meetingSubscription {
 	f, ok := r.meetings[id]
 	if !ok {
 		f = &meetingSubscription{id: id, items: map[meeting.ItemID]*subscription{}, layers: map[meeting.LayerID]*layerSubscription{}, sideStreams: map[protocol.StreamName]*subscription{}}
-		f.addedLocally = map[meeting.ItemID]bool{}
-		f.confirmed.RoomProjectors = r.roster.Projectors()
+		f.locallyAddedItems = map[meeting.ItemID]bool{}
+		f.confirmedState.RoomProjectors = r.roster.Projectors()
 		r.meetings[id] = f
 	}
 	return f
@@ -216,8 +218,8 @@ func (sub *meetingSubscription) item(id meeting.ItemID) *subscription {
 	return l
 }
 
-// find returns the subscription of a stream and its meeting; either may be nil.
-func (r *Replica) find(name protocol.StreamName) (*subscription, *meetingSubscription) {
+// findSubscription returns the subscription of a stream and its meeting; either may be nil.
+func (r *Replica) findSubscription(name protocol.StreamName) (*subscription, *meetingSubscription) {
 	if name.IsTasks() {
 		if name.Person != string(r.options.Person) {
 			return nil, nil
@@ -250,26 +252,26 @@ func (r *Replica) find(name protocol.StreamName) (*subscription, *meetingSubscri
 // Roster returns the cached roster.
 func (r *Replica) Roster() roster.State { return r.roster }
 
-// Room returns the room's ID, or "" before the first welcome.
+// Room returns the room's ID, or "" until the first "welcome" message arrives.
 func (r *Replica) Room() string { return r.roomID }
 
 // Meeting returns the predicted state of a meeting: the confirmed state with pending commands applied. ok is false if
 // nothing is known of it.
 func (r *Replica) Meeting(meetingID string) (s meeting.State, ok bool) {
 	f, known := r.meetings[meetingID]
-	if !known || !f.predicted.Exists() {
+	if !known || !f.predictedState.Exists() {
 		return s, false
 	}
-	return f.predicted, true
+	return f.predictedState, true
 }
 
-// Confirmed returns a meeting as last confirmed by the server.
-func (r *Replica) Confirmed(meetingID string) (s meeting.State, ok bool) {
+// ConfirmedMeeting returns a meeting as last confirmed by the server.
+func (r *Replica) ConfirmedMeeting(meetingID string) (s meeting.State, ok bool) {
 	f, known := r.meetings[meetingID]
-	if !known || !f.confirmed.Exists() {
+	if !known || !f.confirmedState.Exists() {
 		return s, false
 	}
-	return f.confirmed, true
+	return f.confirmedState, true
 }
 
 // Status returns a stream's subscription status and, if it is denied, the refusal code.
@@ -278,7 +280,7 @@ func (r *Replica) Status(stream string) (s Status, code string) {
 	if !ok {
 		return Unsubscribed, ""
 	}
-	l, _ := r.find(name)
+	l, _ := r.findSubscription(name)
 	if l == nil {
 		return Unsubscribed, ""
 	}
@@ -291,28 +293,29 @@ func (r *Replica) Position(stream string) (p protocol.Position, ok bool) {
 	if !valid {
 		return p, false
 	}
-	l, _ := r.find(name)
-	if l == nil || !l.isCached {
+	l, _ := r.findSubscription(name)
+	if l == nil || !l.hasCachedState {
 		return p, false
 	}
 	return protocol.Position{Stream: stream, Epoch: l.epoch, Seq: l.seq}, true
 }
 
-// Ready reports whether the server's welcome has arrived on this connection.
-func (r *Replica) Ready() bool { return r.phase == ready }
+// IsReady reports whether the server's "welcome" message has arrived on this connection.
+func (r *Replica) IsReady() bool { return r.phase == ready }
 
-// Offset returns the server's clock minus the device's. ok is false before the first welcome.
-func (r *Replica) Offset() (d time.Duration, ok bool) { return r.clockOffset, r.hasClockOffset }
+// ClockOffset returns the server's time minus the device's time. ok is false until the first "welcome" message
+// arrives.
+func (r *Replica) ClockOffset() (d time.Duration, ok bool) { return r.clockOffset, r.hasClockOffset }
 
 // ServerTime converts a time on the device's clock to the server's clock.
 func (r *Replica) ServerTime(localNow time.Time) time.Time { return localNow.Add(r.clockOffset) }
 
-// Try checks a command against the predicted state and returns nil or a *meeting.Refusal. The UI uses it to enable
-// buttons.
-func (r *Replica) Try(localNow time.Time, meetingID string, c meeting.Command) error {
+// CheckCommand checks a command against the predicted state and returns nil or a *meeting.Refusal. The UI uses it to
+// enable buttons.
+func (r *Replica) CheckCommand(localNow time.Time, meetingID string, c meeting.Command) error {
 	var s meeting.State
 	if f, ok := r.meetings[meetingID]; ok {
-		s = f.predicted
+		s = f.predictedState
 	}
 	_, err := meeting.Decide(s, r.actor(), r.withRosterNames(c), r.ServerTime(localNow))
 	return err

@@ -11,13 +11,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A server restored from a backup starts a new epoch and lacks everything confirmed after the backup. Nobody else has
-// the user's own notes, so they are submitted again. They are queued here, and exported with the meeting, until the
-// caller takes them.
+// A server that is restored from a backup loses everything that it confirmed after the backup. Only this device still
+// has the user's own notes, so it submits them again. The code in this file queues those commands, and exports them
+// with the meeting, until the caller takes them.
 
-// isRolledBack reports whether the server's new epoch lacks some of the stream's cached events.
+// isRolledBack reports whether the server has lost some of the stream's cached events, for example after a restore from
+// a backup.
 func (streamSub *subscription) isRolledBack(m protocol.Message) bool {
-	if !streamSub.isCached || streamSub.epoch == m.Epoch {
+	if !streamSub.hasCachedState || streamSub.epoch == m.Epoch {
 		return false
 	}
 	return m.Before == nil || m.Before.Epoch != streamSub.epoch || streamSub.seq > m.Before.Seq
@@ -25,29 +26,29 @@ func (streamSub *subscription) isRolledBack(m protocol.Message) bool {
 
 // applyRollback applies a snapshot that lacks some cached events, and records what was lost.
 func (r *Replica) applyRollback(name protocol.StreamName, sub *meetingSubscription, m protocol.Message, effects *Effects) error {
-	written, was := sub.notes.confirmed, sub.confirmed
-	if err := r.restore(name, sub, m.Snapshot); err != nil {
+	written, was := sub.notes.confirmedNotes, sub.confirmedState
+	if err := r.restoreStreamSnapshot(name, sub, m.Snapshot); err != nil {
 		return err
 	}
 	switch {
 	case name.Private:
-		sub.notes.toResubmit = append(sub.notes.toResubmit, sub.notes.confirmed.RecoveryCommands(written)...)
+		sub.notes.commandsToResubmit = append(sub.notes.commandsToResubmit, sub.notes.confirmedNotes.RecoveryCommands(written)...)
 	case name.Secretariat:
 		id := meeting.ItemID(name.Item)
-		sub.notes.toResubmit = append(sub.notes.toResubmit, r.lostSecretaryNotes(id, was.Secretariat[id], sub.confirmed.Secretariat[id])...)
-	case isSideStream(name) || name.Document != "" || !was.People[r.options.Person].Has(meeting.Secretary):
+		sub.notes.commandsToResubmit = append(sub.notes.commandsToResubmit, r.commandsToRestoreLostNotes(id, was.Secretariat[id], sub.confirmedState.Secretariat[id])...)
+	case isSideStream(name) || name.Document != "" || !was.People[r.options.Person].HasRole(meeting.Secretary):
 	case name.Item == "":
-		effects.LostByRestore = append(effects.LostByRestore, lostMeetingChanges(was, sub.confirmed)...)
+		effects.LostByServerRestore = append(effects.LostByServerRestore, lostMeetingChanges(was, sub.confirmedState)...)
 	default:
 		id := meeting.ItemID(name.Item)
-		effects.LostByRestore = append(effects.LostByRestore, lostItemChanges(was.Contents[id], sub.confirmed.Contents[id])...)
+		effects.LostByServerRestore = append(effects.LostByServerRestore, lostItemChanges(was.Contents[id], sub.confirmedState.Contents[id])...)
 	}
 	return nil
 }
 
-// lostSecretaryNotes returns commands that re-create the notes that the user took as secretary and the server no
-// longer has.
-func (r *Replica) lostSecretaryNotes(item meeting.ItemID, before, after secretariat.State) (out []meeting.Command) {
+// commandsToRestoreLostNotes returns commands that re-create the notes that the user took as secretary and the server
+// no longer has.
+func (r *Replica) commandsToRestoreLostNotes(item meeting.ItemID, before, after secretariat.State) (out []meeting.Command) {
 	for _, n := range before.Notes {
 		if _, there := after.Note(n.ID); !there && n.By == r.options.Person {
 			out = append(out, meeting.TakeNote{Item: item, Note: n.ID, At: n.At, Text: n.Text})
@@ -84,21 +85,21 @@ func lostItemChanges(before, after meeting.Content) (out []string) {
 	return out
 }
 
-// TakeResubmissions removes and returns, in order, up to n commands that must be submitted again. A meeting.TakeNote
-// belongs on the meeting stream, and all others on the private notes stream.
-func (r *Replica) TakeResubmissions(meetingID string, n int) []meeting.Command {
+// TakeCommandsToResubmit removes and returns, in order, up to n commands that must be submitted again. A
+// meeting.TakeNote belongs on the meeting stream, and all others on the private notes stream.
+func (r *Replica) TakeCommandsToResubmit(meetingID string, n int) []meeting.Command {
 	f, ok := r.meetings[meetingID]
 	if !ok || !f.notes.isLive {
 		return nil
 	}
-	n = min(max(n, 0), len(f.notes.toResubmit))
-	out := f.notes.toResubmit[:n]
-	f.notes.toResubmit = f.notes.toResubmit[n:]
+	n = min(max(n, 0), len(f.notes.commandsToResubmit))
+	out := f.notes.commandsToResubmit[:n]
+	f.notes.commandsToResubmit = f.notes.commandsToResubmit[n:]
 	return out
 }
 
 func (sub *meetingSubscription) exportResubmissions() (out []json.RawMessage, err error) {
-	for _, c := range sub.notes.toResubmit {
+	for _, c := range sub.notes.commandsToResubmit {
 		body, err := meeting.EncodeCommand(c)
 		if err != nil {
 			return nil, fmt.Errorf("cannot export notes of %s: %w", sub.id, err)
@@ -111,7 +112,7 @@ func (sub *meetingSubscription) exportResubmissions() (out []json.RawMessage, er
 func (sub *meetingSubscription) importResubmissions(all []json.RawMessage) {
 	for _, body := range all {
 		if c, err := meeting.DecodeCommand(body); err == nil {
-			sub.notes.toResubmit = append(sub.notes.toResubmit, c)
+			sub.notes.commandsToResubmit = append(sub.notes.commandsToResubmit, c)
 		}
 	}
 }

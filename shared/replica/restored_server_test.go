@@ -45,18 +45,18 @@ func TestLostNotesAreResubmitted(t *testing.T) { // [R9]
 			epoch = at.Epoch
 		}
 		begin(epoch, c.before)
-		got := y.TakeResubmissions("m1", 1)
+		got := y.TakeCommandsToResubmit("m1", 1)
 		state := must(y.ExportMeeting("m1"))
 		y = newTablet(t, x.server, "an")
 		if _, err := y.Import(state); err != nil {
 			t.Fatal(err)
 		}
-		if len(y.TakeResubmissions("m1", 9)) > 0 {
+		if len(y.TakeCommandsToResubmit("m1", 9)) > 0 {
 			t.Errorf("%s: given before the server has told what it has", name)
 		}
 		begin(epoch, nil)
-		got = append(got, y.TakeResubmissions("m1", 9)...)
-		got = append(got, y.TakeResubmissions("m1", 9)...)
+		got = append(got, y.TakeCommandsToResubmit("m1", 9)...)
+		got = append(got, y.TakeCommandsToResubmit("m1", 9)...)
 		if len(got) != c.want {
 			t.Errorf("%s: %d wishes, want %d", name, len(got), c.want)
 		}

@@ -13,27 +13,29 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// fakeServer is a synchronous in-memory room that decides, stores and broadcasts by the rules of the real server.
+// fakeServer is a synchronous in-memory server. It validates commands, stores events and broadcasts them by the rules
+// of the real server.
 type fakeServer struct {
 	rnd   *rand.Rand
 	epoch string
 	now   time.Time
 
-	// State that survives a restart.
-	log         map[string][]protocol.Event
-	orderedLog  []logEntry // all events, in order across streams
-	receipts    map[string]receipt
-	applyCounts map[string]int // how often each command produced events
+	// These fields survive a server restart.
+	eventsByStream        map[string][]protocol.Event
+	orderedLog            []logEntry // all events, in order across streams
+	resultsByCommandID    map[string]commandResult
+	applyCountByCommandID map[string]int // how often each command produced events
 
-	// Data recorded only for the simulation's assertions.
+	// These fields are recorded only for the simulation's assertions.
 	noOpCommands       map[string]bool   // commands that were no-ops
 	rolledBackCommands map[string]bool   // commands lost by restoring a backup
 	stateByPosition    map[string]string // stream state by epoch, stream and sequence number
-	// decidedCommands holds the decided commands, and decisionOrder their order per device and meeting.
+	// decidedCommands holds the IDs of the commands that the server has processed. decisionOrder holds their order per
+	// device and meeting.
 	decidedCommands map[string]bool
 	decisionOrder   map[string][]string
 
-	// State that a restart loses.
+	// These fields are lost in a server restart.
 	roster   roster.State
 	meetings map[string]meeting.State
 	refusals map[string]*meeting.Refusal
@@ -58,7 +60,7 @@ type conn struct {
 // logEntry identifies one event in the log.
 type logEntry struct{ stream, command string }
 
-type receipt struct {
+type commandResult struct {
 	command   string
 	positions []protocol.Position
 }
@@ -68,7 +70,7 @@ const maxResumeEvents = 6 // in events; kept small so that snapshots are sent of
 func newFakeServer(rnd *rand.Rand) *fakeServer {
 	s := &fakeServer{
 		rnd: rnd, epoch: "e1", now: time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC),
-		log: map[string][]protocol.Event{}, receipts: map[string]receipt{}, applyCounts: map[string]int{},
+		eventsByStream: map[string][]protocol.Event{}, resultsByCommandID: map[string]commandResult{}, applyCountByCommandID: map[string]int{},
 		decidedCommands: map[string]bool{}, decisionOrder: map[string][]string{},
 		noOpCommands: map[string]bool{}, rolledBackCommands: map[string]bool{}, stateByPosition: map[string]string{},
 		meetings: map[string]meeting.State{}, refusals: map[string]*meeting.Refusal{}, everVisibleItems: map[string]bool{},
@@ -85,28 +87,29 @@ func (s *fakeServer) restart() {
 	s.roster, s.meetings, s.refusals = roster.State{}, map[string]meeting.State{}, map[string]*meeting.Refusal{}
 	at := map[string]int{}
 	for _, w := range s.orderedLog {
-		s.apply(w.stream, s.log[w.stream][at[w.stream]])
+		s.apply(w.stream, s.eventsByStream[w.stream][at[w.stream]])
 		at[w.stream]++
 	}
 }
 
-// restoreBackup restarts the server from a prefix of its log, with a new epoch.
+// restoreBackup simulates a restore from a backup: the server restarts with only the first part of its log and a new
+// epoch (log history ID).
 func (s *fakeServer) restoreBackup() {
-	cut := len(people) + s.rnd.IntN(len(s.orderedLog)-len(people)+1) // keep the roster
+	cut := len(simulatedPeople) + s.rnd.IntN(len(s.orderedLog)-len(simulatedPeople)+1) // keep the roster
 	for cut > 0 && cut < len(s.orderedLog) && s.orderedLog[cut].command == s.orderedLog[cut-1].command {
 		cut++ // a command's events are atomic
 	}
 	for i := len(s.orderedLog) - 1; i >= cut; i-- {
 		stream := s.orderedLog[i].stream
-		s.log[stream] = s.log[stream][:len(s.log[stream])-1]
+		s.eventsByStream[stream] = s.eventsByStream[stream][:len(s.eventsByStream[stream])-1]
 	}
 	s.orderedLog = s.orderedLog[:cut]
-	for key, r := range s.receipts {
+	for key, r := range s.resultsByCommandID {
 		for _, at := range r.positions {
-			if at.Seq > uint64(len(s.log[at.Stream])) {
-				delete(s.receipts, key)
+			if at.Seq > uint64(len(s.eventsByStream[at.Stream])) {
+				delete(s.resultsByCommandID, key)
 				s.rolledBackCommands[r.command] = true
-				s.applyCounts[r.command]--
+				s.applyCountByCommandID[r.command]--
 				break
 			}
 		}
@@ -115,11 +118,11 @@ func (s *fakeServer) restoreBackup() {
 	s.restart()
 }
 
-// sealedPrefix starts the names of the streams that only the server reads.
-const sealedPrefix = "sealed:"
+// sealedStreamPrefix starts the names of the streams that only the server reads.
+const sealedStreamPrefix = "sealed:"
 
 func (s *fakeServer) apply(stream string, e protocol.Event) {
-	if hidden, ok := strings.CutPrefix(stream, sealedPrefix); ok {
+	if hidden, ok := strings.CutPrefix(stream, sealedStreamPrefix); ok {
 		name, _ := protocol.ParseStream(hidden)
 		event := decodeEvent(name, e)
 		event.Sealed = true
@@ -169,8 +172,8 @@ func (s *fakeServer) setPerson(p roster.Person) {
 }
 
 func (s *fakeServer) appendEvent(stream string, e protocol.Event) protocol.Event {
-	e.Seq = uint64(len(s.log[stream])) + 1
-	s.log[stream] = append(s.log[stream], e)
+	e.Seq = uint64(len(s.eventsByStream[stream])) + 1
+	s.eventsByStream[stream] = append(s.eventsByStream[stream], e)
 	s.orderedLog = append(s.orderedLog, logEntry{stream, e.Command})
 	return e
 }
@@ -191,16 +194,16 @@ func (s *fakeServer) broadcast(stream string, e protocol.Event) {
 	}
 }
 
-// batch holds what has been decided but not yet sent.
-type batch struct {
+// unsentBatch holds the events and responses that the server has produced but not yet sent.
+type unsentBatch struct {
 	streams   []string
 	events    []protocol.Event
 	responses []func()
 }
 
-// drain handles up to n waiting messages as one batch.
-func (s *fakeServer) drain(n int) {
-	var b batch
+// handleWaitingMessages handles up to n waiting messages as one batch.
+func (s *fakeServer) handleWaitingMessages(n int) {
+	var b unsentBatch
 	for range n {
 		waiting := slices.DeleteFunc(slices.Clone(s.conns), func(c *conn) bool { return len(c.in) == 0 })
 		if len(waiting) == 0 {
@@ -214,7 +217,7 @@ func (s *fakeServer) drain(n int) {
 	s.flush(&b)
 }
 
-func (s *fakeServer) handle(c *conn, m protocol.Message, b *batch) {
+func (s *fakeServer) handle(c *conn, m protocol.Message, b *unsentBatch) {
 	switch m.Type {
 	case protocol.TypeHello:
 		c.gotHello = true
@@ -251,12 +254,12 @@ func (s *fakeServer) mayRead(who meeting.PersonID, name protocol.StreamName) boo
 		return st.MaySeeInbox(who, meeting.PersonID(name.Person))
 	}
 	if name.Secretariat {
-		return st.MaySeeSecretariat(who, meeting.ItemID(name.Item))
+		return st.MaySeeSecretariatStream(who, meeting.ItemID(name.Item))
 	}
 	if name.Item == "" {
 		return name.Meeting == "" || st.MaySeeMeeting(who)
 	}
-	return st.MaySee(who, meeting.ItemID(name.Item))
+	return st.MaySeeItem(who, meeting.ItemID(name.Item))
 }
 
 func (s *fakeServer) subscribe(c *conn, at protocol.Position) {
@@ -269,7 +272,7 @@ func (s *fakeServer) subscribe(c *conn, at protocol.Position) {
 		c.subscribed = map[string]bool{}
 	}
 	c.subscribed[at.Stream] = true
-	events := s.log[at.Stream]
+	events := s.eventsByStream[at.Stream]
 	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: s.epoch, Seq: uint64(len(events))}
 	behind := len(events) - int(at.Seq)
 	if at.Epoch == s.epoch && at.Seq > 0 && behind >= 0 && behind <= maxResumeEvents {
@@ -301,14 +304,14 @@ func (s *fakeServer) snapshot(name protocol.StreamName) []byte {
 	return data
 }
 
-func (s *fakeServer) handleCommand(c *conn, m protocol.Message, b *batch) {
+func (s *fakeServer) handleCommand(c *conn, m protocol.Message, b *unsentBatch) {
 	name, _ := protocol.ParseStream(m.Stream)
 	key := c.device.name + "/" + m.Command
 	answer := func(a protocol.Message) {
 		a.Command = m.Command
 		b.responses = append(b.responses, func() { c.out = append(c.out, a) })
 	}
-	if r, ok := s.receipts[key]; ok {
+	if r, ok := s.resultsByCommandID[key]; ok {
 		answer(protocol.Message{Type: protocol.TypeDone, Positions: s.withEpoch(r.positions)})
 		return
 	}
@@ -340,15 +343,15 @@ func (s *fakeServer) handleCommand(c *conn, m protocol.Message, b *batch) {
 	}
 	positions := s.commit(name.Meeting, m.Command, events, b)
 	if len(events) > 0 {
-		s.receipts[key] = receipt{m.Command, positions}
-		s.applyCounts[m.Command]++
+		s.resultsByCommandID[key] = commandResult{m.Command, positions}
+		s.applyCountByCommandID[m.Command]++
 	} else {
 		s.noOpCommands[m.Command] = true
 	}
 	answer(protocol.Message{Type: protocol.TypeDone, Positions: s.withEpoch(positions)})
 }
 
-func (s *fakeServer) commit(id, command string, events []meeting.Event, b *batch) []protocol.Position {
+func (s *fakeServer) commit(id, command string, events []meeting.Event, b *unsentBatch) []protocol.Position {
 	last := map[string]uint64{}
 	for _, e := range events {
 		body, err := meeting.EncodeBody(e.Body)
@@ -367,7 +370,7 @@ func (s *fakeServer) commit(id, command string, events []meeting.Event, b *batch
 			s.voteEventCounts[e.Body.Kind()]++
 		}
 		if e.Sealed {
-			stream = sealedPrefix + stream
+			stream = sealedStreamPrefix + stream
 			s.apply(stream, s.appendEvent(stream, protocol.Event{Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body}))
 			continue
 		}
@@ -387,8 +390,8 @@ func (s *fakeServer) commit(id, command string, events []meeting.Event, b *batch
 func (s *fakeServer) recordVisibleItems(id string) {
 	st := s.state(id)
 	for item := range st.Items {
-		for _, who := range people {
-			if st.MaySee(who, item) {
+		for _, who := range simulatedPeople {
+			if st.MaySeeItem(who, item) {
 				s.everVisibleItems[visibilityKey(who, id, item)] = true
 			}
 		}
@@ -424,11 +427,11 @@ func (s *fakeServer) withRosterNames(c meeting.Command, who meeting.PersonID) me
 }
 
 // flush sends a batch: first the "dropped" messages, then the events, then the responses.
-func (s *fakeServer) flush(b *batch) {
+func (s *fakeServer) flush(b *unsentBatch) {
 	done := *b
-	*b = batch{}
+	*b = unsentBatch{}
 	if len(done.events) > 0 {
-		s.dropExcluded()
+		s.dropUnauthorizedSubscriptions()
 	}
 	listed := false
 	for i, e := range done.events {
@@ -453,7 +456,7 @@ func (s *fakeServer) flush(b *batch) {
 	}
 }
 
-func (s *fakeServer) dropExcluded() {
+func (s *fakeServer) dropUnauthorizedSubscriptions() {
 	for _, c := range s.conns {
 		for stream := range c.subscribed {
 			name, _ := protocol.ParseStream(stream)

@@ -16,22 +16,22 @@ func isSideStream(name protocol.StreamName) bool {
 	return name.Secretariat || name.Absence || name.Person != "" && !name.IsTasks()
 }
 
-// wantedSideStreams returns the side streams that the user may read, with the running item's before those of other
-// items.
-func (r *Replica) wantedSideStreams(sub *meetingSubscription) []protocol.StreamName {
-	s := sub.confirmed
+// sideStreamsToSubscribe returns the secretariat and inbox streams that the user may read. The running item's stream
+// comes before those of other items.
+func (r *Replica) sideStreamsToSubscribe(sub *meetingSubscription) []protocol.StreamName {
+	s := sub.confirmedState
 	var out []protocol.StreamName
 	if s.MaySeeInbox(r.options.Person, r.options.Person) {
 		out = append(out, protocol.StreamName{Meeting: sub.id, Person: string(r.options.Person)})
 	}
-	if s.MaySeeSecretariat(r.options.Person, "") {
+	if s.MaySeeSecretariatStream(r.options.Person, "") {
 		out = append(out, protocol.StreamName{Meeting: sub.id, Secretariat: true})
 	}
 	if s.MaySeeAbsences(r.options.Person) {
 		out = append(out, protocol.StreamName{Meeting: sub.id, Absence: true})
 	}
-	for _, id := range r.wantedItems(sub) {
-		if s.MaySeeSecretariat(r.options.Person, id) {
+	for _, id := range r.itemsToSubscribe(sub) {
+		if s.MaySeeSecretariatStream(r.options.Person, id) {
 			out = append(out, protocol.StreamName{Meeting: sub.id, Item: string(id), Secretariat: true})
 		}
 	}
@@ -47,13 +47,14 @@ func (sub *meetingSubscription) sideStream(name protocol.StreamName) *subscripti
 	return l
 }
 
-// reconcileSideStreams subscribes to the side streams that the user may read and evicts the others.
+// reconcileSideStreams subscribes to the secretariat and inbox streams that the user may read, and removes the others
+// from the cache.
 func (r *Replica) reconcileSideStreams(sub *meetingSubscription, effects *Effects) {
-	wanted := r.wantedSideStreams(sub)
+	wanted := r.sideStreamsToSubscribe(sub)
 	for _, name := range sortedSideStreams(sub) {
 		if !slices.Contains(wanted, name) {
 			l := sub.sideStreams[name]
-			effects.unsubscribe(releaseStream(l, name.String())...)
+			effects.unsubscribe(markUnsubscribed(l, name.String())...)
 			r.evictSideStream(sub, name, effects)
 			if l.pendingResponses == 0 {
 				delete(sub.sideStreams, name)
@@ -68,48 +69,48 @@ func (r *Replica) reconcileSideStreams(sub *meetingSubscription, effects *Effect
 	for _, name := range wanted {
 		if l := sub.sideStream(name); !l.isLive && !l.isAwaitingResponse() && l.refusalCode == "" && n < protocol.MaxStreams {
 			n++
-			requests = append(requests, requestStream(l, name.String()))
+			requests = append(requests, markSubscriptionRequested(l, name.String()))
 		}
 	}
 	effects.subscribe(requests...)
 }
 
-// closeSideStreams unsubscribes from the side streams and keeps their cached state.
+// closeSideStreams unsubscribes from the secretariat and inbox streams and keeps their cached state.
 func (sub *meetingSubscription) closeSideStreams(effects *Effects) {
 	for _, name := range sortedSideStreams(sub) {
 		l := sub.sideStreams[name]
-		effects.unsubscribe(releaseStream(l, name.String())...)
-		if !l.isCached && l.pendingResponses == 0 {
+		effects.unsubscribe(markUnsubscribed(l, name.String())...)
+		if !l.hasCachedState && l.pendingResponses == 0 {
 			delete(sub.sideStreams, name)
 		}
 	}
 }
 
-// evictSideStream removes the cached state of a side stream.
+// evictSideStream removes the cached state of a secretariat or inbox stream.
 func (r *Replica) evictSideStream(sub *meetingSubscription, name protocol.StreamName, effects *Effects) {
 	l := sub.sideStreams[name]
-	if l.isCached {
+	if l.hasCachedState {
 		effects.markChanged(name.String())
 	}
-	l.isCached, l.epoch, l.seq = false, "", 0
+	l.hasCachedState, l.epoch, l.seq = false, "", 0
 	switch {
 	case name.Absence:
-		sub.confirmed.AbsenceReasons = nil
+		sub.confirmedState.AbsenceReasons = nil
 	case name.Secretariat:
-		sub.confirmed = sub.confirmed.EvictSecretariat(meeting.ItemID(name.Item))
+		sub.confirmedState = sub.confirmedState.EvictSecretariatStream(meeting.ItemID(name.Item))
 	default:
-		sub.confirmed = sub.confirmed.EvictInbox(meeting.PersonID(name.Person))
+		sub.confirmedState = sub.confirmedState.EvictInbox(meeting.PersonID(name.Person))
 	}
 }
 
 func (r *Replica) exportSideStreams(sub *meetingSubscription, out *savedState) error {
 	for _, name := range sortedSideStreams(sub) {
-		if l := sub.sideStreams[name]; l.isCached {
-			snapshot, err := sub.confirmed.InboxSnapshot(meeting.PersonID(name.Person))
+		if l := sub.sideStreams[name]; l.hasCachedState {
+			snapshot, err := sub.confirmedState.InboxSnapshot(meeting.PersonID(name.Person))
 			if name.Secretariat {
-				snapshot, err = sub.confirmed.SecretariatSnapshot(meeting.ItemID(name.Item))
+				snapshot, err = sub.confirmedState.SecretariatSnapshot(meeting.ItemID(name.Item))
 			} else if name.Absence {
-				snapshot, err = sub.confirmed.AbsenceSnapshot()
+				snapshot, err = sub.confirmedState.AbsenceSnapshot()
 			}
 			if err != nil {
 				return fmt.Errorf("cannot export %s: %w", name, err)

@@ -14,7 +14,7 @@ import (
 
 // stateWithSecretary returns a meeting in which the member is also a secretary.
 func stateWithSecretary() meeting.State {
-	s := liveState()
+	s := newRunningMeetingState()
 	member := s.People["member"]
 	member.Roles = []meeting.Role{meeting.Secretary}
 	s.People["member"] = member
@@ -22,7 +22,7 @@ func stateWithSecretary() meeting.State {
 }
 
 func requestedStreams(c *client) (out []string) {
-	for _, m := range c.lastEffects.Send {
+	for _, m := range c.lastEffects.MessagesToSend {
 		if m.Type == protocol.TypeSubscribe {
 			for _, at := range m.Streams {
 				out = append(out, at.Stream)
@@ -36,12 +36,12 @@ func requestedStreams(c *client) (out []string) {
 func newSecretaryClient(t *testing.T) *client {
 	c := newClient(t, "member")
 	c.Open("m1")
-	c.welcome()
+	c.receiveWelcome()
 	c.receive(snapshotMessage("meeting/m1", "e", 5, stateWithSecretary()))
 	if got := requestedStreams(c); !slices.Equal(got, []string{"item/m1/i1", "box/m1/member", "desk/m1", "absence/m1", "desk/m1/i1"}) {
 		t.Fatalf("a secretary follows %v", got)
 	}
-	c.receive(snapshotMessage("item/m1/i1", "e", 3, liveContent()))
+	c.receive(snapshotMessage("item/m1/i1", "e", 3, newRunningItemContent()))
 	c.receive(snapshotMessage("desk/m1", "e", 0, records.State{}))
 	c.receive(snapshotMessage("desk/m1/i1", "e", 1, records.State{Notes: []records.Note{{ID: "a", At: noon, By: "member", Text: "Một"}}}))
 	return c
@@ -56,7 +56,7 @@ func noteIDs(c *client) (out string) {
 }
 
 func TestOnlySecretariesSubscribeToSecretariat(t *testing.T) { // [A8]
-	c := newLiveClient(t)
+	c := newSubscribedClient(t)
 	if s, _ := c.Status("desk/m1"); s != replica.Unsubscribed {
 		t.Errorf("a member follows the secretaries' stream: %v", s)
 	}
@@ -116,12 +116,12 @@ func TestNotesAreResubmittedToRestoredServer(t *testing.T) { // [R9]
 	c := newSecretaryClient(t)
 	c.OpenNotes("m1")
 	c.Disconnected()
-	c.welcome()
+	c.receiveWelcome()
 	c.receive(snapshotMessage("person/m1", "x", 0, struct{}{}))
 	c.receive(snapshotMessage("meeting/m1", "x", 5, stateWithSecretary()))
-	c.receive(snapshotMessage("item/m1/i1", "x", 3, liveContent()))
+	c.receive(snapshotMessage("item/m1/i1", "x", 3, newRunningItemContent()))
 	c.receive(snapshotMessage("desk/m1/i1", "x", 0, records.State{}))
-	all := c.TakeResubmissions("m1", 10)
+	all := c.TakeCommandsToResubmit("m1", 10)
 	if len(all) != 1 || all[0].(meeting.TakeNote).Note != "a" || !strings.Contains(all[0].(meeting.TakeNote).Text, "Một") {
 		t.Errorf("wished once more: %+v", all)
 	}

@@ -20,7 +20,7 @@ func (sim *simulation) checkStreamState(d *device, stream string) {
 	name, _ := protocol.ParseStream(stream)
 	held := must(d.replica.Roster().Snapshot())
 	if name.Meeting != "" {
-		s, _ := d.replica.Confirmed(name.Meeting)
+		s, _ := d.replica.ConfirmedMeeting(name.Meeting)
 		held = must(s.Snapshot())
 		if name.Person != "" {
 			held = must(s.InboxSnapshot(meeting.PersonID(name.Person)))
@@ -41,9 +41,9 @@ func (sim *simulation) checkStreamState(d *device, stream string) {
 	}
 }
 
-// checkCaughtUp checks that a command is reported as done only once the device shows its events. [C9]
-func (sim *simulation) checkCaughtUp(d *device, command string) {
-	for _, want := range sim.server.receipts[d.name+"/"+command].positions {
+// checkDoneCommandIsVisible checks that a command is reported as done only once the device shows its events. [C9]
+func (sim *simulation) checkDoneCommandIsVisible(d *device, command string) {
+	for _, want := range sim.server.resultsByCommandID[d.name+"/"+command].positions {
 		status, _ := d.replica.Status(want.Stream)
 		at, _ := d.replica.Position(want.Stream)
 		if status == replica.Subscribing || status == replica.Live && at.Epoch == sim.server.epoch && at.Seq < want.Seq {
@@ -63,7 +63,7 @@ func (sim *simulation) check() {
 			sim.failf("%s: %d commands wait: %+v", d.name, n, d.replica.Pending())
 		}
 		for id := range d.submittedCommands {
-			n := sim.server.applyCounts[id]
+			n := sim.server.applyCountByCommandID[id]
 			done := n == 1 || sim.server.noOpCommands[id] || sim.server.rolledBackCommands[id]
 			if d.commandOutcomes[id] == "" || n > 1 || n > 0 && d.commandOutcomes[id] != "done" || d.commandOutcomes[id] == "done" && !done {
 				sim.failf("%s: %s applied %d times, answered %q", d.name, id, n, d.commandOutcomes[id])
@@ -72,7 +72,7 @@ func (sim *simulation) check() {
 		if got, want := toJSON(d.replica.Roster()), toJSON(sim.server.roster); got != want {
 			sim.failf("%s: roster\ngot  %s\nwant %s", d.name, got, want)
 		}
-		for _, id := range meetings {
+		for _, id := range simulatedMeetingIDs {
 			sim.checkMeeting(d, id)
 		}
 	}
@@ -80,19 +80,19 @@ func (sim *simulation) check() {
 
 func (sim *simulation) checkMeeting(d *device, id string) {
 	truth := sim.server.state(id)
-	confirmed, _ := d.replica.Confirmed(id)
+	confirmed, _ := d.replica.ConfirmedMeeting(id)
 	predicted, _ := d.replica.Meeting(id)
 	if !truth.MaySeeMeeting(d.person) {
 		truth = meeting.State{}
 	}
 	for item := range truth.Contents {
-		if !truth.MaySee(d.person, item) {
+		if !truth.MaySeeItem(d.person, item) {
 			truth = truth.EvictItem(item)
 		}
 	}
 	for item := range truth.Secretariat {
-		if !truth.MaySeeSecretariat(d.person, item) {
-			truth = truth.EvictSecretariat(item)
+		if !truth.MaySeeSecretariatStream(d.person, item) {
+			truth = truth.EvictSecretariatStream(item)
 		}
 	}
 	for who := range truth.Inboxes {
@@ -100,10 +100,10 @@ func (sim *simulation) checkMeeting(d *device, id string) {
 			truth = truth.EvictInbox(who)
 		}
 	}
-	if got, want := fingerprint(confirmed), fingerprint(truth); got != want {
+	if got, want := stateFingerprint(confirmed), stateFingerprint(truth); got != want {
 		sim.failf("%s(%s): %s\ngot  %s\nwant %s", d.name, d.person, id, got, want)
 	}
-	if got, want := fingerprint(predicted), fingerprint(truth); got != want {
+	if got, want := stateFingerprint(predicted), stateFingerprint(truth); got != want {
 		sim.failf("%s(%s): prediction of %s\ngot  %s\nwant %s", d.name, d.person, id, got, want)
 	}
 }
@@ -116,15 +116,15 @@ func toJSON(v any) string {
 	return string(b)
 }
 
-func fingerprint(s meeting.State) string {
+func stateFingerprint(s meeting.State) string {
 	if len(s.Contents) == 0 {
 		s.Contents = nil
 	}
 	notes := ""
-	for _, item := range append([]meeting.ItemID{""}, items...) {
+	for _, item := range append([]meeting.ItemID{""}, simulatedItemIDs...) {
 		notes += toJSON(s.Secretariat[item])
 	}
-	for _, who := range people {
+	for _, who := range simulatedPeople {
 		notes += toJSON(s.Inboxes[who])
 	}
 	return toJSON(s) + toJSON(s.Contents) + notes

@@ -19,7 +19,7 @@ import (
 
 var seedFlag = flag.Uint64("seed", 0, "run this simulation only")
 
-// regressionSeeds are seeds that hit rare cases, named after them. Add any seed that finds a bug.
+// regressionSeeds maps the name of a rare case to a seed that triggers it. Add every seed that finds a bug.
 var regressionSeeds = map[string]uint64{
 	"an answer comes after a later question":       94,
 	"an item leaves the audience":                  2,
@@ -83,15 +83,15 @@ type simulation struct {
 	devices         []*device
 	counter         int
 	voteEventCounts map[string]int // if set, votes are generated too; counts their events by kind
-	lossy           bool           // messages are lost and duplicated within connections
+	losesMessages   bool           // messages are lost and duplicated within connections
 	trace           []string
 }
 
 var (
-	people   = []meeting.PersonID{"desk", "clerk", "head", "deputy", "member", "guest", "wall"}
-	meetings = []string{"m1", "m2"}
-	items    = []meeting.ItemID{"i1", "i2", "i3", "i4"}
-	docs     = []meeting.DocumentID{"d1", "d2"}
+	simulatedPeople      = []meeting.PersonID{"desk", "clerk", "head", "deputy", "member", "guest", "wall"}
+	simulatedMeetingIDs  = []string{"m1", "m2"}
+	simulatedItemIDs     = []meeting.ItemID{"i1", "i2", "i3", "i4"}
+	simulatedDocumentIDs = []meeting.DocumentID{"d1", "d2"}
 )
 
 func (sim *simulation) failf(format string, a ...any) {
@@ -111,11 +111,11 @@ func simulate(t *testing.T, seed uint64) { simulateWith(t, seed, func(*simulatio
 
 func simulateWith(t *testing.T, seed uint64, prepare func(*simulation)) {
 	rnd := rand.New(rand.NewPCG(seed, 77))
-	w := &simulation{t: t, seed: seed, rnd: rnd, server: newFakeServer(rnd), lossy: rnd.IntN(2) == 0}
+	w := &simulation{t: t, seed: seed, rnd: rnd, server: newFakeServer(rnd), losesMessages: rnd.IntN(2) == 0}
 	prepare(w)
 	w.server.voteEventCounts = w.voteEventCounts
 	screen := rnd.IntN(2) == 0 // the projector belongs to the room, not to the meetings
-	for i, p := range people {
+	for i, p := range simulatedPeople {
 		who := roster.Person{ID: p, Name: string(p), Order: i, Admin: p == "desk"}
 		if p == "wall" && screen {
 			who.Kind = roster.KindProjector
@@ -127,7 +127,7 @@ func simulateWith(t *testing.T, seed uint64, prepare func(*simulation)) {
 		devices += 2
 	}
 	for i := range devices {
-		d := &device{sim: w, name: fmt.Sprintf("c%d", i), person: people[i%len(people)],
+		d := &device{sim: w, name: fmt.Sprintf("c%d", i), person: simulatedPeople[i%len(simulatedPeople)],
 			openMeetings: map[string]bool{}, submittedCommands: map[string]bool{}, commandOutcomes: map[string]string{}}
 		d.replica = d.newReplica()
 		w.devices = append(w.devices, d)
@@ -136,7 +136,7 @@ func simulateWith(t *testing.T, seed uint64, prepare func(*simulation)) {
 	for range 150 + rnd.IntN(250) {
 		w.step()
 	}
-	w.quiesce()
+	w.runUntilIdle()
 	w.check()
 }
 
@@ -185,23 +185,23 @@ func (sim *simulation) deliverAll() {
 		for _, d := range sim.devices {
 			sim.deliver(d)
 		}
-		sim.server.drain(4)
+		sim.server.handleWaitingMessages(4)
 	}
 }
 
 func (sim *simulation) step() {
 	sim.server.now = sim.server.now.Add(time.Duration(sim.rnd.IntN(5)) * time.Second)
 	if sim.voteEventCounts != nil {
-		sim.endVotes()
+		sim.endExpiredVotes()
 	}
 	d := sim.devices[sim.rnd.IntN(len(sim.devices))]
 	switch x := sim.rnd.IntN(200); {
 	case x < 70:
-		sim.server.drain(1 + sim.rnd.IntN(4))
+		sim.server.handleWaitingMessages(1 + sim.rnd.IntN(4))
 	case x < 130:
 		sim.deliver(d)
 	case x < 160:
-		id := meetings[min(sim.rnd.IntN(4), 1)%2]
+		id := simulatedMeetingIDs[min(sim.rnd.IntN(4), 1)%2]
 		if sim.voteEventCounts != nil {
 			id = "m1"
 		}
@@ -221,15 +221,15 @@ func (sim *simulation) step() {
 	case x < 187:
 		sim.restartDevice(d)
 	case x < 190:
-		sim.server.setPerson(roster.Person{ID: people[sim.rnd.IntN(len(people))], Name: fmt.Sprint("name ", sim.rnd.IntN(9)), Admin: sim.rnd.IntN(3) == 0})
+		sim.server.setPerson(roster.Person{ID: simulatedPeople[sim.rnd.IntN(len(simulatedPeople))], Name: fmt.Sprint("name ", sim.rnd.IntN(9)), Admin: sim.rnd.IntN(3) == 0})
 	case x < 196:
-		sim.open(d, meetings[sim.rnd.IntN(2)])
-	case x < 198 && sim.lossy:
+		sim.open(d, simulatedMeetingIDs[sim.rnd.IntN(2)])
+	case x < 198 && sim.losesMessages:
 		sim.dropOrDuplicateMessage(d)
 	case x < 199:
 		sim.retry(d)
 	default:
-		id := meetings[sim.rnd.IntN(2)]
+		id := simulatedMeetingIDs[sim.rnd.IntN(2)]
 		delete(d.openMeetings, id)
 		if sim.rnd.IntN(2) == 0 {
 			sim.applyEffects(d, d.replica.Close(id), nil)
@@ -312,7 +312,7 @@ func (sim *simulation) restartDevice(d *device) {
 	sim.tracef("%s starts again", d.name)
 	next := d.newReplica()
 	saved := [][]byte{must(d.replica.ExportRoom())}
-	for _, id := range meetings {
+	for _, id := range simulatedMeetingIDs {
 		saved = append(saved, must(d.replica.ExportMeeting(id)))
 	}
 	if sim.rnd.IntN(3) == 0 {
@@ -327,7 +327,7 @@ func (sim *simulation) restartDevice(d *device) {
 		}
 	}
 	d.replica = next
-	for _, id := range meetings {
+	for _, id := range simulatedMeetingIDs {
 		if d.openMeetings[id] {
 			d.replica.Open(id)
 		}
@@ -356,27 +356,27 @@ func (sim *simulation) applyEffects(d *device, e replica.Effects, err error) {
 	if err != nil {
 		sim.failf("%s: %v", d.name, err)
 	}
-	for _, m := range e.Send {
+	for _, m := range e.MessagesToSend {
 		if d.conn == nil {
 			sim.failf("%s sends %s without a connection", d.name, m.Type)
 		}
 		d.conn.in = append(d.conn.in, m)
 	}
-	d.needsRetry = d.needsRetry || e.RetryCode != ""
-	for _, id := range e.Done {
+	d.needsRetry = d.needsRetry || e.TransientRefusalCode != ""
+	for _, id := range e.DoneCommandIDs {
 		sim.recordOutcome(d, id, "done")
-		sim.checkCaughtUp(d, id)
+		sim.checkDoneCommandIsVisible(d, id)
 	}
 	for _, stream := range e.ChangedStreams {
 		sim.checkStreamState(d, stream)
 	}
-	for _, r := range e.Refused {
+	for _, r := range e.RefusedCommands {
 		sim.recordOutcome(d, r.ID, r.Code)
 	}
-	for _, id := range meetings {
-		s, _ := d.replica.Confirmed(id)
+	for _, id := range simulatedMeetingIDs {
+		s, _ := d.replica.ConfirmedMeeting(id)
 		for item := range s.Contents {
-			if !s.MaySee(d.person, item) || !sim.server.everVisibleItems[visibilityKey(d.person, id, item)] {
+			if !s.MaySeeItem(d.person, item) || !sim.server.everVisibleItems[visibilityKey(d.person, id, item)] {
 				sim.failf("%s holds %s of %s, which is not for %s", d.name, item, id, d.person)
 			}
 		}
@@ -391,16 +391,16 @@ func (sim *simulation) recordOutcome(d *device, id, outcome string) {
 	d.commandOutcomes[id] = outcome
 }
 
-// quiesce connects every device and runs until no messages are in flight.
-func (sim *simulation) quiesce() {
+// runUntilIdle connects every device and runs until no messages are in flight.
+func (sim *simulation) runUntilIdle() {
 	for _, d := range sim.devices {
-		if sim.lossy && d.conn != nil {
+		if sim.losesMessages && d.conn != nil {
 			sim.disconnect(d) // otherwise a lost final event would go unnoticed
 		}
 		if d.conn == nil {
 			sim.connect(d)
 		}
-		for _, id := range meetings {
+		for _, id := range simulatedMeetingIDs {
 			sim.open(d, id)
 		}
 	}
@@ -415,7 +415,7 @@ func (sim *simulation) quiesce() {
 			}
 			sim.deliver(d)
 		}
-		sim.server.drain(1 + sim.rnd.IntN(3))
+		sim.server.handleWaitingMessages(1 + sim.rnd.IntN(3))
 		if !busy {
 			return
 		}
@@ -425,12 +425,12 @@ func (sim *simulation) quiesce() {
 
 // randomCommand generates a command that is usually valid for the device.
 func (sim *simulation) randomCommand(d *device) meeting.Command {
-	item, doc, who := pick(sim, items), pick(sim, docs), pick(sim, people)
+	item, doc, who := pick(sim, simulatedItemIDs), pick(sim, simulatedDocumentIDs), pick(sim, simulatedPeople)
 	if s, ok := d.replica.Meeting("m1"); ok && s.Current != "" && sim.rnd.IntN(2) == 0 {
 		item = s.Current
 	}
 	if sim.voteEventCounts != nil && sim.rnd.IntN(3) > 0 {
-		return sim.voteCommand(d, item)
+		return sim.randomVoteCommand(d, item)
 	}
 	functions := pick(sim, [][]meeting.Role{nil, {meeting.Chair}, {meeting.Secretary}, {meeting.Guest}, {meeting.Projector}})
 	brief := meeting.ItemDetails{Title: fmt.Sprint("title ", sim.rnd.IntN(9))}
@@ -458,11 +458,11 @@ func (sim *simulation) randomCommand(d *device) meeting.Command {
 	case 6:
 		return meeting.ChangeItem{ID: item, Type: meeting.ItemOther, Details: brief}
 	case 7:
-		return meeting.MoveItem{ID: item, Before: pick(sim, items)}
+		return meeting.MoveItem{ID: item, Before: pick(sim, simulatedItemIDs)}
 	case 8:
 		return meeting.RemoveItem{ID: item}
 	case 9, 10, 11:
-		return meeting.SetAudience{ID: item, Restricted: sim.rnd.IntN(2) == 0, Audience: []meeting.PersonID{who, pick(sim, people)}}
+		return meeting.SetAudience{ID: item, Restricted: sim.rnd.IntN(2) == 0, Audience: []meeting.PersonID{who, pick(sim, simulatedPeople)}}
 	case 12, 13:
 		return meeting.AttachDocument{Item: item, Document: doc, Hash: fakeHash("b"), Name: "b.pdf", Pages: 9, Bytes: 9}
 	case 14:

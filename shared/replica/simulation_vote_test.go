@@ -55,13 +55,14 @@ func (sim *simulation) prepareVotes() {
 	sim.deliverAll()
 }
 
-// randomVotePlan generates a named vote. Secret ballots do not travel in streams.
+// randomVotePlan generates the plan of a non-secret vote. The simulation omits secret votes, because their ballots are
+// not sent through streams.
 func (sim *simulation) randomVotePlan() meeting.VotePlan {
-	rule, _ := poll.BuiltinRule(pick(sim, []string{poll.SetCommittee, poll.SetPresent, poll.SetStraw}))
+	rule, _ := poll.BuiltinRule(pick(sim, []string{poll.RuleSetCommittee, poll.RuleSetMajorityOfPresent, poll.RuleSetStrawPoll}))
 	rule.StandIns = sim.rnd.IntN(3) == 0
 	p := meeting.VotePlan{Question: fmt.Sprint("Thông qua ", sim.rnd.IntN(9), "?"), Electors: pick(sim, []meeting.Electors{meeting.Members, meeting.Everybody}),
 		AllowLate: sim.rnd.IntN(4) > 0, AutoClose: sim.rnd.IntN(4) == 0, InAdvance: sim.rnd.IntN(4) == 0,
-		Poll: poll.Poll{Method: poll.Approve, Mode: pick(sim, []poll.Mode{poll.NamedLive, poll.NamedAfterResult}), Options: poll.Answers(poll.AnswersOpinion, true), Rule: rule}}
+		Poll: poll.Poll{Method: poll.Approve, Mode: pick(sim, []poll.Mode{poll.NamedLive, poll.NamedAfterResult}), Options: poll.StandardAnswers(poll.AnswerSetOpinion, true), Rule: rule}}
 	p.Poll.AllowChanges = p.Poll.Mode == poll.NamedLive // a changed sealed ballot emits no event that a client could wait for
 	if sim.rnd.IntN(3) == 0 {
 		p.Seconds = 1 + sim.rnd.IntN(40)
@@ -69,8 +70,8 @@ func (sim *simulation) randomVotePlan() meeting.VotePlan {
 	return p
 }
 
-// voteCommand generates a command on an item's votes.
-func (sim *simulation) voteCommand(d *device, item meeting.ItemID) meeting.Command {
+// randomVoteCommand generates a command on an item's votes.
+func (sim *simulation) randomVoteCommand(d *device, item meeting.ItemID) meeting.Command {
 	vote := pick(sim, []meeting.VoteID{"v1", "v2"})
 	if c := sim.nextVoteCommand(d); c != nil && sim.rnd.IntN(3) > 0 {
 		return c
@@ -81,11 +82,11 @@ func (sim *simulation) voteCommand(d *device, item meeting.ItemID) meeting.Comma
 	case 0, 1, 2:
 		return meeting.PrepareVote{Item: item, Vote: vote, Plan: sim.randomVotePlan()}
 	case 3, 4, 5:
-		return meeting.OpenVote{Item: item, Vote: vote, Absent: []meeting.PersonID{pick(sim, people)}}
+		return meeting.OpenVote{Item: item, Vote: vote, Absent: []meeting.PersonID{pick(sim, simulatedPeople)}}
 	case 6:
 		return pick(sim, []meeting.Command{meeting.PoseVote{Item: item, Vote: vote}, meeting.RemoveVote{Item: item, Vote: vote}})
 	case 7:
-		return meeting.CastVote{Item: item, Vote: vote, Person: pick(sim, people), Ballot: poll.Ballot{Marks: []int{sim.rnd.IntN(3)}}}
+		return meeting.CastVote{Item: item, Vote: vote, Person: pick(sim, simulatedPeople), Ballot: poll.Ballot{Marks: []int{sim.rnd.IntN(3)}}}
 	case 8:
 		return meeting.RemindVoters{Item: item, Vote: vote}
 	case 17, 18: // latecomers and stand-ins
@@ -110,7 +111,7 @@ func (sim *simulation) voteCommand(d *device, item meeting.ItemID) meeting.Comma
 // nextVoteCommand returns a command that advances a vote known to the device, or nil.
 func (sim *simulation) nextVoteCommand(d *device) meeting.Command {
 	s, _ := d.replica.Meeting("m1")
-	for _, item := range items {
+	for _, item := range simulatedItemIDs {
 		for _, v := range s.Contents[item].Votes {
 			switch v.State {
 			case meeting.Polling:
@@ -139,11 +140,11 @@ func (sim *simulation) nextVoteCommand(d *device) meeting.Command {
 	return nil
 }
 
-// endVotes ends the votes whose deadline has passed, as the server does.
-func (sim *simulation) endVotes() {
-	var b batch
-	for _, id := range meetings {
-		for _, item := range items {
+// endExpiredVotes ends the votes whose deadline has passed, as the server does.
+func (sim *simulation) endExpiredVotes() {
+	var b unsentBatch
+	for _, id := range simulatedMeetingIDs {
+		for _, item := range simulatedItemIDs {
 			v, ok := sim.server.meetings[id].Contents[item].ActiveVote()
 			if !ok || v.Deadline.IsZero() || sim.server.now.Before(v.Deadline) {
 				continue

@@ -9,44 +9,44 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Connected starts a connection and returns the messages to send. The first is the hello, with the cached position of
-// each stream; subscribe messages follow if they do not all fit. Each meeting's running item comes before its other
-// items, so that a late device shows the presented page first.
+// Connected starts a connection and returns the messages to send. The first is the "hello" message, with the cached
+// position of each stream. Positions that do not fit follow in "subscribe" messages. Each meeting's running item comes
+// before its other items, so that a device that joins late shows the presented page first.
 func (r *Replica) Connected(localNow time.Time) []protocol.Message {
 	r.resetConnection()
 	r.phase, r.helloSentAt = awaitingWelcome, localNow
 	var requests []protocol.Position
 	for _, f := range r.openMeetings() {
-		requests = append(requests, requestStream(&f.subscription, protocol.MeetingStream(f.id)))
-		for _, id := range r.wantedItems(f) {
+		requests = append(requests, markSubscriptionRequested(&f.subscription, protocol.MeetingStream(f.id)))
+		for _, id := range r.itemsToSubscribe(f) {
 			if r.subscriptionCount() >= protocol.MaxStreams-1 {
 				break
 			}
-			requests = append(requests, requestStream(f.item(id), protocol.ItemStream(f.id, string(id))))
+			requests = append(requests, markSubscriptionRequested(f.item(id), protocol.ItemStream(f.id, string(id))))
 		}
-		for _, name := range r.wantedSideStreams(f) {
+		for _, name := range r.sideStreamsToSubscribe(f) {
 			if r.subscriptionCount() < protocol.MaxStreams-1 {
-				requests = append(requests, requestStream(f.sideStream(name), name.String()))
+				requests = append(requests, markSubscriptionRequested(f.sideStream(name), name.String()))
 			}
 		}
 		for _, layerID := range sortedLayerIDs(f.layers) {
 			l := f.layers[layerID]
-			if l.isOpen && f.confirmed.MaySee(r.options.Person, layerID.Item) && r.subscriptionCount() < protocol.MaxStreams-1 {
-				requests = append(requests, requestStream(&l.subscription, inkStream(f.id, layerID)))
+			if l.isOpen && f.confirmedState.MaySeeItem(r.options.Person, layerID.Item) && r.subscriptionCount() < protocol.MaxStreams-1 {
+				requests = append(requests, markSubscriptionRequested(&l.subscription, inkStream(f.id, layerID)))
 			}
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(r.meetings)) {
 		f := r.meetings[id]
 		if f.notes.isOpen && r.subscriptionCount() < protocol.MaxStreams-1 {
-			requests = append(requests, requestStream(&f.notes.subscription, protocol.PrivateStream(f.id)))
+			requests = append(requests, markSubscriptionRequested(&f.notes.subscription, protocol.PrivateStream(f.id)))
 		}
 	}
 	if r.tasks.isOpen {
-		requests = append(requests, requestStream(&r.tasks.subscription, r.tasksStream()))
+		requests = append(requests, markSubscriptionRequested(&r.tasks.subscription, r.tasksStream()))
 	}
-	requests = append(requests, requestStream(&r.rosterSub, protocol.RoomStream))
-	out := chunkPositions(protocol.TypeHello, requests)
+	requests = append(requests, markSubscriptionRequested(&r.rosterSub, protocol.RoomStream))
+	out := splitPositionsIntoMessages(protocol.TypeHello, requests)
 	out[0].Version, out[0].Revision, out[0].Client, out[0].Program = protocol.Version, protocol.Revision, r.options.Client, r.options.Program
 	return out
 }
@@ -69,13 +69,13 @@ func (r *Replica) resetConnection() {
 		}
 		for id, l := range f.items {
 			l.resetConnection()
-			if !l.isCached {
+			if !l.hasCachedState {
 				delete(f.items, id)
 			}
 		}
 		for name, l := range f.sideStreams {
 			l.resetConnection()
-			if !l.isCached {
+			if !l.hasCachedState {
 				delete(f.sideStreams, name)
 			}
 		}
@@ -88,13 +88,13 @@ func (r *Replica) Open(meetingID string) Effects {
 	f := r.meeting(meetingID)
 	f.isOpen = true
 	if r.phase != offline && !f.isLive && !f.isAwaitingResponse() {
-		e.subscribe(requestStream(&f.subscription, protocol.MeetingStream(meetingID)))
+		e.subscribe(markSubscriptionRequested(&f.subscription, protocol.MeetingStream(meetingID)))
 	}
-	r.reconcile(f, &e)
+	r.reconcileSubscriptions(f, &e)
 	return e
 }
 
-// Close unsubscribes from a meeting and keeps its cached state. Evict removes that too.
+// Close unsubscribes from a meeting and keeps its cached state. Use Evict to remove the cached state too.
 func (r *Replica) Close(meetingID string) Effects {
 	var e Effects
 	f, ok := r.meetings[meetingID]
@@ -102,17 +102,17 @@ func (r *Replica) Close(meetingID string) Effects {
 		return e
 	}
 	f.isOpen = false
-	e.unsubscribe(releaseStream(&f.subscription, protocol.MeetingStream(meetingID))...)
+	e.unsubscribe(markUnsubscribed(&f.subscription, protocol.MeetingStream(meetingID))...)
 	for _, layerID := range sortedLayerIDs(f.layers) {
 		l := f.layers[layerID]
 		l.isOpen = false
-		e.unsubscribe(releaseStream(&l.subscription, inkStream(meetingID, layerID))...)
+		e.unsubscribe(markUnsubscribed(&l.subscription, inkStream(meetingID, layerID))...)
 		r.evictLayer(f, layerID, &e)
 	}
 	for _, item := range sortedItems(f.items) {
 		l := f.items[item]
-		e.unsubscribe(releaseStream(l, protocol.ItemStream(meetingID, string(item)))...)
-		if !l.isCached && l.pendingResponses == 0 {
+		e.unsubscribe(markUnsubscribed(l, protocol.ItemStream(meetingID, string(item)))...)
+		if !l.hasCachedState && l.pendingResponses == 0 {
 			delete(f.items, item)
 		}
 	}
@@ -125,10 +125,10 @@ func (r *Replica) Evict(meetingID string) Effects {
 	e := r.Close(meetingID)
 	if f, ok := r.meetings[meetingID]; ok {
 		closed := r.CloseNotes(meetingID)
-		e.Send = append(e.Send, closed.Send...)
+		e.MessagesToSend = append(e.MessagesToSend, closed.MessagesToSend...)
 		r.evictNotes(f, &e)
 		r.evictMeeting(f, &e)
-		r.rebase(f, &e)
+		r.recomputePrediction(f, &e)
 	}
 	return e
 }
@@ -150,15 +150,15 @@ func (r *Replica) openMeetings() []*meetingSubscription {
 	return out
 }
 
-// wantedItems returns the items to subscribe to, the running one first.
-func (r *Replica) wantedItems(sub *meetingSubscription) []meeting.ItemID {
-	s := sub.confirmed
+// itemsToSubscribe returns the items to subscribe to, the running one first.
+func (r *Replica) itemsToSubscribe(sub *meetingSubscription) []meeting.ItemID {
+	s := sub.confirmedState
 	var out []meeting.ItemID
-	if s.Current != "" && s.MaySee(r.options.Person, s.Current) {
+	if s.Current != "" && s.MaySeeItem(r.options.Person, s.Current) {
 		out = append(out, s.Current)
 	}
 	for _, id := range s.Agenda {
-		if id != s.Current && s.MaySee(r.options.Person, id) {
+		if id != s.Current && s.MaySeeItem(r.options.Person, id) {
 			out = append(out, id)
 		}
 	}
@@ -197,23 +197,23 @@ func (r *Replica) subscriptionCount() int {
 	return n
 }
 
-// reconcile subscribes to exactly the items that the user may see now, and evicts the others.
-func (r *Replica) reconcile(sub *meetingSubscription, effects *Effects) {
+// reconcileSubscriptions subscribes to exactly the items that the user may see now, and evicts the others.
+func (r *Replica) reconcileSubscriptions(sub *meetingSubscription, effects *Effects) {
 	for _, id := range sortedItems(sub.items) {
-		if sub.confirmed.MaySee(r.options.Person, id) {
+		if sub.confirmedState.MaySeeItem(r.options.Person, id) {
 			continue
 		}
 		l := sub.items[id]
 		stream := protocol.ItemStream(sub.id, string(id))
-		effects.unsubscribe(releaseStream(l, stream)...)
+		effects.unsubscribe(markUnsubscribed(l, stream)...)
 		r.evictItem(sub, id, effects)
 		if l.pendingResponses == 0 {
 			delete(sub.items, id)
 		}
 	}
 	for _, layerID := range sortedLayerIDs(sub.layers) {
-		if l := sub.layers[layerID]; !sub.confirmed.MaySee(r.options.Person, layerID.Item) {
-			effects.unsubscribe(releaseStream(&l.subscription, inkStream(sub.id, layerID))...)
+		if l := sub.layers[layerID]; !sub.confirmedState.MaySeeItem(r.options.Person, layerID.Item) {
+			effects.unsubscribe(markUnsubscribed(&l.subscription, inkStream(sub.id, layerID))...)
 			r.evictLayer(sub, layerID, effects)
 		}
 	}
@@ -223,13 +223,13 @@ func (r *Replica) reconcile(sub *meetingSubscription, effects *Effects) {
 	}
 	var requests []protocol.Position
 	n := r.subscriptionCount()
-	for _, id := range r.wantedItems(sub) {
+	for _, id := range r.itemsToSubscribe(sub) {
 		l := sub.item(id)
 		if l.isLive || l.isAwaitingResponse() || l.refusalCode != "" || n >= protocol.MaxStreams {
 			continue
 		}
 		n++
-		requests = append(requests, requestStream(l, protocol.ItemStream(sub.id, string(id))))
+		requests = append(requests, markSubscriptionRequested(l, protocol.ItemStream(sub.id, string(id))))
 	}
 	effects.subscribe(requests...)
 	for _, layerID := range sortedLayerIDs(sub.layers) {
@@ -237,51 +237,52 @@ func (r *Replica) reconcile(sub *meetingSubscription, effects *Effects) {
 	}
 }
 
-// syncProjectors copies the roster's projectors into each meeting's state, where they affect visibility.
-func (r *Replica) syncProjectors(effects *Effects) {
+// copyProjectorsToMeetings copies the roster's projectors into each meeting's state, where they affect visibility.
+func (r *Replica) copyProjectorsToMeetings(effects *Effects) {
 	screens := r.roster.Projectors()
 	for _, id := range slices.Sorted(maps.Keys(r.meetings)) {
-		if f := r.meetings[id]; !slices.Equal(f.confirmed.RoomProjectors, screens) {
-			f.confirmed.RoomProjectors = screens
-			r.reconcile(f, effects)
+		if f := r.meetings[id]; !slices.Equal(f.confirmedState.RoomProjectors, screens) {
+			f.confirmedState.RoomProjectors = screens
+			r.reconcileSubscriptions(f, effects)
 		}
 	}
 }
 
 // evictMeeting removes the cached state of a meeting.
 func (r *Replica) evictMeeting(sub *meetingSubscription, effects *Effects) {
-	if sub.isCached {
+	if sub.hasCachedState {
 		effects.markChanged(protocol.MeetingStream(sub.id))
 	}
-	sub.isCached, sub.epoch, sub.seq, sub.title = false, "", 0, sub.confirmed.Title
-	sub.confirmed = meeting.State{Contents: sub.confirmed.Contents, Layers: sub.confirmed.Layers, Secretariat: sub.confirmed.Secretariat, Inboxes: sub.confirmed.Inboxes, AbsenceReasons: sub.confirmed.AbsenceReasons, RoomProjectors: sub.confirmed.RoomProjectors}
-	r.reconcile(sub, effects)
+	sub.hasCachedState, sub.epoch, sub.seq, sub.title = false, "", 0, sub.confirmedState.Title
+	sub.confirmedState = meeting.State{Contents: sub.confirmedState.Contents, Layers: sub.confirmedState.Layers, Secretariat: sub.confirmedState.Secretariat, Inboxes: sub.confirmedState.Inboxes, AbsenceReasons: sub.confirmedState.AbsenceReasons, RoomProjectors: sub.confirmedState.RoomProjectors}
+	r.reconcileSubscriptions(sub, effects)
 }
 
 // evictItem removes the cached state of an item.
 func (r *Replica) evictItem(sub *meetingSubscription, id meeting.ItemID, effects *Effects) {
 	l := sub.items[id]
-	if l.isCached {
+	if l.hasCachedState {
 		effects.markChanged(protocol.ItemStream(sub.id, string(id)))
 	}
-	l.isCached, l.epoch, l.seq = false, "", 0
-	sub.confirmed = sub.confirmed.EvictItem(id)
-	delete(sub.addedLocally, id)
+	l.hasCachedState, l.epoch, l.seq = false, "", 0
+	sub.confirmedState = sub.confirmedState.EvictItem(id)
+	delete(sub.locallyAddedItems, id)
 }
 
-// requestStream marks a stream as requested and returns the position to resume from.
-func requestStream(streamSub *subscription, stream string) protocol.Position {
+// markSubscriptionRequested marks a stream as requested and returns the position to resume from.
+func markSubscriptionRequested(streamSub *subscription, stream string) protocol.Position {
 	streamSub.pendingResponses++
 	streamSub.isLive, streamSub.ignoreResponses, streamSub.refusalCode = false, false, ""
 	p := protocol.Position{Stream: stream}
-	if streamSub.isCached && !streamSub.wantSnapshot {
+	if streamSub.hasCachedState && !streamSub.wantSnapshot {
 		p.Epoch, p.Seq = streamSub.epoch, streamSub.seq
 	}
 	return p
 }
 
-// releaseStream marks a stream as unsubscribed and returns the position to send, if any.
-func releaseStream(streamSub *subscription, stream string) []protocol.Position {
+// markUnsubscribed marks a stream as unsubscribed. It returns the stream's entry for an "unsubscribe" message, or
+// nothing if no message is needed.
+func markUnsubscribed(streamSub *subscription, stream string) []protocol.Position {
 	streamSub.refusalCode = ""
 	if !streamSub.isLive && !streamSub.isAwaitingResponse() {
 		return nil
@@ -293,21 +294,21 @@ func releaseStream(streamSub *subscription, stream string) []protocol.Position {
 
 func (effects *Effects) subscribe(requests ...protocol.Position) {
 	if len(requests) > 0 {
-		effects.Send = append(effects.Send, chunkPositions(protocol.TypeSubscribe, requests)...)
+		effects.MessagesToSend = append(effects.MessagesToSend, splitPositionsIntoMessages(protocol.TypeSubscribe, requests)...)
 	}
 }
 
 func (effects *Effects) unsubscribe(streams ...protocol.Position) {
 	if len(streams) > 0 {
-		effects.Send = append(effects.Send, protocol.Message{Type: protocol.TypeUnsubscribe, Streams: streams})
+		effects.MessagesToSend = append(effects.MessagesToSend, protocol.Message{Type: protocol.TypeUnsubscribe, Streams: streams})
 	}
 }
 
-// chunkPositions splits positions over messages. The first message has the type firstType, and the rest are subscribe
-// messages.
-func chunkPositions(firstType string, positions []protocol.Position) []protocol.Message {
+// splitPositionsIntoMessages splits positions over messages. The first message has the type firstType, and the rest
+// are subscribe messages.
+func splitPositionsIntoMessages(firstType string, positions []protocol.Position) []protocol.Message {
 	var out []protocol.Message
-	for part := range slices.Chunk(positions, streamsPerMessage) {
+	for part := range slices.Chunk(positions, maxStreamsPerMessage) {
 		out = append(out, protocol.Message{Type: protocol.TypeSubscribe, Streams: part})
 	}
 	out[0].Type = firstType

@@ -14,8 +14,8 @@ import (
 type tasksSubscription struct {
 	subscription
 	isOpen              bool
-	confirmed           task.List
-	predicted           task.List
+	confirmedTasks      task.List
+	predictedTasks      task.List
 	hasPredictedChanges bool // the prediction differs from the confirmed state
 }
 
@@ -26,13 +26,15 @@ func (r *Replica) OpenTasks() Effects {
 	var e Effects
 	r.tasks.isOpen = true
 	if r.phase != offline && !r.tasks.isLive && !r.tasks.isAwaitingResponse() {
-		e.subscribe(requestStream(&r.tasks.subscription, r.tasksStream()))
+		e.subscribe(markSubscriptionRequested(&r.tasks.subscription, r.tasksStream()))
 	}
 	return e
 }
 
 // Tasks returns the user's tasks with pending commands applied. known is false if no confirmed state is cached.
-func (r *Replica) Tasks() (list task.List, known bool) { return r.tasks.predicted, r.tasks.isCached }
+func (r *Replica) Tasks() (list task.List, known bool) {
+	return r.tasks.predictedTasks, r.tasks.hasCachedState
+}
 
 // SubmitTask is like Submit, for a task command.
 func (r *Replica) SubmitTask(localNow time.Time, commandID string, c task.Command) (Effects, error) {
@@ -45,19 +47,19 @@ func (r *Replica) SubmitTask(localNow time.Time, commandID string, c task.Comman
 	if err := r.enqueue(p, err); err != nil {
 		return e, err
 	}
-	r.predictTask(p)
+	r.predictTaskCommand(p)
 	if r.tasks.hasPredictedChanges {
 		e.markChanged(r.tasksStream())
 	}
 	if r.phase == ready {
-		e.Send = append(e.Send, r.message(p))
+		e.MessagesToSend = append(e.MessagesToSend, r.commandMessage(p))
 	}
 	return e, nil
 }
 
-// TryTask checks a task command against the predicted state and returns nil or a *meeting.Refusal. Only the server
-// checks who may assign tasks.
-func (r *Replica) TryTask(localNow time.Time, c task.Command) error {
+// CheckTaskCommand checks a task command against the predicted state and returns nil or a *meeting.Refusal. Only the
+// server checks who may assign tasks.
+func (r *Replica) CheckTaskCommand(localNow time.Time, c task.Command) error {
 	_, err := r.decideTask(c, r.ServerTime(localNow))
 	return err
 }
@@ -82,7 +84,7 @@ func (r *Replica) decideTask(c task.Command, at time.Time) ([]task.Event, error)
 		w.By = r.partyFromRoster(task.Party{Person: r.options.Person})
 		c = w
 	}
-	return task.Decide(r.tasks.predicted, a, c, at)
+	return task.Decide(r.tasks.predictedTasks, a, c, at)
 }
 
 // partyFromRoster fills in the fields that the server takes from the roster.
@@ -101,8 +103,8 @@ func (r *Replica) partiesFromRoster(all []task.Party) []task.Party {
 	return all
 }
 
-// predictTask applies the user's part of a pending command to the predicted tasks.
-func (r *Replica) predictTask(p *pendingCommand) {
+// predictTaskCommand optimistically applies a pending task command to the user's own task list.
+func (r *Replica) predictTaskCommand(p *pendingCommand) {
 	c, ok := p.command.(task.Command)
 	if !ok {
 		return
@@ -112,25 +114,25 @@ func (r *Replica) predictTask(p *pendingCommand) {
 		return
 	}
 	for _, e := range events {
-		before, _ := r.tasks.predicted.Task(e.Body.TaskID())
-		all := task.Apply(r.tasks.predicted, e)
+		before, _ := r.tasks.predictedTasks.Task(e.Body.TaskID())
+		all := task.Apply(r.tasks.predictedTasks, e)
 		after, _ := all.Task(e.Body.TaskID())
-		for _, copied := range task.FanOut(before, after, e) {
+		for _, copied := range task.DeliveriesForEvent(before, after, e) {
 			if copied.To == r.options.Person {
-				r.tasks.predicted = task.Apply(r.tasks.predicted, copied.Event)
+				r.tasks.predictedTasks = task.Apply(r.tasks.predictedTasks, copied.Event)
 				r.tasks.hasPredictedChanges = true
 			}
 		}
 	}
 }
 
-// rebaseTasks recomputes the predicted tasks, as rebase does for a meeting.
-func (r *Replica) rebaseTasks(effects *Effects) {
+// recomputePredictedTasks recomputes the predicted tasks, as rebase does for a meeting.
+func (r *Replica) recomputePredictedTasks(effects *Effects) {
 	was := r.tasks.hasPredictedChanges
-	r.tasks.predicted, r.tasks.hasPredictedChanges = r.tasks.confirmed, false
+	r.tasks.predictedTasks, r.tasks.hasPredictedChanges = r.tasks.confirmedTasks, false
 	for _, p := range r.pending {
-		if p.meetingID == "" && !p.applied {
-			r.predictTask(p)
+		if p.meetingID == "" && !p.hasConfirmedEvent {
+			r.predictTaskCommand(p)
 		}
 	}
 	if was || r.tasks.hasPredictedChanges {
@@ -156,25 +158,25 @@ func (r *Replica) applyTaskEvents(name protocol.StreamName, events []protocol.Ev
 		}
 		all = append(all, task.Event{By: meeting.PersonID(ev.By), For: meeting.PersonID(ev.For), At: ev.At, Body: body})
 	}
-	r.tasks.confirmed = task.Apply(r.tasks.confirmed, all...)
+	r.tasks.confirmedTasks = task.Apply(r.tasks.confirmedTasks, all...)
 	for _, ev := range events {
-		r.markApplied(ev)
+		r.markCommandApplied(ev)
 	}
 	return nil
 }
 
-// applyTasksRollback applies a snapshot that lacks some cached events, and lists the affected tasks in LostByRestore so
-// that the user can redo the work.
+// applyTasksRollback applies a snapshot that lacks some cached events, and lists the affected tasks in
+// LostByServerRestore so that the user can redo the work.
 func (r *Replica) applyTasksRollback(m protocol.Message, effects *Effects) error {
-	was := r.tasks.confirmed
+	was := r.tasks.confirmedTasks
 	name, _ := protocol.ParseStream(m.Stream)
-	if err := r.restore(name, nil, m.Snapshot); err != nil {
+	if err := r.restoreStreamSnapshot(name, nil, m.Snapshot); err != nil {
 		return err
 	}
 	for _, x := range was.All() {
-		if now, there := r.tasks.confirmed.Task(x.ID); !there || now.UpdatedAt.Before(x.UpdatedAt) {
+		if now, there := r.tasks.confirmedTasks.Task(x.ID); !there || now.UpdatedAt.Before(x.UpdatedAt) {
 			title, _, _ := strings.Cut(x.Description, "\n")
-			effects.LostByRestore = append(effects.LostByRestore, title)
+			effects.LostByServerRestore = append(effects.LostByServerRestore, title)
 		}
 	}
 	return nil

@@ -49,7 +49,7 @@ func stateOf(c *client) task.State {
 func newTaskClient(t *testing.T) *client {
 	c := newClient(t, "member")
 	c.OpenTasks()
-	c.welcome()
+	c.receiveWelcome()
 	c.receive(tasksSnapshotMessage(t, "e", 1, taskList()))
 	if _, known := c.Tasks(); !known || stateOf(c) != task.Open {
 		t.Fatal("there is no task")
@@ -87,9 +87,9 @@ func TestTaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
 		t.Fatalf("after a restart it looks %q", stateOf(c))
 	}
 	c.OpenTasks()
-	c.welcome()
+	c.receiveWelcome()
 	var sent []protocol.Message
-	for _, m := range c.lastEffects.Send {
+	for _, m := range c.lastEffects.MessagesToSend {
 		if m.Type == protocol.TypeCommand {
 			sent = append(sent, m)
 		}
@@ -100,13 +100,13 @@ func TestTaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
 	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: memberTasksStream, Epoch: "e", Seq: 1})
 	c.receive(taskEventMessage(t, 2, "k1", "member", task.TaskAccepted{Ref: taskRef}))
 	c.receive(protocol.Message{Type: protocol.TypeDone, Command: "k1", Stream: memberTasksStream, Positions: []protocol.Position{{Stream: memberTasksStream, Epoch: "e", Seq: 2}}})
-	if c.PendingCount() != 1 || len(c.lastEffects.Done) != 1 {
-		t.Errorf("%d wait, done %v", c.PendingCount(), c.lastEffects.Done)
+	if c.PendingCount() != 1 || len(c.lastEffects.DoneCommandIDs) != 1 {
+		t.Errorf("%d wait, done %v", c.PendingCount(), c.lastEffects.DoneCommandIDs)
 	}
 	c.receive(protocol.Message{Type: protocol.TypeRefused, Command: "k2", Stream: memberTasksStream, Code: "bad_state"})
 	b, _ := c.Tasks()
-	if x, _ := b.Task("t1"); len(c.lastEffects.Refused) != 1 || len(x.Steps) != 2 {
-		t.Errorf("refused %+v, steps %+v", c.lastEffects.Refused, x.Steps)
+	if x, _ := b.Task("t1"); len(c.lastEffects.RefusedCommands) != 1 || len(x.Steps) != 2 {
+		t.Errorf("refused %+v, steps %+v", c.lastEffects.RefusedCommands, x.Steps)
 	}
 }
 
@@ -119,7 +119,7 @@ func TestOtherPersonsTasksAreIgnored(t *testing.T) {
 		t.Error("it was folded into his")
 	}
 	var r *meeting.Refusal
-	if err := c.TryTask(noon, task.Confirm{Ref: taskRef}); !errors.As(err, &r) || r.Code != meeting.NotAllowed {
+	if err := c.CheckTaskCommand(noon, task.Confirm{Ref: taskRef}); !errors.As(err, &r) || r.Code != meeting.NotAllowed {
 		t.Errorf("he judges his own work: %v", err)
 	}
 	bad := taskEventMessage(t, 2, "", "head", task.TaskWithdrawn{Ref: taskRef})
@@ -129,7 +129,8 @@ func TestOtherPersonsTasksAreIgnored(t *testing.T) {
 	}
 }
 
-// A task that the user reassigns as its assigner stays in the list; one taken from them is removed.
+// If the user is the assigner and reassigns a task, it stays in the user's list. If the user's task is reassigned to
+// someone else, it is removed from the list.
 func TestHiddenTaskIsRemoved(t *testing.T) {
 	c := newTaskClient(t)
 	c.receive(taskEventMessage(t, 2, "", "head", task.Hidden{Ref: taskRef}))
@@ -142,8 +143,8 @@ func TestHiddenTaskIsRemoved(t *testing.T) {
 	}
 }
 
-// A restored server lacks a step and a task, and the user is told once. A server that only moved to another host lacks
-// nothing.
+// If a server restored from a backup has lost a task and a history entry, the user is notified once. If the server only
+// moved to another host, nothing is reported.
 func TestTasksLostByServerRestoreAreReported(t *testing.T) { // [R9]
 	for name, c := range map[string]struct {
 		before *protocol.Position
@@ -159,12 +160,12 @@ func TestTasksLostByServerRestoreAreReported(t *testing.T) { // [R9]
 		x.receive(accepted)
 		x.receive(taskEventMessage(t, 3, "", "head", task.Assigned{Ref: task.Ref{Task: "t2"}, Description: "Việc khác\nvà chi tiết", Assigner: task.Party{Person: "head"}, Assignee: task.Party{Person: "member"}}))
 		x.Disconnected()
-		x.welcome()
+		x.receiveWelcome()
 		back := tasksSnapshotMessage(t, "f", 1, taskList())
 		back.Before = c.before
 		x.receive(back)
-		if len(x.lastEffects.LostByRestore) != c.want || c.want > 0 && x.lastEffects.LostByRestore[1] != "Việc khác" {
-			t.Errorf("%s: missing %q", name, x.lastEffects.LostByRestore)
+		if len(x.lastEffects.LostByServerRestore) != c.want || c.want > 0 && x.lastEffects.LostByServerRestore[1] != "Việc khác" {
+			t.Errorf("%s: missing %q", name, x.lastEffects.LostByServerRestore)
 		}
 	}
 }

@@ -70,10 +70,10 @@ func allPrefixesMatch(name, words []string, hasPrefix func(name, word string) bo
 
 func lower(s string) string { return strings.ToLower(norm.NFC.String(s)) }
 
-// canCompleteTo reports whether an incomplete word can become a prefix of name: name has its letters, with at least
-// its accents.
+// canCompleteTo reports whether a partly typed word can become a prefix of name. That is the case if name starts with
+// the word's letters and has every accent that was already typed.
 func canCompleteTo(name, word string) bool {
-	have, want := decompose(name), decompose(word)
+	have, want := splitLettersAndAccents(name), splitLettersAndAccents(word)
 	if len(want) > len(have) {
 		return false
 	}
@@ -85,8 +85,8 @@ func canCompleteTo(name, word string) bool {
 	return true
 }
 
-// decompose splits a word into letters, each followed by its accents. The bar of đ counts as an accent.
-func decompose(word string) (out [][]rune) {
+// splitLettersAndAccents splits a word into letters, each followed by its accents. The bar of đ counts as an accent.
+func splitLettersAndAccents(word string) (out [][]rune) {
 	for _, r := range norm.NFD.String(word) {
 		switch {
 		case r == 'đ':

@@ -8,11 +8,12 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// alphabet is the Vietnamese alphabet, with the foreign letters in their usual positions.
-const alphabet = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
+// vietnameseAlphabet is the Vietnamese alphabet, with the foreign letters in their usual positions.
+const vietnameseAlphabet = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
 
-// tonesInOrder are the tone marks in dictionary order, after the unmarked level tone: huyền, hỏi, ngã, sắc, nặng.
-const tonesInOrder = "\u0300\u0309\u0303\u0301\u0323"
+// toneMarksInSortOrder are the tone marks in dictionary order, after the unmarked level tone: huyền, hỏi, ngã, sắc,
+// nặng.
+const toneMarksInSortOrder = "\u0300\u0309\u0303\u0301\u0323"
 
 // Byte values in a sort key. Each range sorts before the next.
 const (
@@ -40,11 +41,11 @@ func syllableKey(syllables []string) string {
 	for _, s := range syllables {
 		tone := 0
 		for _, r := range norm.NFC.String(strings.ToLower(s)) {
-			letter, mark := splitTone(r)
+			letter, mark := splitToneMark(r)
 			tone = max(tone, mark)
-			switch at := strings.IndexRune(alphabet, letter); {
+			switch at := strings.IndexRune(vietnameseAlphabet, letter); {
 			case at >= 0:
-				// The index is in bytes; a letter takes one or two.
+				// at is a byte index into the alphabet, where a letter takes one or two bytes.
 				b.WriteByte(byte(firstLetterByte + 16 + at))
 			case letter >= '0' && letter <= '9':
 				b.WriteByte(byte(firstLetterByte + letter - '0'))
@@ -59,14 +60,14 @@ func syllableKey(syllables []string) string {
 	return b.String()
 }
 
-// splitTone separates a letter from its tone, which is 0 for the level tone.
-func splitTone(r rune) (letter rune, tone int) {
+// splitToneMark separates a letter from its Vietnamese tone mark. tone is 0 if the letter has no tone mark.
+func splitToneMark(r rune) (letter rune, tone int) {
 	if r < 0x80 {
 		return r, 0
 	}
 	var rest []rune
 	for _, d := range norm.NFD.String(string(r)) {
-		if at := strings.IndexRune(tonesInOrder, d); at >= 0 {
+		if at := strings.IndexRune(toneMarksInSortOrder, d); at >= 0 {
 			tone = at/2 + 1
 			continue
 		}

@@ -8,17 +8,17 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Canonical returns the form for accent-sensitive comparison: NFC, lower case, and one tone placement for oa, oe and
-// uy, which have two in use (hòa and hoà are the same word).
+// Canonical returns the form of s for accent-sensitive comparison: NFC and lower case. It also unifies the position of
+// the tone mark in oa, oe and uy, because two spellings are in use (hòa and hoà are the same word).
 func Canonical(s string) string {
 	if isASCII(s) {
 		return strings.ToLower(s)
 	}
 	s = strings.ToLower(norm.NFC.String(s))
-	if !strings.ContainsAny(s, oldToneVowels) {
+	if !strings.ContainsAny(s, oldSpellingToneVowels) {
 		return s
 	}
-	return toneReplacer.Replace(s)
+	return toneMarkMover.Replace(s)
 }
 
 // Fold removes accents and lowers the case: "Đặng Thị Hòa" becomes "dang thi hoa".
@@ -27,15 +27,15 @@ func Fold(s string) string {
 		return strings.ToLower(s)
 	}
 	for _, r := range s {
-		if int(r) >= len(latinFold) || latinFold[r] == 0 {
+		if int(r) >= len(unaccentedLatinLetters) || unaccentedLatinLetters[r] == 0 {
 			// Recompose scripts such as Hangul, whose parts are letters and not accents.
 			return norm.NFC.String(strings.Map(foldRune, norm.NFD.String(s)))
 		}
 	}
-	return strings.Map(func(r rune) rune { return latinFold[r] }, s)
+	return strings.Map(func(r rune) rune { return unaccentedLatinLetters[r] }, s)
 }
 
-// foldRune folds one rune of decomposed text. It returns -1 to drop the rune.
+// foldRune converts one rune of decomposed text to lower case without accents. It returns -1 to drop the rune.
 func foldRune(r rune) rune {
 	switch {
 	case unicode.Is(unicode.Mn, r):
@@ -55,11 +55,11 @@ func isASCII(s string) bool {
 	return true
 }
 
-// oldToneVowels are the first vowels of the pairs that toneReplacer changes.
-const oldToneVowels = "òóỏõọùúủũụ"
+// oldSpellingToneVowels are the first vowels of the pairs that toneMarkMover changes.
+const oldSpellingToneVowels = "òóỏõọùúủũụ"
 
-// toneReplacer moves the tone mark of the old spelling to the second vowel.
-var toneReplacer = strings.NewReplacer(
+// toneMarkMover moves the tone mark of the old spelling to the second vowel.
+var toneMarkMover = strings.NewReplacer(
 	"òa", "oà", "óa", "oá", "ỏa", "oả", "õa", "oã", "ọa", "oạ",
 	"òe", "oè", "óe", "oé", "ỏe", "oẻ", "õe", "oẽ", "ọe", "oẹ",
 	"ùy", "uỳ", "úy", "uý", "ủy", "uỷ", "ũy", "uỹ", "ụy", "uỵ",
@@ -98,18 +98,18 @@ func ParseQuery(input string) (q Query, ok bool) {
 	return q, len(q.tokens) > 0
 }
 
-// Exact reports whether the query is accent-sensitive.
-func (q Query) Exact() bool { return q.accentSensitive }
+// IsAccentSensitive reports whether the query is accent-sensitive.
+func (q Query) IsAccentSensitive() bool { return q.accentSensitive }
 
 // Phrase returns the normalized tokens joined by spaces. It contains only letters, digits and spaces.
 func (q Query) Phrase() string { return strings.Join(q.tokens, " ") }
 
-// Index returns a text's tokens joined by spaces, with and without accents, for use with Query.Matches.
-func Index(page string) (exact, folded string) {
+// SearchableForms returns a text's tokens joined by spaces, with and without accents, for use with Query.Matches.
+func SearchableForms(page string) (exact, folded string) {
 	return strings.Join(Tokens(Canonical(page)), " "), strings.Join(Tokens(Fold(page)), " ")
 }
 
-// Matches reports whether a text contains the phrase, given the two forms returned by Index.
+// Matches reports whether a text contains the phrase, given the two forms returned by SearchableForms.
 func (q Query) Matches(exact, folded string) bool {
 	all, phrase := folded, q.Phrase()
 	if q.accentSensitive {
@@ -129,12 +129,12 @@ func (q Query) Matches(exact, folded string) bool {
 	return false
 }
 
-// Span is an inclusive range of word indices.
-type Span struct{ First, Last int }
+// WordRange is an inclusive range of word indices.
+type WordRange struct{ First, Last int }
 
 // Find returns up to limit non-overlapping occurrences of the phrase in a page's words. The words may include
 // punctuation.
-func (q Query) Find(words []string, limit int) []Span {
+func (q Query) Find(words []string, limit int) []WordRange {
 	if len(q.tokens) == 0 || limit <= 0 {
 		return nil
 	}
@@ -144,7 +144,7 @@ func (q Query) Find(words []string, limit int) []Span {
 	}
 	var all []string
 	var owners []int
-	var out []Span
+	var out []WordRange
 	at := 0
 	for i, w := range words {
 		for _, t := range Tokens(form(w)) {
@@ -156,7 +156,7 @@ func (q Query) Find(words []string, limit int) []Span {
 				continue
 			}
 			end := at + len(q.tokens)
-			if out = append(out, Span{owners[at], owners[end-1]}); len(out) == limit {
+			if out = append(out, WordRange{owners[at], owners[end-1]}); len(out) == limit {
 				return out
 			}
 			at = end

@@ -107,9 +107,9 @@ func TestIndexAgreesWithFind(t *testing.T) {
 		if !ok {
 			return
 		}
-		exact, folded := text.Index(strings.Join(words, " "))
+		exact, folded := text.SearchableForms(strings.Join(words, " "))
 		in := folded
-		if q.Exact() {
+		if q.IsAccentSensitive() {
 			in = exact
 		}
 		indexed := strings.Contains(" "+in+" ", " "+q.Phrase()+" ")
@@ -147,12 +147,12 @@ func TestMatchesAgreesWithFind(t *testing.T) {
 		if !ok {
 			return
 		}
-		exact, folded := text.Index(strings.Join(words, " "))
+		exact, folded := text.SearchableForms(strings.Join(words, " "))
 		if in, found := q.Matches(exact, folded), len(q.Find(words, 1)) > 0; in != found {
 			t.Fatalf("%q in %q: %v, found: %v", q.Phrase(), words, in, found)
 		}
 	})
-	if exact, folded := text.Index("đầu tư"); (text.Query{}).Matches(exact, folded) {
+	if exact, folded := text.SearchableForms("đầu tư"); (text.Query{}).Matches(exact, folded) {
 		t.Error("nothing is found")
 	}
 }

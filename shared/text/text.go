@@ -46,8 +46,8 @@ func clean(s string, minRunes, maxRunes int, keepNewlines bool) (string, bool) {
 	if len(s) > maxRunes*16+16 || !utf8.ValidString(s) {
 		return "", false
 	}
-	// Removing a character can let a letter and a mark compose, and marks can become spaces, so repeat until stable.
-	// No round makes the text longer.
+	// Repeat until the text stops changing, because removing a character can let a letter combine with an accent, and a
+	// mark can become a space. No round makes the text longer.
 	out := norm.NFC.String(stripInvisible(norm.NFC.String(s), keepNewlines))
 	for again := norm.NFC.String(stripInvisible(out, keepNewlines)); again != out; again = norm.NFC.String(stripInvisible(out, keepNewlines)) {
 		out = again

@@ -54,8 +54,8 @@ func TestOutputIsDeterministicAndKeepsItsInfo(t *testing.T) {
 }
 
 func TestOutputIsPDFA2b(t *testing.T) {
-	prereq.FullTier(t, "veraPDF")
-	if _, err := exec.LookPath("verapdf"); err != nil { // not prereq.Programs, because Debian has no package
+	prereq.SkipInQuickTier(t, "veraPDF")
+	if _, err := exec.LookPath("verapdf"); err != nil { // not prereq.RequirePrograms, because Debian has no package
 		t.Skip("verapdf is not installed; .ci/run all installs it if micromamba is present")
 	}
 	serif, sans := filepath.Join(t.TempDir(), "serif.pdf"), filepath.Join(t.TempDir(), "sans.pdf")

@@ -46,12 +46,12 @@ type device struct {
 	platform      string
 }
 
-// The emulated devices. An iPad identifies itself as a Mac with touch.
+// These are the emulated devices. An iPad identifies itself as a Mac with a touch screen.
 var (
-	landscape = device{1180, 820, 2, "Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.0 Safari/605.1.15", "MacIntel"}
-	portrait  = device{800, 1280, 1, "Mozilla/5.0 (Linux; Android 14; SM-X200) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/150.0.0.0 Safari/537.36", "Linux armv8l"}
-	phone     = device{360, 780, 3, "Mozilla/5.0 (Linux; Android 14; SM-A155F) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/150.0.0.0 Mobile Safari/537.36", "Linux armv8l"}
-	laptop    = device{1366, 768, 1, "", ""}
+	landscapeTablet = device{1180, 820, 2, "Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.0 Safari/605.1.15", "MacIntel"}
+	portraitTablet  = device{800, 1280, 1, "Mozilla/5.0 (Linux; Android 14; SM-X200) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/150.0.0.0 Safari/537.36", "Linux armv8l"}
+	phone           = device{360, 780, 3, "Mozilla/5.0 (Linux; Android 14; SM-A155F) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/150.0.0.0 Mobile Safari/537.36", "Linux armv8l"}
+	laptop          = device{1366, 768, 1, "", ""}
 )
 
 // lowDPI returns the device with a pixel ratio of 1, which is faster with software graphics. Use it unless sharpness
@@ -69,7 +69,7 @@ func chromiumPath(t testing.TB) string {
 			return path
 		}
 	}
-	prereq.Programs(t, "chromium")
+	prereq.RequirePrograms(t, "chromium")
 	return ""
 }
 
@@ -84,22 +84,23 @@ func headlessShellPath(t testing.TB) string {
 	return whole
 }
 
-// baselineCompilerOnly disables the optimising WebAssembly compiler, which does not pay off in a short test.
-var baselineCompilerOnly = []chromedp.ExecAllocatorOption{chromedp.Flag("js-flags", "--liftoff-only")}
+// wasmBaselineCompilerFlags disables the optimising WebAssembly compiler, which costs more time than it saves in a
+// short test.
+var wasmBaselineCompilerFlags = []chromedp.ExecAllocatorOption{chromedp.Flag("js-flags", "--liftoff-only")}
 
 // startBrowser starts a browser that trusts the server's key and exits with the test.
 func startBrowser(t testing.TB, srv *testServer) context.Context {
 	t.Helper()
-	return startTrustingBrowser(t, srv, headlessShellPath(t), baselineCompilerOnly...)
+	return startBrowserTrustingServer(t, srv, headlessShellPath(t), wasmBaselineCompilerFlags...)
 }
 
 // startFullBrowser is like startBrowser but uses the full browser, for end-to-end flows and benchmarks.
 func startFullBrowser(t testing.TB, srv *testServer) context.Context {
 	t.Helper()
-	return startTrustingBrowser(t, srv, chromiumPath(t))
+	return startBrowserTrustingServer(t, srv, chromiumPath(t))
 }
 
-func startTrustingBrowser(t testing.TB, srv *testServer, program string, extraOptions ...chromedp.ExecAllocatorOption) context.Context {
+func startBrowserTrustingServer(t testing.TB, srv *testServer, program string, extraOptions ...chromedp.ExecAllocatorOption) context.Context {
 	t.Helper()
 	ctx, end := launchBrowser(t, program, append(slices.Clone(extraOptions), chromedp.Flag("ignore-certificate-errors-spki-list", srv.spkiHash()))...)
 	t.Cleanup(end)
@@ -179,7 +180,7 @@ func callCDP[P, R any](b *browserTab, command cdp.Command[P, R], params P) R {
 	defer cancel()
 	out, err := chromedp.Call(ctx, command, params)
 	if err != nil {
-		b.t.Fatalf("%s: %v; console: %q", command.Method, err, b.takeConsole())
+		b.t.Fatalf("%s: %v; console: %q", command.Method, err, b.takeConsoleOutput())
 	}
 	return out
 }
@@ -224,12 +225,12 @@ func (b *browserTab) runDriver(description string, do func(ctx context.Context) 
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()
 	if err := do(ctx); err != nil {
-		b.t.Fatalf("%s: %v; console: %q", description, err, b.takeConsole())
+		b.t.Fatalf("%s: %v; console: %q", description, err, b.takeConsoleOutput())
 	}
 }
 
-// takeConsole returns the console output since the previous call.
-func (b *browserTab) takeConsole() []string {
+// takeConsoleOutput returns the console output since the previous call.
+func (b *browserTab) takeConsoleOutput() []string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	output := b.consoleLog
@@ -248,7 +249,7 @@ func (b *browserTab) do(description string, steps ...chromedp.Action[chromedp.Vo
 	ctx, cancel := context.WithTimeout(b.ctx, 3*time.Minute)
 	defer cancel()
 	if err := chromedp.Do(ctx, steps...); err != nil {
-		b.t.Fatalf("%s: %v; console: %q", description, err, b.takeConsole())
+		b.t.Fatalf("%s: %v; console: %q", description, err, b.takeConsoleOutput())
 	}
 }
 
@@ -288,13 +289,14 @@ func (b *browserTab) waitFor(description string, condition func() bool) {
 	for from := time.Now(); !condition(); from = time.Now() {
 		if time.Now().After(deadline) {
 			b.saveScreenshot("not-" + description)
-			b.t.Fatalf("timed out waiting until %s (%v); console: %q", description, waitTimeout, b.takeConsole())
+			b.t.Fatalf("timed out waiting until %s (%v); console: %q", description, waitTimeout, b.takeConsoleOutput())
 		}
 		time.Sleep(pollDelay(from))
 	}
 }
 
-// pollDelay returns the pause after a poll that began at from. Continuous screenshots would starve the page.
+// pollDelay returns how long to pause after a poll that began at from. Without a pause, continuous screenshots would
+// leave the page no CPU time.
 func pollDelay(from time.Time) time.Duration {
 	return min(max(time.Since(from), 100*time.Millisecond), 300*time.Millisecond)
 }
@@ -364,11 +366,11 @@ func (b *browserTab) waitFrames() {
 }
 
 // retryInterval is how long to wait before repeating an action that had no effect. It is long because a busy machine
-// is slow but rarely loses input, so an early retry would act twice.
+// processes input late but rarely loses it. An early retry would perform the action twice.
 const retryInterval = 20 * time.Second
 
-// waitBriefly reports whether a condition becomes true within retryInterval.
-func (b *browserTab) waitBriefly(condition func() bool) bool {
+// waitUpToRetryInterval reports whether a condition becomes true within retryInterval.
+func (b *browserTab) waitUpToRetryInterval(condition func() bool) bool {
 	b.t.Helper()
 	for deadline := time.Now().Add(retryInterval); time.Now().Before(deadline); {
 		from := time.Now()
@@ -427,7 +429,7 @@ func (b *browserTab) swipe(from, to point) {
 			all = append(all, pointerSteps(input.DispatchTouchEventTypeTouchMove, at(i+1))...)
 		}
 		all = append(all, pointerSteps(input.DispatchTouchEventTypeTouchEnd, to)...)
-		b.runDriver("swipe", func(ctx context.Context) error { return f.performActions(ctx, []any{fingerSource(0, all)}) })
+		b.runDriver("swipe", func(ctx context.Context) error { return f.performActions(ctx, []any{touchInputSource(0, all)}) })
 		return
 	}
 	id, began := 0.0, time.Now()

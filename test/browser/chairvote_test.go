@@ -9,16 +9,16 @@ import (
 )
 
 // tapUntilShown taps a button in the chair's window until wantText appears.
-func (s *mixedMeeting) tapUntilShown(text, wantText string) {
+func (s *desktopAndBrowserMeeting) tapUntilShown(text, wantText string) {
 	s.t.Helper()
 	s.waitForText(text)
 	s.must(s.chairEnv.WaitFor(s.t.Context(), "the chair sees "+wantText, func(ctx context.Context) (bool, error) {
-		if s.chairWindow.Shows(ctx, wantText) {
+		if s.chairWindow.ShowsText(ctx, wantText) {
 			return true, nil
 		}
 		err := s.chairWindow.Tap(ctx, text, "widget.Button")
 		time.Sleep(300 * time.Millisecond) // the window runs on real time
-		return err == nil && s.chairWindow.Shows(ctx, wantText), err
+		return err == nil && s.chairWindow.ShowsText(ctx, wantText), err
 	}))
 }
 
@@ -26,12 +26,12 @@ func (s *mixedMeeting) tapUntilShown(text, wantText string) {
 // announced result.
 func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	t.Parallel()
-	s := newMixedMeeting(t)
+	s := newDesktopAndBrowserMeeting(t)
 	electors := s.peopleWithRole("delegate")[:2]
-	s.joinAndOpen()
+	s.joinAndOpenMeeting()
 	s.turnPages(1, 3)
 	s.waitBothTabsShowPage(3)
-	s.sendAsChair(meeting.PrepareVote{Item: s.item, Vote: "v1", Plan: s.openVotePlan(electors)})
+	s.sendAsChair(meeting.PrepareVote{Item: s.item, Vote: "v1", Plan: s.newTestVotePlan(electors)})
 
 	s.tapUntilGone(s.label("vote.chair.pose"))
 	s.tapUntilGone(s.label("vote.chair.open"))
@@ -53,7 +53,7 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	}
 	s.waitForText(s.label("vote.state.announced"))
 	s.portraitTab.waitFor("the delegates see it", func() bool {
-		return changedRatio(portraitBefore, s.portraitTab.screenshot()) > 0.01 && changedRatio(landscapeBefore, s.landscapeTab.screenshot()) > 0.01
+		return changedPixelRatio(portraitBefore, s.portraitTab.screenshot()) > 0.01 && changedPixelRatio(landscapeBefore, s.landscapeTab.screenshot()) > 0.01
 	})
 	s.portraitTab.saveScreenshot("chairvote-result-portrait")
 	s.landscapeTab.saveScreenshot("chairvote-result-landscape")

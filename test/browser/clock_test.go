@@ -27,7 +27,7 @@ func TestClientWorksWithClockOffByAYear(t *testing.T) {
 	all := h.renderReferencePages()
 	electors := h.peopleWithRole("delegate")[:2]
 	const year = 365 * 24 * time.Hour
-	late, early := newTab(t, startBrowser(t, h), portrait), newTab(t, startBrowser(t, h), landscape.lowDPI())
+	late, early := newTab(t, startBrowser(t, h), portraitTablet), newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	for i, b := range []*browserTab{late, early} {
 		b.skewClock([]time.Duration{-year, year}[i])
 		b.visit(h.proxyURL + "/")
@@ -35,12 +35,12 @@ func TestClientWorksWithClockOffByAYear(t *testing.T) {
 			t.Fatal("the page's clock was not skewed")
 		}
 		b.signIn(electors[i])
-		b.tapThroughToPage(all, 1)
+		b.tapPrimaryButtonUntilPage(all, 1)
 	}
-	h.proxy.setCut(true)
+	h.proxy.setDisconnected(true)
 	h.presentPage(2)
 	time.Sleep(time.Second)
-	h.proxy.setCut(false)
+	h.proxy.setDisconnected(false)
 	late.waitForPage(all, 2)
 	early.waitForPage(all, 2)
 	h.openVote("v1", electors)
@@ -50,8 +50,8 @@ func TestClientWorksWithClockOffByAYear(t *testing.T) {
 	early.assertNoConsoleErrors()
 }
 
-// A server with an untrusted key replaces the real one while a tab is open. It receives nothing. The tab keeps its
-// data and pending commands, and continues when the real server is back.
+// A server with an untrusted key replaces the real server while a tab is open. The untrusted server must receive
+// nothing. The tab keeps its data and pending commands, and continues when the real server is back.
 func TestUntrustedServerReceivesNothing(t *testing.T) {
 	t.Parallel()
 	h, b, all := startWithPresenterTab(t)
@@ -60,13 +60,13 @@ func TestUntrustedServerReceivesNothing(t *testing.T) {
 		t.Fatal("both servers have the same key")
 	}
 	own := h.url
-	h.proxy.setCut(true)
+	h.proxy.setDisconnected(true)
 	b.turnPageByKey(all, 2)
 	b.waitPendingPageTurn(2)
-	h.redirectProxy(other.url)
-	h.proxy.setCut(false)
+	h.pointProxyAt(other.url)
+	h.proxy.setDisconnected(false)
 	time.Sleep(5 * time.Second)
-	b.waitStable()
+	b.waitUntilScreenIsStable()
 	b.saveScreenshot("another-key")
 	b.reload() // the cached client still starts
 	b.waitForPage(all, 2)
@@ -74,11 +74,11 @@ func TestUntrustedServerReceivesNothing(t *testing.T) {
 	if n := b.countPendingPageTurns(2); n != 1 {
 		t.Errorf("%d outboxes contain the command, want 1", n)
 	}
-	if output := strings.Join(b.takeConsole(), "\n"); !strings.Contains(output, "ERR_CERT") {
+	if output := strings.Join(b.takeConsoleOutput(), "\n"); !strings.Contains(output, "ERR_CERT") {
 		t.Errorf("the browser did not refuse the other server: %s", output)
 	}
-	h.proxy.setCut(true) // drop connections to the other server
-	h.redirectProxy(own)
-	h.proxy.setCut(false)
+	h.proxy.setDisconnected(true) // drop connections to the other server
+	h.pointProxyAt(own)
+	h.proxy.setDisconnected(false)
 	h.waitCommandSent(b, all, 2)
 }

@@ -20,7 +20,7 @@ type browserDriver interface {
 	screenshot(ctx context.Context) (png []byte, err error)
 	// touch sends a touch event. at lists all fingers that are down, and is empty when they lift.
 	touch(ctx context.Context, kind input.DispatchTouchEventType, at []point) error
-	// pressKeys sends key presses. write enters text through an input method, if the browser supports that.
+	// pressKeys sends key presses. typeText enters text through an input method, if the browser supports that.
 	pressKeys(ctx context.Context, keys string) error
 	typeText(ctx context.Context, text string) error
 }
@@ -106,12 +106,12 @@ func pointerSteps(kind input.DispatchTouchEventType, at point) []map[string]any 
 
 func fingerActions(kind input.DispatchTouchEventType, at []point) (all []any) {
 	for i, p := range at {
-		all = append(all, fingerSource(i, pointerSteps(kind, p)))
+		all = append(all, touchInputSource(i, pointerSteps(kind, p)))
 	}
 	return all
 }
 
-func fingerSource(number int, steps []map[string]any) map[string]any {
+func touchInputSource(number int, steps []map[string]any) map[string]any {
 	return inputSource("pointer", "finger"+strconv.Itoa(number), map[string]any{"parameters": map[string]any{"pointerType": "touch"}}, steps...)
 }
 

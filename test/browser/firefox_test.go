@@ -29,11 +29,11 @@ type firefox struct {
 	tabID     string
 	onConsole func(string)
 
-	mu          sync.Mutex
-	lastID      int
-	pending     map[int]chan bidiMessage
-	closeErr    error
-	fingersDown int
+	mu               sync.Mutex
+	lastID           int
+	responseChanByID map[int]chan bidiMessage
+	closeErr         error
+	fingersDown      int
 }
 
 // bidiMessage is a response or an event from Firefox.
@@ -75,7 +75,7 @@ func newFirefoxTab(t testing.TB, srv *testServer, d device) *browserTab {
 	startProcess(t, startXvfb(t, d), program, "--no-remote", "--profile", profile, "--remote-debugging-port=0", "about:blank")
 
 	b := &browserTab{t: t, device: d}
-	f := &firefox{pending: map[int]chan bidiMessage{}, onConsole: b.logConsole}
+	f := &firefox{responseChanByID: map[int]chan bidiMessage{}, onConsole: b.logConsole}
 	b.driver = f
 	b.waitFor("Firefox accepts WebDriver connections", func() bool {
 		var at struct {
@@ -187,15 +187,15 @@ func (f *firefox) readLoop() {
 		f.mu.Lock()
 		if err != nil {
 			f.closeErr = err
-			for _, to := range f.pending {
+			for _, to := range f.responseChanByID {
 				close(to)
 			}
-			f.pending = nil
+			f.responseChanByID = nil
 			f.mu.Unlock()
 			return
 		}
-		to := f.pending[a.ID]
-		delete(f.pending, a.ID)
+		to := f.responseChanByID[a.ID]
+		delete(f.responseChanByID, a.ID)
 		f.mu.Unlock()
 		switch {
 		case a.Type == "event":
@@ -221,7 +221,7 @@ func (f *firefox) call(ctx context.Context, method string, params any) (json.Raw
 		return nil, fmt.Errorf("%s: the connection to Firefox is closed: %w", method, f.closeErr)
 	}
 	f.lastID++
-	f.pending[f.lastID] = to
+	f.responseChanByID[f.lastID] = to
 	err := f.ws.WriteJSON(map[string]any{"id": f.lastID, "method": method, "params": params})
 	f.mu.Unlock()
 	if err != nil {
@@ -276,7 +276,7 @@ func (f *firefox) screenshot(ctx context.Context) ([]byte, error) {
 	return base64.StdEncoding.DecodeString(shot.Data)
 }
 
-// touch moves all fingers in one step, so they also lift together.
+// touch sends the actions of all fingers in one WebDriver step, so that the fingers move and lift at the same time.
 func (f *firefox) touch(ctx context.Context, kind input.DispatchTouchEventType, at []point) error {
 	if kind == input.DispatchTouchEventTypeTouchEnd {
 		at = make([]point, f.fingersDown)

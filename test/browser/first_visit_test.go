@@ -72,9 +72,9 @@ func TestUnsupportedBrowserOffersFallback(t *testing.T) {
 			if x.links[0] != "#boot-plain" {
 				return
 			}
-			b.takeConsole() // the client may have started before the WebGL check, and then logged its failure
+			b.takeConsoleOutput() // the client may have started before the WebGL check, and then logged its failure
 			b.do("open the HTML reader", chromedp.Navigate(h.proxyURL+eval[string](b, `document.querySelector("#boot-plain").getAttribute("href")`)))
-			b.readWithoutJS(h)
+			b.readDocumentWithoutJS(h)
 		})
 	}
 }
@@ -97,8 +97,8 @@ func TestMissingWebGLStopsDownload(t *testing.T) {
 	b.assertNoConsoleErrors()
 }
 
-// readWithoutJS signs in and reads using only forms and links.
-func (b *browserTab) readWithoutJS(srv *testServer) {
+// readDocumentWithoutJS signs in and reads using only forms and links.
+func (b *browserTab) readDocumentWithoutJS(srv *testServer) {
 	b.t.Helper()
 	p := srv.personWithRole("delegate")
 	b.waitFor("the names are listed", func() bool { return eval[int](b, `document.querySelectorAll("#person option").length`) > 3 })
@@ -122,8 +122,8 @@ func (b *browserTab) readWithoutJS(srv *testServer) {
 	b.waitFor("signed out", func() bool { return eval[bool](b, `!!document.getElementById("pin")`) })
 }
 
-// clickToNavigate clicks an element after the evaluation has returned, because a page that navigates away does not
-// answer.
+// clickToNavigate schedules a click that runs after the script has returned. An immediate click would leave the page
+// before the script's result is sent.
 func (b *browserTab) clickToNavigate(element string) {
 	b.t.Helper()
 	eval[bool](b, `(e => { setTimeout(() => e.click(), 0); return true })(`+element+`)`)
@@ -132,7 +132,7 @@ func (b *browserTab) clickToNavigate(element string) {
 func TestInterruptedDownloadIsReportedAndRetried(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
-	b := newTab(t, startBrowser(t, h), portrait)
+	b := newTab(t, startBrowser(t, h), portraitTablet)
 	h.proxy.setBandwidth(600_000)
 	b.do("visit", chromedp.Navigate(h.proxyURL+"/"))
 	b.waitFor("the download has started", func() bool { return eval[float64](b, `document.getElementById("boot-progress").value`) > 0.2 })
@@ -140,11 +140,11 @@ func TestInterruptedDownloadIsReportedAndRetried(t *testing.T) {
 		t.Errorf("the download progress is missing from %q", output)
 	}
 	b.saveScreenshot("progress")
-	h.proxy.setCut(true)
+	h.proxy.setDisconnected(true)
 	b.waitFor("the page announces a retry", func() bool { return strings.Contains(b.text("#boot-text"), "Đang tự tải lại") })
 	b.saveScreenshot("interrupted")
 	h.proxy.setBandwidth(0)
-	h.proxy.setCut(false)
+	h.proxy.setDisconnected(false)
 	b.waitForClient()
 	b.assertNoConsoleErrors()
 }
@@ -152,7 +152,7 @@ func TestInterruptedDownloadIsReportedAndRetried(t *testing.T) {
 // With the room's CA installed, the browser trusts the server without any flag.
 func TestInstalledCAIsTrusted(t *testing.T) {
 	t.Parallel()
-	prereq.Programs(t, "certutil")
+	prereq.RequirePrograms(t, "certutil")
 	h := startServer(t)
 	name := h.roomName()
 	for _, installed := range []bool{false, true} {
@@ -178,7 +178,7 @@ func TestInstalledCAIsTrusted(t *testing.T) {
 				t.Error("the page is not in a secure context")
 			}
 			b.assertNoConsoleErrors()
-			helped := newTab(t, ctx, portrait)
+			helped := newTab(t, ctx, portraitTablet)
 			helped.do("help on a tablet", chromedp.Navigate(h.url+"/help"))
 			helped.saveScreenshot("help-tablet")
 		}
@@ -221,7 +221,7 @@ func (srv *testServer) roomName() string {
 func TestInputIsFocusedDuringTouchEvent(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
-	b := newTab(t, startBrowser(t, h), landscape.lowDPI())
+	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	b.addInitScript(`window.asked = []; const focus = HTMLElement.prototype.focus;
 		HTMLElement.prototype.focus = function (o) { if (this.id.startsWith("keyboard")) window.asked.push(window.event ? window.event.type : ""); return focus.call(this, o); }`)
 	b.visit(h.proxyURL + "/")
@@ -250,27 +250,27 @@ func TestInputIsFocusedDuringTouchEvent(t *testing.T) {
 func TestReadingOverPlainHTTP(t *testing.T) {
 	t.Parallel()
 	h := startServer(t, "--http", "127.0.0.1:0")
-	if h.plainURL == "" {
+	if h.plainHTTPURL == "" {
 		t.Fatal("the server does not serve plain HTTP")
 	}
 	h.signInChair()
 	h.openMeeting()
 	all := h.renderReferencePages()
-	b := newTab(t, startBrowser(t, h), portrait)
-	b.visit(h.plainURL + "/")
+	b := newTab(t, startBrowser(t, h), portraitTablet)
+	b.visit(h.plainHTTPURL + "/")
 	b.saveScreenshot("plain-http-names")
 	b.signIn(h.personWithRole("delegate"))
-	b.tapThroughToPage(all, 1)
+	b.tapPrimaryButtonUntilPage(all, 1)
 	b.saveScreenshot("plain-http-page")
 	h.presentPage(3)
 	b.waitForPage(all, 3)
 	if eval[string](b, `document.cookie`) != "" {
 		t.Error("scripts can read the cookie")
 	}
-	b.visit(h.plainURL + "/") // the cookie persists
-	b.tapThroughToPage(all, 3)
+	b.visit(h.plainHTTPURL + "/") // the cookie persists
+	b.tapPrimaryButtonUntilPage(all, 3)
 	b.assertNoConsoleErrors()
-	resp, err := http.Get(h.plainURL + "/healthz") //nolint:noctx // once, at the end
+	resp, err := http.Get(h.plainHTTPURL + "/healthz") //nolint:noctx // once, at the end
 	if err != nil {
 		t.Fatal(err)
 	}

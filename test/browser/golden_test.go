@@ -148,9 +148,9 @@ func (b *browserTab) assertMatchesGolden(name string) {
 func (b *browserTab) waitStableThreeSeconds() {
 	b.t.Helper()
 	b.waitFor("the screen is stable for 3 s", func() bool {
-		before := b.waitStable()
+		before := b.waitUntilScreenIsStable()
 		time.Sleep(3 * time.Second)
-		return changedRatio(before, b.screenshot()) == 0
+		return changedPixelRatio(before, b.screenshot()) == 0
 	})
 }
 
@@ -198,12 +198,12 @@ func TestDiffRatio(t *testing.T) {
 var goldenDevices = []struct {
 	name string
 	device
-}{{"portrait", portrait}, {"landscape", landscape}, {"phone", phone}, {"laptop", laptop}}
+}{{"portrait", portraitTablet}, {"landscape", landscapeTablet}, {"phone", phone}, {"laptop", laptop}}
 
 // goldenScreens are the screens captured on each device.
 var goldenScreens = []string{"join", "names", "reader", "ballot"}
 
-// The screens of a device differ by far more than the tolerance, so none can pass for another.
+// The golden images of one device differ by far more than the tolerance, so no screen can match another screen's image.
 func TestGoldenImagesDifferBetweenScreens(t *testing.T) {
 	for _, s := range goldenDevices {
 		for i, one := range goldenScreens {
@@ -216,8 +216,8 @@ func TestGoldenImagesDifferBetweenScreens(t *testing.T) {
 	}
 }
 
-// requestVietnamese sets the browser's language to Vietnamese, whatever the system locale.
-func (b *browserTab) requestVietnamese() {
+// setLanguageToVietnamese sets the browser's language to Vietnamese, whatever the system locale.
+func (b *browserTab) setLanguageToVietnamese() {
 	b.t.Helper()
 	callCDP(b, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{UserAgent: eval[string](b, `navigator.userAgent`), AcceptLanguage: "vi", Platform: b.platform})
 }
@@ -239,7 +239,7 @@ func TestJoinPageMatchesGolden(t *testing.T) {
 	h := startServer(t)
 	for _, x := range goldenDevices {
 		b := newTab(t, startFullBrowser(t, h), x.device) // the browser renders this text, and the headless shell lays it out differently
-		b.requestVietnamese()
+		b.setLanguageToVietnamese()
 		b.do("open the join page", chromedp.Navigate(h.proxyURL+"/join"))
 		eval[int](b, `(document.querySelectorAll("code").forEach((c, i) => { c.textContent = ["192.168.1.10:8443", "AAAA BBBB CCCC"][i % 2] }), 0)`)
 		b.useBundledFonts()
@@ -260,11 +260,11 @@ func TestDelegateScreensMatchGolden(t *testing.T) {
 		h.presentPage(1)
 		b := newTab(t, startBrowser(t, h), x.device) // a browser where nobody is signed in
 		tabs[i] = b
-		b.requestVietnamese()
+		b.setLanguageToVietnamese()
 		b.visit(h.proxyURL + "/")
 		b.assertMatchesGolden(x.name + "-names")
 		b.signIn(delegates[i])
-		b.tapThroughToPage(all, 1)
+		b.tapPrimaryButtonUntilPage(all, 1)
 		h.presentPage(8)
 		b.waitForPage(all, 8)
 		b.assertMatchesGolden(x.name + "-reader")

@@ -45,7 +45,7 @@ func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
 			srv.t.Fatalf("%s %s: %v", m.Stream, m.Code, err)
 		}
 		for _, id := range s.LayerIDs() {
-			strokes = append(strokes, s.Layer(id).Page(1)...)
+			strokes = append(strokes, s.Layer(id).StrokesOnPage(1)...)
 		}
 		return strokes
 	}
@@ -65,8 +65,8 @@ func isDark(img image.Image, x, y int) bool {
 	return r < 80 && g < 80 && b < 80
 }
 
-// findPencil finds the first tool in the bottom bar.
-func (b *browserTab) findPencil(img image.Image) (point, bool) {
+// findPencilButton finds the first tool in the bottom bar.
+func (b *browserTab) findPencilButton(img image.Image) (point, bool) {
 	size := img.Bounds().Size()
 	for x := 0; x < size.X/2; x++ {
 		for y := size.Y - int(60*b.scale); y < size.Y-int(10*b.scale); y++ {
@@ -78,14 +78,14 @@ func (b *browserTab) findPencil(img image.Image) (point, bool) {
 	return point{}, false
 }
 
-// openPalette switches to annotating and waits for the palette.
-func (b *browserTab) openPalette() {
+// openAnnotationPalette switches to annotating and waits for the palette.
+func (b *browserTab) openAnnotationPalette() {
 	b.t.Helper()
 	b.waitFor("the palette is shown", func() bool {
 		if at, ok := b.findPrimaryButton(b.screenshot()); ok && at.x > float64(b.width)*0.7 && at.y < float64(b.height)*0.3 {
 			return true
 		}
-		if at, ok := b.findPencil(b.screenshot()); ok {
+		if at, ok := b.findPencilButton(b.screenshot()); ok {
 			b.tap(at.x, at.y)
 			b.waitFrames()
 		}
@@ -151,13 +151,13 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	h.signInChair()
 	h.openMeeting()
 	all := h.renderReferencePages()
-	b := newTab(t, startBrowser(t, h), landscape.lowDPI())
+	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	b.visit(h.proxyURL + "/")
 	writer := h.personWithRole("delegate")
 	b.signIn(writer)
-	b.tapThroughToPage(all, 1)
-	b.waitStable()
-	b.openPalette()
+	b.tapPrimaryButtonUntilPage(all, 1)
+	b.waitUntilScreenIsStable()
+	b.openAnnotationPalette()
 	token := h.signInOverAPI(writer)
 	left, right := float64(b.width)*0.15, float64(b.width)*0.5
 	line := func(y float64) [2]point { return [2]point{{left, y}, {right, y + 20}} }
@@ -171,13 +171,13 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 
 	b.drag(10, line(200))
 	has("a finger stroke is saved", 1)
-	b.waitStable()
+	b.waitUntilScreenIsStable()
 	before := b.countInkPixels()
 	if before == 0 {
 		t.Error("the stroke is not visible")
 	}
-	b.cancelledDrag(line(260))
-	b.waitStable()
+	b.dragAndCancel(line(260))
+	b.waitUntilScreenIsStable()
 	if after := b.countInkPixels(); after != before {
 		t.Errorf("a cancelled stroke is visible: %d more pixels", after-before)
 	}
@@ -191,7 +191,7 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 		b.sendPalmTouch(input.DispatchTouchEventTypeTouchMove, point{right - float64(i)*6, 600})
 	}
 	b.sendPalmTouch(input.DispatchTouchEventTypeTouchEnd)
-	b.cancelledDrag(line(440))
+	b.dragAndCancel(line(440))
 	b.drawLine(line(500)[0], line(500)[1], nil)
 	has("touches are ignored after pen input", 4)
 	b.saveScreenshot("ink-pen")
@@ -210,10 +210,10 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 		t.Errorf("note text: got %q", got)
 	}
 
-	b.enablePressure()
+	b.enablePenPressure()
 	b.drawLine(line(560)[0], line(560)[1], nil)
 	has("a stroke with pressure is saved", 6)
-	b.waitStable()
+	b.waitUntilScreenIsStable()
 	b.saveScreenshot("ink-pressure")
 	pressed := h.privateStrokes(token)[5]
 	points, err := ink.Unpack(pressed.Ink)
@@ -226,8 +226,8 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	b.assertNoConsoleErrors()
 }
 
-// writeNote places a note with the pen, types in it, and taps outside the dialog. The hidden input must close with the
-// dialog, or it would cover a corner of the screen.
+// writeNote places a text note with the pen, types in it, and taps outside the dialog. The hidden HTML input element
+// must close with the dialog, or it would cover a corner of the screen.
 func (b *browserTab) writeNote(at point, text string) {
 	b.t.Helper()
 	layer, ok := b.findPrimaryButton(b.screenshot())
@@ -245,9 +245,9 @@ func (b *browserTab) writeNote(at point, text string) {
 	away := func() bool { return eval[bool](b, `!document.querySelector("#keyboard-lines.open")`) }
 	b.waitFor("the hidden input is closed", func() bool {
 		b.tap(20, float64(b.height)/2)
-		return b.waitBriefly(away)
+		return b.waitUpToRetryInterval(away)
 	})
-	b.waitStable() // the dialog still takes touches while it closes
+	b.waitUntilScreenIsStable() // the dialog still takes touches while it closes
 	b.tap(pen.x, pen.y)
 	b.waitFrames()
 	b.saveScreenshot("ink-noted")
@@ -271,8 +271,8 @@ func (b *browserTab) drawWithPalmDown(line func(float64) [2]point) {
 	})
 }
 
-// enablePressure taps the pen setting that enables pressure.
-func (b *browserTab) enablePressure() {
+// enablePenPressure taps the pen setting that enables pressure.
+func (b *browserTab) enablePenPressure() {
 	b.t.Helper()
 	b.waitFor("the pen settings are open", func() bool {
 		if at, ok := b.findLowestPanelButton(b.screenshot()); ok {
@@ -292,7 +292,7 @@ func (b *browserTab) enablePressure() {
 		}
 		return false
 	})
-	b.waitStable()
+	b.waitUntilScreenIsStable()
 	b.saveScreenshot("ink-panel")
 }
 

@@ -41,7 +41,7 @@ func (b *browserTab) visiblePage(refPages referencePages) (int, rect) {
 	screen := newIntegralImage(img)
 	best, least, second := 0, 255.0, 255.0
 	for n, picture := range refPages {
-		switch d := b.pageDistance(screen, picture, in, part); {
+		switch d := b.pageImageDifference(screen, picture, in, part); {
 		case d < least:
 			best, least, second = n, d, least
 		case d < second:
@@ -71,12 +71,12 @@ func (b *browserTab) resetZoom(refPages referencePages, pageNumber int) {
 	b.t.Helper()
 	b.waitFor("a double tap shows the whole page", func() bool {
 		b.doubleTap(float64(b.width)/2, float64(b.height)/2)
-		return b.waitBriefly(func() bool { n, _ := b.visiblePage(refPages); return n == pageNumber })
+		return b.waitUpToRetryInterval(func() bool { n, _ := b.visiblePage(refPages); return n == pageNumber })
 	})
 }
 
-// tapThroughToPage taps the primary button until the given page is on screen.
-func (b *browserTab) tapThroughToPage(refPages referencePages, pageNumber int) {
+// tapPrimaryButtonUntilPage taps the primary button until the given page is on screen.
+func (b *browserTab) tapPrimaryButtonUntilPage(refPages referencePages, pageNumber int) {
 	b.t.Helper()
 	b.waitFor("the primary button opens the page", func() bool {
 		if n, _ := b.visiblePage(refPages); n == pageNumber {
@@ -96,8 +96,8 @@ func (b *browserTab) typeText(text string) {
 	b.runDriver("write", func(ctx context.Context) error { return b.driver.typeText(ctx, text) })
 }
 
-// tapField taps the name field, the first white area, and waits until the tap is processed.
-func (b *browserTab) tapField() bool {
+// tapNameField taps the name field, the first white area, and waits until the tap is processed.
+func (b *browserTab) tapNameField() bool {
 	b.t.Helper()
 	y, ok := b.findFirstWhiteRow(b.screenshot())
 	if ok {
@@ -112,7 +112,7 @@ func (b *browserTab) signIn(p person) {
 	b.t.Helper()
 	open := func() bool { return eval[bool](b, `document.getElementById("keyboard").className === "open"`) }
 	b.waitFor("the name field has the focus", func() bool {
-		return b.tapField() && open()
+		return b.tapNameField() && open()
 	})
 	if b.ctx == nil || b.composeNames {
 		b.typeText(p.Name)
@@ -134,7 +134,7 @@ func (b *browserTab) signIn(p person) {
 // assertNoConsoleErrors fails the test if the console shows an exception, a CSP violation or a panic.
 func (b *browserTab) assertNoConsoleErrors() {
 	b.t.Helper()
-	for _, output := range b.takeConsole() {
+	for _, output := range b.takeConsoleOutput() {
 		low := strings.ToLower(output)
 		if strings.Contains(low, "exception") || strings.Contains(low, "content security policy") || strings.Contains(low, "panic") {
 			b.t.Errorf("console: %q", output)
@@ -150,7 +150,7 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 	h.signInChair()
 	h.openMeeting()
 	all := h.renderReferencePages()
-	for name, d := range map[string]device{"landscape": landscape, "portrait": portrait} {
+	for name, d := range map[string]device{"landscape": landscapeTablet, "portrait": portraitTablet} {
 		t.Run(name, func(t *testing.T) {
 			h.t = t
 			h.presentPage(1)
@@ -160,7 +160,7 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 			b.do("enter the room", chromedp.Click(chromedp.CSS("a.go")))
 			b.waitForClient()
 			b.signIn(h.personWithRole("delegate"))
-			b.tapThroughToPage(all, 1)
+			b.tapPrimaryButtonUntilPage(all, 1)
 			b.saveScreenshot(name + "-following")
 			h.presentPage(7)
 			b.waitForPage(all, 7)
@@ -169,15 +169,15 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 			b.checkPinchZoom(h, at)
 			b.resetZoom(all, 8)
 			h.presentPage(9)
-			b.tapThroughToPage(all, 9)
+			b.tapPrimaryButtonUntilPage(all, 9)
 
 			b.visit(h.proxyURL + "/") // still signed in after the reload
-			b.tapThroughToPage(all, 9)
+			b.tapPrimaryButtonUntilPage(all, 9)
 
-			h.proxy.setCut(true)
+			h.proxy.setDisconnected(true)
 			h.presentPage(11)
 			time.Sleep(time.Second)
-			h.proxy.setCut(false)
+			h.proxy.setDisconnected(false)
 			b.waitForPage(all, 11)
 			b.saveScreenshot(name + "-back")
 			b.assertNoConsoleErrors()
@@ -194,7 +194,7 @@ func (b *browserTab) swipeToPage(refPages referencePages, pageNumber int) (at re
 		var n int
 		if n, at = b.visiblePage(refPages); n == pageNumber-1 {
 			b.swipe(point{float64(b.width) * 0.7, middle}, point{float64(b.width) * 0.3, middle + 6})
-			return b.waitBriefly(func() bool { n, at = b.visiblePage(refPages); return n == pageNumber })
+			return b.waitUpToRetryInterval(func() bool { n, at = b.visiblePage(refPages); return n == pageNumber })
 		}
 		return n == pageNumber
 	})
@@ -223,7 +223,7 @@ func (b *browserTab) checkPinchZoom(srv *testServer, at rect) {
 			for dx := -40.0; dx <= 40; dx += 10 {
 				for dy := -40.0; dy <= 40; dy += 10 {
 					in := rect{m.x + (at.x-m.x)*r + dx, m.y + (at.y-m.y)*r + dy, at.w * r, at.h * r}
-					if d := b.pageDistance(screen, picture, in, view); d < least {
+					if d := b.pageImageDifference(screen, picture, in, view); d < least {
 						least, zoom = d, r
 					}
 				}
@@ -242,7 +242,7 @@ func TestTouchScrollsLists(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
 	browser := startBrowser(t, h)
-	for name, d := range map[string]device{"landscape": landscape, "portrait": portrait, "phone": phone} {
+	for name, d := range map[string]device{"landscape": landscapeTablet, "portrait": portraitTablet, "phone": phone} {
 		t.Run(name, func(t *testing.T) {
 			b := newTab(t, browser, d.lowDPI())
 			b.visit(h.proxyURL + "/")
@@ -251,7 +251,7 @@ func TestTouchScrollsLists(t *testing.T) {
 			b.saveScreenshot(name + "-names")
 			x := float64(b.width) / 2
 			b.drag(12, [2]point{{x, float64(b.height) * 0.8}, {x, float64(b.height) * 0.4}})
-			b.waitFor("the list has moved", func() bool { return changedRatio(before, b.screenshot()) > 0.02 })
+			b.waitFor("the list has moved", func() bool { return changedPixelRatio(before, b.screenshot()) > 0.02 })
 			if moved := eval[float64](b, "Math.abs(scrollX)+Math.abs(scrollY)+Math.abs(visualViewport.offsetTop)+Math.abs(visualViewport.scale-1)"); moved != 0 {
 				t.Errorf("the page itself moved: %v", moved)
 			}
@@ -260,8 +260,8 @@ func TestTouchScrollsLists(t *testing.T) {
 	}
 }
 
-// changedRatio returns the share of two images that differs.
-func changedRatio(a, b image.Image) float64 {
+// changedPixelRatio returns the fraction of pixels in which two images differ.
+func changedPixelRatio(a, b image.Image) float64 {
 	n, all := 0, 0
 	was, is := newIntegralImage(a), newIntegralImage(b)
 	for y := 0; y < a.Bounds().Dy(); y += 4 {
@@ -275,14 +275,15 @@ func changedRatio(a, b image.Image) float64 {
 	return float64(n) / float64(all)
 }
 
-// Vietnamese is accepted from an input method, letter by letter, and pasted. Emoji are dropped.
+// The client accepts Vietnamese text from an input method, from single key presses, and from the clipboard. It drops
+// emoji.
 func TestVietnameseTextInput(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
-	b := newTab(t, startBrowser(t, h), portrait)
+	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.visit(h.proxyURL + "/")
 	b.waitFor("the field is open", func() bool {
-		return b.tapField() && eval[bool](b, `document.getElementById("keyboard").className === "open"`)
+		return b.tapNameField() && eval[bool](b, `document.getElementById("keyboard").className === "open"`)
 	})
 	const text = "Nguyễn Thị Phượng, quận Bình Thạnh"
 	field := func(want string) {

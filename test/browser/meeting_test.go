@@ -22,8 +22,8 @@ import (
 	"phonghop/test/prereq"
 )
 
-// mixedMeeting is a meeting with the chair in a desktop window and two delegates in browsers.
-type mixedMeeting struct {
+// desktopAndBrowserMeeting is a meeting with the chair in a desktop window and two delegates in browsers.
+type desktopAndBrowserMeeting struct {
 	*testServer
 	chairEnv                  *harness.Env
 	chairWindow               *harness.Window
@@ -77,12 +77,12 @@ func buildInspectableClient(t *testing.T) (dir string) {
 	return filepath.Dir(program)
 }
 
-// newMixedMeeting starts a server and the chair's window.
-func newMixedMeeting(t *testing.T) *mixedMeeting {
+// newDesktopAndBrowserMeeting starts a server and the chair's window.
+func newDesktopAndBrowserMeeting(t *testing.T) *desktopAndBrowserMeeting {
 	t.Helper()
 	chromiumPath(t)
 	programs := buildInspectableClient(t)
-	s := &mixedMeeting{testServer: startServer(t)}
+	s := &desktopAndBrowserMeeting{testServer: startServer(t)}
 	if err := json.Unmarshal(translations.Vietnamese, &s.labels); err != nil {
 		t.Fatal(err)
 	}
@@ -101,7 +101,7 @@ func newMixedMeeting(t *testing.T) *mixedMeeting {
 	st := s.meetingState()
 	s.item = st.Agenda[0]
 	d := st.Contents[s.item].Documents[0]
-	s.presentedPage = meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
+	s.presentedPage = meeting.PageRef{Document: d.ID, Version: d.LatestVersion().Number, Page: 1}
 	s.referencePages = s.renderReferencePages()
 	p := s.personWithRole("chair")
 	s.chairWindow, err = s.chairEnv.OpenWindow(t.Context(), harness.WindowSpec{Name: "chair", Role: "chair", Width: 1280, Height: 800},
@@ -111,7 +111,7 @@ func newMixedMeeting(t *testing.T) *mixedMeeting {
 }
 
 // must fails the test, with a screenshot of the chair's window, if err is not nil.
-func (s *mixedMeeting) must(err error) {
+func (s *desktopAndBrowserMeeting) must(err error) {
 	s.t.Helper()
 	if err == nil {
 		return
@@ -121,7 +121,7 @@ func (s *mixedMeeting) must(err error) {
 }
 
 // saveScreenshot saves a screenshot of the chair's window if PHONGHOP_PICTURES is set.
-func (s *mixedMeeting) saveScreenshot(name string) {
+func (s *desktopAndBrowserMeeting) saveScreenshot(name string) {
 	s.t.Helper()
 	folder := os.Getenv("PHONGHOP_PICTURES")
 	if folder == "" || s.chairWindow == nil {
@@ -137,7 +137,7 @@ func (s *mixedMeeting) saveScreenshot(name string) {
 }
 
 // label returns the translated text for a key.
-func (s *mixedMeeting) label(key string, values ...string) string {
+func (s *desktopAndBrowserMeeting) label(key string, values ...string) string {
 	s.t.Helper()
 	text, ok := s.labels[key]
 	if !ok {
@@ -150,13 +150,13 @@ func (s *mixedMeeting) label(key string, values ...string) string {
 }
 
 // tap taps a text in the chair's window.
-func (s *mixedMeeting) tap(text string) {
+func (s *desktopAndBrowserMeeting) tap(text string) {
 	s.t.Helper()
 	s.must(s.chairWindow.Tap(s.t.Context(), text))
 }
 
 // waitForText waits until the chair's window shows the text.
-func (s *mixedMeeting) waitForText(text string) {
+func (s *desktopAndBrowserMeeting) waitForText(text string) {
 	s.t.Helper()
 	_, err := s.chairWindow.Find(s.t.Context(), text)
 	s.must(err)
@@ -164,18 +164,18 @@ func (s *mixedMeeting) waitForText(text string) {
 
 // tapUntilGone taps a button until it disappears. Important buttons ignore taps in their first second, and some ask
 // for confirmation.
-func (s *mixedMeeting) tapUntilGone(text string) {
+func (s *desktopAndBrowserMeeting) tapUntilGone(text string) {
 	s.t.Helper()
 	s.waitForText(text)
 	s.must(s.chairEnv.WaitFor(s.t.Context(), "the chair's window hides "+text, func(ctx context.Context) (bool, error) {
-		if !s.chairWindow.Shows(ctx, text) {
+		if !s.chairWindow.ShowsText(ctx, text) {
 			return true, nil
 		}
 		if err := s.chairWindow.Tap(ctx, text, "widget.Button"); err != nil {
 			return false, err
 		}
 		for range 10 {
-			if !s.chairWindow.Shows(ctx, text) {
+			if !s.chairWindow.ShowsText(ctx, text) {
 				return true, nil
 			}
 			time.Sleep(100 * time.Millisecond) // the window runs on real time
@@ -185,19 +185,19 @@ func (s *mixedMeeting) tapUntilGone(text string) {
 }
 
 // waitBothTabsShowPage waits until both tabs show a page.
-func (s *mixedMeeting) waitBothTabsShowPage(page int) {
+func (s *desktopAndBrowserMeeting) waitBothTabsShowPage(page int) {
 	s.t.Helper()
 	for _, b := range []*browserTab{s.landscapeTab, s.portraitTab} {
 		b.waitForPage(s.referencePages, page)
 	}
 }
 
-// turnPages turns pages in the chair's window and waits until the server has each.
-func (s *mixedMeeting) turnPages(from, to int) {
+// turnPages turns pages in the chair's window. After each turn it waits until the server has recorded the new page.
+func (s *desktopAndBrowserMeeting) turnPages(from, to int) {
 	s.t.Helper()
 	for n := from + 1; n <= to; n++ {
 		s.tap(s.label("reader.next"))
-		s.waitPresented(s.portraitTab, n)
+		s.waitUntilPagePresented(s.portraitTab, n)
 	}
 }
 
@@ -210,11 +210,11 @@ func (b *browserTab) setOffline(offline bool) {
 	callCDP(b, network.OverrideNetworkState, network.OverrideNetworkStateParams{Offline: offline, DownloadThroughput: -1, UploadThroughput: -1})
 }
 
-// joinAndOpen has both delegates join, and the chair open the meeting and start its first item.
-func (s *mixedMeeting) joinAndOpen() {
+// joinAndOpenMeeting makes both delegates join. Then the chair opens the meeting and starts its first item.
+func (s *desktopAndBrowserMeeting) joinAndOpenMeeting() {
 	s.t.Helper()
 	delegates := s.peopleWithRole("delegate")
-	s.portraitTab, s.landscapeTab = newTab(s.t, startBrowser(s.t, s.testServer), portrait), newTab(s.t, startBrowser(s.t, s.testServer), landscape.lowDPI())
+	s.portraitTab, s.landscapeTab = newTab(s.t, startBrowser(s.t, s.testServer), portraitTablet), newTab(s.t, startBrowser(s.t, s.testServer), landscapeTablet.lowDPI())
 	s.joinByQRLink(s.portraitTab, delegates[0])
 	s.joinByQRLink(s.landscapeTab, delegates[1])
 	s.tap("Phiên họp thường kỳ tháng 11 năm 2026")
@@ -223,27 +223,27 @@ func (s *mixedMeeting) joinAndOpen() {
 	s.tapUntilGone(s.label("attendance.open_anyway"))
 	s.tapUntilGone(s.label("chair.start_item", "1"))
 	s.waitForText(s.label("chair.screen_shows"))
-	s.portraitTab.tapThroughToPage(s.referencePages, 1)
-	s.landscapeTab.tapThroughToPage(s.referencePages, 1)
+	s.portraitTab.tapPrimaryButtonUntilPage(s.referencePages, 1)
+	s.landscapeTab.tapPrimaryButtonUntilPage(s.referencePages, 1)
 }
 
 func TestMeetingWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	t.Parallel()
-	s := newMixedMeeting(t)
-	s.joinAndOpen()
+	s := newDesktopAndBrowserMeeting(t)
+	s.joinAndOpenMeeting()
 	s.turnPages(1, 7)
 	s.waitBothTabsShowPage(7)
 	s.portraitTab.saveScreenshot("meeting-portrait")
 	s.landscapeTab.saveScreenshot("meeting-landscape")
-	s.checkReadingAlone()
+	s.checkIndependentReading()
 	s.checkOfflineAndReload()
 	s.portraitTab.assertNoConsoleErrors()
 	s.landscapeTab.assertNoConsoleErrors()
 }
 
-// checkReadingAlone has one delegate swipe and zoom. Their view stays when the chair moves on, and follows again after
-// one tap.
-func (s *mixedMeeting) checkReadingAlone() {
+// checkIndependentReading makes one delegate swipe and zoom. That delegate's view must not change when the chair turns
+// the page, and one tap must make it follow the chair again.
+func (s *desktopAndBrowserMeeting) checkIndependentReading() {
 	s.t.Helper()
 	b := s.portraitTab
 	b.checkPinchZoom(s.testServer, b.swipeToPage(s.referencePages, 8))
@@ -261,8 +261,8 @@ func (s *mixedMeeting) checkReadingAlone() {
 	b.waitForPage(s.referencePages, 9)
 }
 
-// checkOfflineAndReload takes one tab offline while the chair moves on, and reloads the other.
-func (s *mixedMeeting) checkOfflineAndReload() {
+// checkOfflineAndReload takes one tab offline while the chair turns pages, and reloads the other tab.
+func (s *desktopAndBrowserMeeting) checkOfflineAndReload() {
 	s.t.Helper()
 	s.portraitTab.setOffline(true)
 	s.turnPages(9, 10)

@@ -21,17 +21,17 @@ func TestFrozenTabCatchesUpAfterNetworkLoss(t *testing.T) {
 	h.signInChair()
 	h.openMeeting()
 	all := h.renderReferencePages()
-	b := newTab(t, startBrowser(t, h), portrait)
+	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
-	b.tapThroughToPage(all, 1)
+	b.tapPrimaryButtonUntilPage(all, 1)
 	b.waitFor("the pages are cached", func() bool { return b.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
 	for _, to := range []int{5, 7} {
 		callCDP(b, page.SetWebLifecycleState, page.SetWebLifecycleStateParams{State: page.SetWebLifecycleStateStateFrozen})
-		h.proxy.setCut(true)
+		h.proxy.setDisconnected(true)
 		h.presentPage(to)
 		time.Sleep(5 * time.Second) // real browser time, which a test cannot fake
-		h.proxy.setCut(false)
+		h.proxy.setDisconnected(false)
 		from := time.Now()
 		callCDP(b, page.SetWebLifecycleState, page.SetWebLifecycleStateParams{State: page.SetWebLifecycleStateStateActive})
 		b.waitForPage(all, to)
@@ -49,10 +49,10 @@ func TestSearchWorksOfflineAfterReload(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), laptop)
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
-	b.tapThroughToPage(all, 1)
-	b.waitOfflineReady()
+	b.tapPrimaryButtonUntilPage(all, 1)
+	b.waitUntilReadyForOffline()
 	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", `[/]x\d+\.\d+$`) >= 77 })
-	h.proxy.setCut(true)
+	h.proxy.setDisconnected(true)
 	b.reload()
 	b.waitForPage(all, 1)
 	before := b.screenshot()
@@ -61,11 +61,12 @@ func TestSearchWorksOfflineAfterReload(t *testing.T) {
 	b.typeText("nông thôn")
 	b.pressKeys("\r")
 	b.waitFor("a match is highlighted", func() bool { return countHighlightPixels(b.screenshot()) > 200 })
-	if changedRatio(before, b.screenshot()) < 0.05 {
+	if changedPixelRatio(before, b.screenshot()) < 0.05 {
 		t.Error("the screen shows no list")
 	}
 	b.saveScreenshot("search-without-network")
-	// Requests in flight at the cut cause console errors, so the console is not checked.
+	// The test does not check the console, because requests that were running when the network was cut log errors
+	// there.
 }
 
 // countHighlightPixels counts the pixels in the yellow of a search highlight.
@@ -100,7 +101,8 @@ func (b *browserTab) findYesOption() (point, bool) {
 	return point{}, false
 }
 
-// The tab crashes after the ballot was signed and before it was cast. The next tab casts it, and it counts once.
+// The tab crashes after the server has signed the secret ballot but before the ballot is cast. A new tab casts the
+// ballot, and it counts once.
 func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
@@ -108,14 +110,14 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 	h.openMeeting()
 	all := h.renderReferencePages()
 	browser := startBrowser(t, h)
-	b := newTab(t, browser, portrait)
+	b := newTab(t, browser, portraitTablet)
 	callCDP(b, page.Enable, page.EnableParams{})
 	callCDP(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{ // the ballot never reaches the server
 		Source: `const carry = window.fetch; window.fetch = function (to) { return String(to).endsWith("/v1/ballots") ? new Promise(() => {}) : carry.apply(this, arguments) }`})
 	b.visit(h.proxyURL + "/")
 	voter := h.votingDelegate()
 	b.signIn(voter)
-	b.tapThroughToPage(all, 1)
+	b.tapPrimaryButtonUntilPage(all, 1)
 
 	plan, ok := meeting.VoteTemplate(meeting.TemplatePersonnel)
 	if !ok || plan.Poll.Mode != poll.Secret {
@@ -142,7 +144,7 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 	b.crash()
 	t.Log("the tab has crashed")
 
-	next := newTab(t, browser, portrait)
+	next := newTab(t, browser, portraitTablet)
 	next.visit(h.proxyURL + "/")
 	next.waitFor("the ballot is cast", func() bool { return next.countRecordsContaining(`"stage":"counted"`) == 1 })
 	h.sendAsChair(meeting.CloseVote{Item: h.item, Vote: "v1"})

@@ -13,10 +13,10 @@ func TestOtherBrowsers(t *testing.T) {
 	all := h.renderReferencePages()
 	t.Run("Firefox", func(t *testing.T) {
 		h.t = t
-		b := newFirefoxTab(t, h, portrait)
+		b := newFirefoxTab(t, h, portraitTablet)
 		b.joinMeeting(h, all)
 		at := b.swipeToPage(all, 2)
-		b.checkPinchZoom(h, b.swipeThrough(all, at, 8))
+		b.checkPinchZoom(h, b.swipeUntilPage(all, at, 8))
 		b.resetZoom(all, 8)
 		b.swipeToPage(all, 9)
 		b.reloadAndResume(all)
@@ -34,11 +34,11 @@ func (b *browserTab) joinMeeting(srv *testServer, refPages referencePages) {
 	b.t.Helper()
 	b.visit(srv.proxyURL + "/")
 	b.signIn(srv.personWithRole("delegate"))
-	b.tapThroughToPage(refPages, 1)
+	b.tapPrimaryButtonUntilPage(refPages, 1)
 	b.saveScreenshot("other-browser")
 }
 
-func (b *browserTab) swipeThrough(refPages referencePages, at rect, last int) rect {
+func (b *browserTab) swipeUntilPage(refPages referencePages, at rect, last int) rect {
 	b.t.Helper()
 	for n := 3; n <= last; n++ {
 		at = b.swipeToPage(refPages, n)
@@ -49,6 +49,6 @@ func (b *browserTab) swipeThrough(refPages referencePages, at rect, last int) re
 func (b *browserTab) reloadAndResume(refPages referencePages) {
 	b.t.Helper()
 	b.reload()
-	b.tapThroughToPage(refPages, 1)
+	b.tapPrimaryButtonUntilPage(refPages, 1)
 	b.assertNoConsoleErrors()
 }

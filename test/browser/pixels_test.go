@@ -101,9 +101,9 @@ func (b *browserTab) findPage(img image.Image, aspectRatio float64) (rect, bool)
 	return rect{float64(left) / b.scale, float64(top) / b.scale, w, w * aspectRatio}, true
 }
 
-// pageDistance returns how much the screen area comparedRect differs from a page placed at pageRect, from 0 to 255 per
-// sample. Both are blurred, so that edges do not dominate.
-func (b *browserTab) pageDistance(screen, page integralImage, pageRect, comparedRect rect) float64 {
+// pageImageDifference returns how much the screen area comparedRect differs from a page placed at pageRect, from 0 to
+// 255 per sample. Both are blurred, so that edges do not dominate.
+func (b *browserTab) pageImageDifference(screen, page integralImage, pageRect, comparedRect rect) float64 {
 	const (
 		steps = 40
 		reach = 4.0 // CSS pixels

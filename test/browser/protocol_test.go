@@ -52,7 +52,7 @@ func TestProtocolChangeReloadsClient(t *testing.T) {
 	later.bumpProtocolVersion(t)
 	later.useWebClient(t, later.buildWebClient(t))
 	program := later.buildServer(t)
-	before, old, loads := b.clientCaches(), b.clientURL(), b.countLoads()
+	before, old, loads := b.clientCacheNames(), b.clientURL(), b.countPageLoads()
 	h.replaceServer(b, all, 2, program)
 	h.waitCommandSent(b, all, 2)
 	if n := loads.Load(); n != 1 {
@@ -63,7 +63,7 @@ func TestProtocolChangeReloadsClient(t *testing.T) {
 	b.waitForPage(all, 2)
 
 	eval[int](b, `sessionStorage.removeItem("phonghop-loaded"), 0`) // simulate a minute passing: a page reloads at most once a minute
-	since, middle := b.clientCaches(), b.clientURL()
+	since, middle := b.clientCacheNames(), b.clientURL()
 	h.replaceServer(b, all, 3, first)
 	h.waitCommandSent(b, all, 3)
 	if is := b.clientURL(); is != old {
@@ -82,12 +82,12 @@ func TestIncompatibleClientReloadsOnlyOnce(t *testing.T) {
 	later := buildOverlay{}
 	later.bumpProtocolVersion(t)
 	program := later.buildServer(t)
-	loads := b.countLoads()
+	loads := b.countPageLoads()
 	h.replaceServer(b, all, 2, program)
 	b.waitFor("the page is reloaded", func() bool { return loads.Load() > 0 })
 	b.waitForClient()
 	time.Sleep(5 * time.Second)
-	b.waitStable()
+	b.waitUntilScreenIsStable()
 	b.saveScreenshot("incompatible-client")
 	if n := loads.Load(); n != 1 {
 		t.Errorf("the page was reloaded %d times, want 1", n)
@@ -97,7 +97,7 @@ func TestIncompatibleClientReloadsOnlyOnce(t *testing.T) {
 	}
 	h.stop()
 	h.serve(first, nil)
-	h.redirectProxy(h.url)
+	h.pointProxyAt(h.url)
 	b.reload()
 	h.waitCommandSent(b, all, 2)
 	b.assertNoConsoleErrors()

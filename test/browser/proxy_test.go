@@ -17,7 +17,7 @@ type tcpProxy struct {
 
 	mu             sync.Mutex
 	target         string
-	isCut          bool
+	isDisconnected bool
 	bytesPerSecond int           // 0 means unlimited
 	latency        time.Duration // one-way
 	conns          map[net.Conn]bool
@@ -35,7 +35,7 @@ func startProxy(t testing.TB, targetAddr string) *tcpProxy {
 	w.wg.Go(w.serve)
 	t.Cleanup(func() {
 		_ = l.Close()
-		w.setCut(true)
+		w.setDisconnected(true)
 		w.wg.Wait()
 	})
 	return w
@@ -63,7 +63,7 @@ func (w *tcpProxy) forward(c net.Conn) {
 	}
 	defer func() { _ = s.Close() }()
 	w.mu.Lock()
-	if w.isCut {
+	if w.isDisconnected {
 		w.mu.Unlock()
 		return
 	}
@@ -84,11 +84,11 @@ func (w *tcpProxy) forward(c net.Conn) {
 	w.mu.Unlock()
 }
 
-// setCut cuts or restores the network. Cutting resets all open connections.
-func (w *tcpProxy) setCut(cut bool) {
+// setDisconnected cuts or restores the network. Cutting resets all open connections.
+func (w *tcpProxy) setDisconnected(cut bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.isCut = cut
+	w.isDisconnected = cut
 	if !cut {
 		return
 	}
@@ -107,8 +107,8 @@ func (w *tcpProxy) setTarget(targetAddr string) {
 	w.target = targetAddr
 }
 
-// redirectProxy points the browsers' proxy to the server at url.
-func (srv *testServer) redirectProxy(url string) {
+// pointProxyAt points the browsers' proxy to the server at url.
+func (srv *testServer) pointProxyAt(url string) {
 	srv.proxy.setTarget(strings.TrimPrefix(url, "https://"))
 }
 

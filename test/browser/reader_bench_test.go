@@ -21,8 +21,8 @@ const (
 	maxMemoryMB       = 350 // MB after 300 pages
 )
 
-// recorderScript records the gaps between frames in ms, and the WebAssembly memories.
-const recorderScript = `(() => {
+// frameRecorderScript records the time between frames, in ms, and keeps a reference to each WebAssembly memory.
+const frameRecorderScript = `(() => {
 	window.gaps = []; window.memories = [];
 	let last = 0;
 	const frame = now => { if (last) window.gaps.push(now - last); last = now; requestAnimationFrame(frame) };
@@ -33,8 +33,8 @@ const recorderScript = `(() => {
 	}
 })()`
 
-// baselineScript does, in an empty page, the minimum that any reader must do: it decodes an image and uploads it to
-// the GPU 50 times, then zooms it for two seconds.
+// baselineScript performs, in an empty page, the minimum work of any document viewer. It decodes an image and uploads
+// it to the GPU 50 times, then zooms the image for two seconds.
 const baselineScript = `(async () => {
 	window.gaps = []; window.uploads = 0; window.finished = false;
 	const canvas = document.createElement("canvas");
@@ -73,8 +73,8 @@ const baselineScript = `(async () => {
 	window.finished = true;
 })(), 0`
 
-// frameGaps returns the gaps between frames in ms, in ascending order.
-func (b *browserTab) frameGaps() []float64 {
+// frameIntervalsMillis returns the gaps between frames in ms, in ascending order.
+func (b *browserTab) frameIntervalsMillis() []float64 {
 	return eval[[]float64](b, `window.gaps.sort((a, b) => a - b)`)
 }
 
@@ -86,30 +86,30 @@ func (srv *testServer) measureBaseline(b *testing.B, tab *browserTab) (pageMilli
 		b.Fatal(err)
 	}
 	eval[int](tab, `(window.picture = "`+base64.StdEncoding.EncodeToString(file.Bytes())+`", 0)`)
-	all := tab.traceTasks(func() {
+	all := tab.traceThreadTasks(func() {
 		eval[int](tab, baselineScript)
 		tab.waitFor("the baseline script has finished", func() bool { return eval[bool](tab, `window.finished`) })
 	})
 	for i := range all { // each task sets its own mark at its end
-		all[i].marksBefore++
+		all[i].earlierTraceMarkerCount++
 	}
-	return quantile(longestTaskPerMark(all), 0.5), quantile(tab.frameGaps(), 0.95)
+	return quantile(longestTaskPerTraceMarker(all), 0.5), quantile(tab.frameIntervalsMillis(), 0.95)
 }
 
-// setUpReaderBench returns a delegate's tab in the reader with recording enabled, and the baseline for the same
-// browser.
+// setUpReaderBench opens the document reader in a delegate's tab and starts recording frame times. It also returns the
+// baseline measurements for the same browser.
 func setUpReaderBench(b *testing.B) (srv *testServer, refPages referencePages, tab *browserTab, pageMillis, frameMillis float64) {
 	b.Helper()
 	srv = startServerWithAllDocuments(b)
 	srv.signInChair()
 	srv.openMeeting()
 	refPages = srv.renderReferencePages()
-	tab = newTab(b, startFullBrowser(b, srv), portrait)
+	tab = newTab(b, startFullBrowser(b, srv), portraitTablet)
 	pageMillis, frameMillis = srv.measureBaseline(b, tab)
-	tab.addInitScript(recorderScript)
+	tab.addInitScript(frameRecorderScript)
 	tab.visit(srv.proxyURL + "/")
 	tab.signIn(srv.personWithRole("delegate"))
-	tab.tapThroughToPage(refPages, 1)
+	tab.tapPrimaryButtonUntilPage(refPages, 1)
 	tab.waitFor("the pages are cached", func() bool { return tab.countStoredKeys("pages", `-800\.\d+$`) >= 77 })
 	return srv, refPages, tab, pageMillis, frameMillis
 }
@@ -118,7 +118,7 @@ func setUpReaderBench(b *testing.B) (srv *testServer, refPages referencePages, t
 func (b *browserTab) pressRepeatedly(key string, times int, interval time.Duration) {
 	b.t.Helper()
 	for range times {
-		b.markTrace()
+		b.addTraceMarker()
 		b.pressKeys(key)
 		b.do("read", chromedp.Sleep(interval))
 	}
@@ -141,9 +141,9 @@ func BenchmarkPageTurns(b *testing.B) {
 	h, all, t, page, _ := setUpReaderBench(b)
 	all[51] = newIntegralImage(h.renderPage(51, 200))
 	for b.Loop() {
-		tasks := t.traceTasks(func() { t.pressRepeatedly(kb.ArrowRight, 50, 400*time.Millisecond) })
+		tasks := t.traceThreadTasks(func() { t.pressRepeatedly(kb.ArrowRight, 50, 400*time.Millisecond) })
 		t.waitForPage(all, 51)
-		stops := longestTaskPerMark(tasks)
+		stops := longestTaskPerTraceMarker(tasks)
 		reportWithLimit(b, quantile(stops, 0.5), "ms-cpu-block-p50", maxBlockingMillis)
 		reportWithLimit(b, quantile(stops, 0.95), "ms-cpu-block-p95", maxBlockingMillis)
 		reportWithLimit(b, quantile(stops, 1), "ms-cpu-block-max", maxBlockingMillis)
@@ -179,21 +179,21 @@ func BenchmarkPinchZoom(b *testing.B) {
 	_, _, t, _, frame := setUpReaderBench(b)
 	for b.Loop() {
 		eval[int](t, `(window.gaps.length = 0, 0)`)
-		tasks := t.traceTasks(func() {
+		tasks := t.traceThreadTasks(func() {
 			for range 4 {
-				t.markTrace()
+				t.addTraceMarker()
 				t.drag(30, [2]point{{360, 500}, {200, 500}}, [2]point{{440, 500}, {600, 500}})
-				t.markTrace()
+				t.addTraceMarker()
 				t.drag(30, [2]point{{200, 500}, {360, 500}}, [2]point{{600, 500}, {440, 500}})
 			}
 		})
-		gaps := t.frameGaps()
+		gaps := t.frameIntervalsMillis()
 		reportWithLimit(b, quantile(gaps, 0.5), "ms-frame-p50", maxFrameGapMillis)
 		reportWithLimit(b, quantile(gaps, 0.95), "ms-frame-p95", maxFrameGapMillis)
 		b.ReportMetric(frame, "ms-bare-frame-p95")
 		b.ReportMetric(quantile(gaps, 0.95)/frame, "frame/bare")
-		reportWithLimit(b, quantile(longestTaskPerMark(tasks), 0.5), "ms-cpu-block-p50", maxBlockingMillis)
-		reportWithLimit(b, quantile(longestTaskPerMark(tasks), 1), "ms-cpu-block-max", maxBlockingMillis)
+		reportWithLimit(b, quantile(longestTaskPerTraceMarker(tasks), 0.5), "ms-cpu-block-p50", maxBlockingMillis)
+		reportWithLimit(b, quantile(longestTaskPerTraceMarker(tasks), 1), "ms-cpu-block-max", maxBlockingMillis)
 		t.saveProfile("pinching", func() {
 			t.drag(30, [2]point{{360, 500}, {200, 500}}, [2]point{{440, 500}, {600, 500}})
 			t.drag(30, [2]point{{200, 500}, {360, 500}}, [2]point{{600, 500}, {440, 500}})

@@ -24,8 +24,8 @@ func (b *browserTab) reload() {
 	b.waitForClient()
 }
 
-// waitOfflineReady waits until the service worker can start the client offline.
-func (b *browserTab) waitOfflineReady() {
+// waitUntilReadyForOffline waits until the service worker can start the client offline.
+func (b *browserTab) waitUntilReadyForOffline() {
 	b.t.Helper()
 	eval[int](b, `navigator.serviceWorker.ready.then(r => { window.startable = r.active && r.active.state; if (r.active) r.active.onstatechange = () => { window.startable = r.active.state } }), 0`)
 	b.waitFor("the client files are cached", func() bool { return eval[bool](b, `window.startable === "activated"`) })
@@ -49,8 +49,8 @@ func (b *browserTab) countOutboxes() int {
 	return b.countInDB("small", "getAll", `d => new TextDecoder().decode(d.slice(36, 43)) === "outbox/"`)
 }
 
-// countPendingPageTurns counts the outboxes with an unacknowledged command to show the page. It ignores other pending
-// commands, such as reading positions.
+// countPendingPageTurns counts the stored outboxes that hold an unacknowledged command to show the given page. It
+// ignores other pending commands, such as reading positions.
 func (b *browserTab) countPendingPageTurns(pageNumber int) int {
 	b.t.Helper()
 	return b.countInDB("small", "getAll", `d => { const t = new TextDecoder().decode(d.slice(36)), at = t.indexOf("{");
@@ -110,12 +110,12 @@ func (b *browserTab) turnPageByKey(refPages referencePages, pageNumber int) {
 			return n == pageNumber
 		}
 		b.pressKeys(kb.ArrowRight)
-		return b.waitBriefly(func() bool { n, _ = b.visiblePage(refPages); return n == pageNumber })
+		return b.waitUpToRetryInterval(func() bool { n, _ = b.visiblePage(refPages); return n == pageNumber })
 	})
 }
 
-// waitPresented waits until the server's state has the page as presented.
-func (srv *testServer) waitPresented(b *browserTab, pageNumber int) {
+// waitUntilPagePresented waits until the server records the given page as the presented page.
+func (srv *testServer) waitUntilPagePresented(b *browserTab, pageNumber int) {
 	b.t.Helper()
 	b.waitFor("the server has the page turn", func() bool { return srv.meetingState().Contents[srv.item].Shown.Page == pageNumber })
 }
@@ -128,21 +128,21 @@ func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 	h.signInChair()
 	h.openMeeting()
 	all := h.renderReferencePages()
-	b := newTab(t, startBrowser(t, h), portrait)
+	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("chair"))
-	b.tapThroughToPage(all, 1)
-	b.waitOfflineReady()
+	b.tapPrimaryButtonUntilPage(all, 1)
+	b.waitUntilReadyForOffline()
 
 	from := time.Now()
 	b.reload()
 	b.waitForPage(all, 1)
 	t.Logf("online reload: page shown after %v", time.Since(from).Round(10*time.Millisecond))
 	b.turnPageByKey(all, 2)
-	h.waitPresented(b, 2)
+	h.waitUntilPagePresented(b, 2)
 	b.waitFor("the pages are cached", func() bool { return b.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
 
-	h.proxy.setCut(true)
+	h.proxy.setDisconnected(true)
 	b.turnPageByKey(all, 3)
 	b.waitPendingPageTurn(3)
 	sent := b.recordCommands()
@@ -159,8 +159,8 @@ func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 	if n := len(sent()); n != 0 {
 		t.Errorf("%d commands were sent while offline", n)
 	}
-	h.proxy.setCut(false)
-	h.waitPresented(b, 4)
+	h.proxy.setDisconnected(false)
+	h.waitUntilPagePresented(b, 4)
 	b.waitFor("the outbox is empty", func() bool { return b.countOutboxes() == 0 })
 	for id, n := range sent() {
 		if n != 1 {
@@ -173,8 +173,8 @@ func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 	b.assertNoConsoleErrors()
 }
 
-// limitQuota limits an origin's storage to a few pages.
-func (b *browserTab) limitQuota(origin string) {
+// limitStorageQuota limits an origin's browser storage to the size of a few page images.
+func (b *browserTab) limitStorageQuota(origin string) {
 	b.t.Helper()
 	quota := 600_000.0
 	callCDP(b, storage.OverrideQuotaForOrigin, storage.OverrideQuotaForOriginParams{Origin: origin, QuotaSize: &quota})
@@ -187,15 +187,15 @@ func TestSecondTabSendsCommandsOfClosedTab(t *testing.T) {
 	h.openMeeting()
 	all := h.renderReferencePages()
 	browser := startBrowser(t, h)
-	one, two := newTab(t, browser, portrait), newTab(t, browser, portrait)
+	one, two := newTab(t, browser, portraitTablet), newTab(t, browser, portraitTablet)
 	front := func(b *browserTab) { callCDP(b, page.BringToFront, cdp.Empty{}) }
 	front(one)
 	one.visit(h.proxyURL + "/")
 	one.signIn(h.personWithRole("chair"))
-	one.tapThroughToPage(all, 1)
+	one.tapPrimaryButtonUntilPage(all, 1)
 	front(two)
 	two.visit(h.proxyURL + "/")
-	two.tapThroughToPage(all, 1)
+	two.tapPrimaryButtonUntilPage(all, 1)
 	two.waitFor("the pages are cached", func() bool { return two.countStoredKeys("pages", `-800\.\d+$`) >= referencePageCount })
 	sent := two.recordCommands()
 	front(one)
@@ -203,7 +203,7 @@ func TestSecondTabSendsCommandsOfClosedTab(t *testing.T) {
 	front(two)
 	two.waitForPage(all, 2)
 
-	h.proxy.setCut(true)
+	h.proxy.setDisconnected(true)
 	front(one)
 	one.turnPageByKey(all, 3)
 	one.waitPendingPageTurn(3)
@@ -211,8 +211,8 @@ func TestSecondTabSendsCommandsOfClosedTab(t *testing.T) {
 		t.Fatal(err)
 	}
 	front(two)
-	h.proxy.setCut(false)
-	h.waitPresented(two, 3)
+	h.proxy.setDisconnected(false)
+	h.waitUntilPagePresented(two, 3)
 	two.waitForPage(all, 3)
 	two.waitFor("the outbox is empty", func() bool { return two.countOutboxes() == 0 })
 	if got := sent(); len(got) != 1 {
@@ -233,7 +233,7 @@ func TestClientWorksWithLittleOrNoStorage(t *testing.T) {
 		h.presentPage(1)
 		b.visit(h.proxyURL + "/")
 		b.signIn(h.personWithRole("delegate"))
-		b.tapThroughToPage(all, 1)
+		b.tapPrimaryButtonUntilPage(all, 1)
 		h.presentPage(2)
 		b.waitForPage(all, 2)
 		time.Sleep(3 * time.Second)
@@ -241,24 +241,24 @@ func TestClientWorksWithLittleOrNoStorage(t *testing.T) {
 		h.presentPage(3)
 		b.waitForPage(all, 3)
 		b.reload()
-		b.tapThroughToPage(all, 3)
+		b.tapPrimaryButtonUntilPage(all, 3)
 		b.assertNoConsoleErrors()
 	}
 	t.Run("storage denied", func(t *testing.T) {
-		b := newTab(t, startBrowser(t, h), portrait)
+		b := newTab(t, startBrowser(t, h), portraitTablet)
 		callCDP(b, page.Enable, page.EnableParams{})
 		callCDP(b, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{
 			Source: `IDBFactory.prototype.open = () => { throw new DOMException("no", "SecurityError") }; ServiceWorkerContainer.prototype.register = () => Promise.reject(new DOMException("no", "SecurityError"))`})
 		try(t, b)
 	})
 	t.Run("quota exceeded", func(t *testing.T) {
-		b := newTab(t, startBrowser(t, h), portrait)
-		b.limitQuota(h.proxyURL)
+		b := newTab(t, startBrowser(t, h), portraitTablet)
+		b.limitStorageQuota(h.proxyURL)
 		try(t, b)
 	})
 	t.Run("incognito", func(t *testing.T) {
 		ctx, end := launchBrowser(t, chromiumPath(t), chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()), chromedp.Flag("incognito", true))
 		t.Cleanup(end)
-		try(t, newTab(t, ctx, portrait))
+		try(t, newTab(t, ctx, portraitTablet))
 	})
 }

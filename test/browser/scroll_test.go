@@ -8,8 +8,8 @@ import (
 	"github.com/chromedp/cdproto/input"
 )
 
-// fling drags a finger upwards and releases it while moving. speed is in CSS pixels per second, by event timestamps,
-// so it does not depend on machine load.
+// fling drags a finger upwards and lifts it while it is still moving. speed is in CSS pixels per second. The events
+// carry explicit timestamps, so the speed does not depend on machine load.
 func (b *browserTab) fling(from point, distance, speed float64) {
 	b.t.Helper()
 	const steps = 10
@@ -61,16 +61,17 @@ func scrollOffset(before, after []float64, top, bottom int) int {
 	return best
 }
 
-// On every device, a flung list keeps moving and then stops. A touch stops it without pressing anything.
+// On every device, a list keeps scrolling after a quick swipe and then stops. A touch stops the scrolling without
+// pressing anything.
 func TestListsScrollWithMomentum(t *testing.T) {
 	h := startServer(t)
 	browser := startBrowser(t, h)
-	for name, d := range map[string]device{"landscape": landscape, "portrait": portrait, "phone": phone} {
+	for name, d := range map[string]device{"landscape": landscapeTablet, "portrait": portraitTablet, "phone": phone} {
 		t.Run(name, func(t *testing.T) {
 			b := newTab(t, browser, d.lowDPI())
 			b.visit(h.proxyURL + "/")
 			time.Sleep(time.Second)
-			b.waitStable()
+			b.waitUntilScreenIsStable()
 			from := point{float64(b.width) / 2, float64(b.height) * 0.75}
 			left, right, top, below := float64(b.width)*0.1, float64(b.width)*0.9, int(b.height)*45/100, int(b.height)*95/100
 			const distance = 60.0
@@ -81,7 +82,7 @@ func TestListsScrollWithMomentum(t *testing.T) {
 				b.waitFor("the list has moved", func() bool {
 					return float64(scrollOffset(before, b.rowBrightness(b.screenshot(), left, right), top, below)) >= least
 				})
-				return scrollOffset(before, b.rowBrightness(b.waitStable(), left, right), top, below)
+				return scrollOffset(before, b.rowBrightness(b.waitUntilScreenIsStable(), left, right), top, below)
 			}
 			slow := went(distance*0.6, func() { b.fling(from, distance, 40) })
 			far := went(distance*2, func() { b.fling(from, distance, 400) })
@@ -89,7 +90,7 @@ func TestListsScrollWithMomentum(t *testing.T) {
 			for try := 0; try < 5 && !stopped; try++ {
 				if try > 0 { // the machine was so busy that the touch came too late
 					b.visit(h.proxyURL + "/")
-					b.waitStable()
+					b.waitUntilScreenIsStable()
 				}
 				short = went(distance*0.6, func() {
 					b.fling(from, distance, 400)

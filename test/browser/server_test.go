@@ -42,7 +42,7 @@ type testServer struct {
 	t             testing.TB
 	url           string // the server's own URL
 	proxyURL      string // for browsers; goes through the proxy
-	plainURL      string // plain HTTP; "" if it is disabled
+	plainHTTPURL  string // plain HTTP; "" if it is disabled
 	proxy         *tcpProxy
 	dataDir       string
 	people        []person
@@ -108,7 +108,7 @@ func startServerWith(t testing.TB, documents fixtures.DocumentSet, extraArgs []s
 	h := &testServer{t: t, dataDir: folder, clientID: uuid.NewString()}
 	data := filepath.Join(folder, "data")
 	var err error
-	if h.people, err = sharedFixtures.CopySample(t.Context(), documents, data); err != nil {
+	if h.people, err = sharedFixtures.CopySampleData(t.Context(), documents, data); err != nil {
 		t.Fatalf("copy the sample data: %v", err)
 	}
 	t.Cleanup(func() {
@@ -125,8 +125,8 @@ func startServerWith(t testing.TB, documents fixtures.DocumentSet, extraArgs []s
 }
 
 var (
-	listenPattern    = regexp.MustCompile(`address=\S*:(\d+)`)
-	plainHTTPPattern = regexp.MustCompile(`also serving plain HTTP.* at=(\S+)`)
+	listenAddressLogPattern = regexp.MustCompile(`address=\S*:(\d+)`)
+	plainHTTPPattern        = regexp.MustCompile(`also serving plain HTTP.* at=(\S+)`)
 )
 
 // serve runs the server until stop is called or the test ends.
@@ -147,9 +147,9 @@ func (srv *testServer) serve(program string, extraArgs []string) {
 		var output bytes.Buffer
 		for lines := bufio.NewScanner(io.TeeReader(log, &output)); lines.Scan(); {
 			if m := plainHTTPPattern.FindStringSubmatch(lines.Text()); m != nil {
-				srv.plainURL = "http://" + m[1] // logged before the port, which the test waits for
+				srv.plainHTTPURL = "http://" + m[1] // logged before the port, which the test waits for
 			}
-			if m := listenPattern.FindStringSubmatch(lines.Text()); m != nil {
+			if m := listenAddressLogPattern.FindStringSubmatch(lines.Text()); m != nil {
 				select {
 				case port <- m[1]:
 				default:
@@ -292,12 +292,12 @@ func (srv *testServer) openMeeting() {
 	s := srv.meetingState()
 	srv.item = s.Agenda[0]
 	d := s.Contents[srv.item].Documents[0]
-	srv.presentedPage = meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1}
+	srv.presentedPage = meeting.PageRef{Document: d.ID, Version: d.LatestVersion().Number, Page: 1}
 	srv.sendAsChair(meeting.OpenSitting{}, meeting.SetItemState{Item: srv.item, To: meeting.Running},
 		meeting.GivePresenter{Item: srv.item, To: meeting.PersonID(srv.personWithRole("chair").ID)}, meeting.ShowPage{Item: srv.item, PageRef: srv.presentedPage})
 }
 
-// presentPage has the chair present a page.
+// presentPage sends the chair's command to present a page.
 func (srv *testServer) presentPage(page int) {
 	srv.t.Helper()
 	srv.presentedPage.Page = page
@@ -323,7 +323,7 @@ func (srv *testServer) renderPage(page, width int) image.Image {
 	var data []byte
 	for _, d := range s.Contents[srv.item].Documents {
 		if d.ID == srv.presentedPage.Document {
-			srv.call("GET", "/v1/meetings/"+srv.meetingID+"/items/"+string(srv.item)+"/documents/"+d.Latest().Hash+"/pages/"+strconv.Itoa(page)+"?width="+strconv.Itoa(width), nil, &data)
+			srv.call("GET", "/v1/meetings/"+srv.meetingID+"/items/"+string(srv.item)+"/documents/"+d.LatestVersion().Hash+"/pages/"+strconv.Itoa(page)+"?width="+strconv.Itoa(width), nil, &data)
 		}
 	}
 	img, _, err := image.Decode(bytes.NewReader(data))

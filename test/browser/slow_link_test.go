@@ -11,8 +11,8 @@ const (
 	slowLinkLatency        = 150 * time.Millisecond
 )
 
-// The presented page loads before the rest of the documents, however far into them it is, and before pages that the
-// presenter has already left.
+// The client loads the presented page first, wherever it is in the document. That page also has priority over pages
+// that the presenter showed earlier.
 func TestSlowLinkLoadsPresentedPageFirst(t *testing.T) {
 	t.Parallel()
 	h := startServerWithAllDocuments(t)
@@ -24,7 +24,7 @@ func TestSlowLinkLoadsPresentedPageFirst(t *testing.T) {
 	h.proxy.setBandwidth(slowLinkBytesPerSecond)
 	h.proxy.setLatency(slowLinkLatency)
 	b.signIn(h.personWithRole("delegate"))
-	b.tapThroughToPage(all, 1)
+	b.tapPrimaryButtonUntilPage(all, 1)
 	for _, pages := range [][]int{{9}, {3, 4, 5, 6, 10}} {
 		from := time.Now()
 		for _, to := range pages {

@@ -113,7 +113,7 @@ func runTestPage(t *testing.T, program string, page http.Handler, minPassed int)
 	t.Helper()
 	server := httptest.NewServer(page)
 	t.Cleanup(server.Close)
-	ctx, end := launchBrowser(t, program, baselineCompilerOnly...)
+	ctx, end := launchBrowser(t, program, wasmBaselineCompilerFlags...)
 	t.Cleanup(end)
 	tab, cancel := chromedp.NewContext(ctx)
 	t.Cleanup(cancel)
@@ -127,7 +127,7 @@ func runTestPage(t *testing.T, program string, page http.Handler, minPassed int)
 	b.waitFor("the tests have finished", func() bool { return eval[bool](b, `window.ended !== undefined`) })
 	var output bytes.Buffer
 	passed := 0
-	for _, line := range b.takeConsole() {
+	for _, line := range b.takeConsoleOutput() {
 		output.WriteString(line + "\n")
 		passed += strings.Count(line, "--- PASS")
 	}

@@ -10,8 +10,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// handPoints returns ten touch points around the centre of the screen, spacing CSS pixels apart, like a flat hand.
-func (b *browserTab) handPoints(spacing float64) (points []point) {
+// flatHandTouchPoints returns ten touch points around the centre of the screen, spacing CSS pixels apart, like a flat
+// hand.
+func (b *browserTab) flatHandTouchPoints(spacing float64) (points []point) {
 	for i := range 10 {
 		row, column := float64(i/5), float64(i%5)
 		points = append(points, point{float64(b.width)/2 + (column-2)*spacing, float64(b.height)/2 + (row-0.5)*spacing*1.5})
@@ -19,14 +20,14 @@ func (b *browserTab) handPoints(spacing float64) (points []point) {
 	return points
 }
 
-// waitStable waits until the screen stops changing and returns the last screenshot.
-func (b *browserTab) waitStable() (last image.Image) {
+// waitUntilScreenIsStable waits until the screen stops changing and returns the last screenshot.
+func (b *browserTab) waitUntilScreenIsStable() (last image.Image) {
 	b.t.Helper()
 	b.waitFor("the screen is stable", func() bool {
 		before := b.screenshot()
 		time.Sleep(300 * time.Millisecond)
 		last = b.screenshot()
-		return changedRatio(before, last) == 0
+		return changedPixelRatio(before, last) == 0
 	})
 	return last
 }
@@ -35,10 +36,10 @@ func (b *browserTab) waitStable() (last image.Image) {
 func (srv *testServer) assertResponsive(b *browserTab, refPages referencePages, page int) {
 	b.t.Helper()
 	srv.presentPage(page)
-	b.tapThroughToPage(refPages, page)
+	b.tapPrimaryButtonUntilPage(refPages, page)
 }
 
-// A flat hand, ten spreading fingers and cancelled touches neither turn pages nor draw, and the client stays
+// A flat hand, ten spreading fingers and cancelled touches must not turn pages or draw. The client must stay
 // responsive.
 func TestAccidentalTouchesAreIgnored(outer *testing.T) {
 	t := outer
@@ -46,25 +47,25 @@ func TestAccidentalTouchesAreIgnored(outer *testing.T) {
 	h.signInChair()
 	h.openMeeting()
 	all := h.renderReferencePages()
-	b := newTab(t, startBrowser(t, h), portrait)
+	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
-	b.tapThroughToPage(all, 1)
+	b.tapPrimaryButtonUntilPage(all, 1)
 	h.assertResponsive(b, all, 3)
-	b.waitStable()
+	b.waitUntilScreenIsStable()
 
 	for name, do := range map[string]func(){
 		"a flat hand":        b.placeFlatHand,
 		"a moving hand":      b.moveHand,
 		"ten fingers spread": b.spreadFingers,
-		"a cancelled swipe":  b.cancelledSwipe,
-		"a cancelled pinch":  b.cancelledPinch,
+		"a cancelled swipe":  b.swipeAndCancel,
+		"a cancelled pinch":  b.pinchAndCancel,
 	} {
 		t.Run(strings.ReplaceAll(name, " ", "-"), func(t *testing.T) {
 			h.t, b.t = t, t
 			defer func() { h.t, b.t = outer, outer }()
 			do()
-			b.waitStable()
+			b.waitUntilScreenIsStable()
 			if n := h.meetingState().Contents[h.item].Shown.Page; n != 3 {
 				t.Errorf("the presented page changed to %d", n)
 			}
@@ -83,13 +84,13 @@ func TestAccidentalTouchesAreIgnored(outer *testing.T) {
 }
 
 func (b *browserTab) placeFlatHand() {
-	b.touch(input.DispatchTouchEventTypeTouchStart, b.handPoints(60)...)
+	b.touch(input.DispatchTouchEventTypeTouchStart, b.flatHandTouchPoints(60)...)
 	time.Sleep(400 * time.Millisecond)
 	b.touch(input.DispatchTouchEventTypeTouchEnd)
 }
 
 func (b *browserTab) moveHand() {
-	hand := b.handPoints(60)
+	hand := b.flatHandTouchPoints(60)
 	lines := make([][2]point, len(hand))
 	for i, p := range hand {
 		lines[i] = [2]point{p, {p.x + 14, p.y - 9}}
@@ -98,7 +99,7 @@ func (b *browserTab) moveHand() {
 }
 
 func (b *browserTab) spreadFingers() {
-	from, to := b.handPoints(30), b.handPoints(80)
+	from, to := b.flatHandTouchPoints(30), b.flatHandTouchPoints(80)
 	lines := make([][2]point, len(from))
 	for i := range from {
 		lines[i] = [2]point{from[i], to[i]}
@@ -106,8 +107,8 @@ func (b *browserTab) spreadFingers() {
 	b.drag(10, lines...)
 }
 
-// cancelledDrag starts a drag and cancels it, as the system does for its own gestures.
-func (b *browserTab) cancelledDrag(lines ...[2]point) {
+// dragAndCancel starts a drag and cancels it, as the system does for its own gestures.
+func (b *browserTab) dragAndCancel(lines ...[2]point) {
 	at := func(part float64) (all []point) {
 		for _, l := range lines {
 			all = append(all, point{l[0].x + (l[1].x-l[0].x)*part, l[0].y + (l[1].y-l[0].y)*part})
@@ -122,17 +123,17 @@ func (b *browserTab) cancelledDrag(lines ...[2]point) {
 	b.touch(input.DispatchTouchEventTypeTouchCancel)
 }
 
-func (b *browserTab) cancelledSwipe() {
-	b.cancelledDrag([2]point{{float64(b.width) * 0.8, 600}, {float64(b.width) * 0.2, 606}})
+func (b *browserTab) swipeAndCancel() {
+	b.dragAndCancel([2]point{{float64(b.width) * 0.8, 600}, {float64(b.width) * 0.2, 606}})
 }
 
-func (b *browserTab) cancelledPinch() {
-	b.cancelledDrag([2]point{{360, 600}, {200, 600}}, [2]point{{440, 600}, {600, 600}})
+func (b *browserTab) pinchAndCancel() {
+	b.dragAndCancel([2]point{{360, 600}, {200, 600}}, [2]point{{440, 600}, {600, 600}})
 }
 
-// telexSteps returns the stages in which a Vietnamese keyboard composes a word: each base letter, then its diacritic,
-// and the tone mark last.
-func telexSteps(word string) (steps []string) {
+// telexTypingSteps returns the stages in which a Vietnamese keyboard composes a word: each base letter, then its
+// diacritic, and the tone mark last.
+func telexTypingSteps(word string) (steps []string) {
 	const tones = "\u0300\u0301\u0303\u0309\u0323"
 	flat := norm.NFC.String(strings.Map(func(r rune) rune {
 		if strings.ContainsRune(tones, r) {
@@ -166,7 +167,7 @@ func TestTelexSteps(t *testing.T) {
 		"Bình":   "B Bi Bin Binh Bình",
 		"đi":     "d đ đi",
 	} {
-		if got := strings.Join(telexSteps(word), " "); got != want {
+		if got := strings.Join(telexTypingSteps(word), " "); got != want {
 			t.Errorf("%s: %s, want %s", word, got, want)
 		}
 	}
@@ -176,15 +177,15 @@ func TestTelexSteps(t *testing.T) {
 func TestTelexTyping(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
-	b := newTab(t, startBrowser(t, h), portrait)
+	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.visit(h.proxyURL + "/")
 	b.waitFor("the field is open", func() bool {
-		return b.tapField() && eval[bool](b, `document.getElementById("keyboard").className === "open"`)
+		return b.tapNameField() && eval[bool](b, `document.getElementById("keyboard").className === "open"`)
 	})
 	field := func() string { return eval[string](b, `document.getElementById("keyboard").value`) }
 	written := ""
 	for _, word := range strings.SplitAfter("Nguyễn Thị Phượng, quận Bình Thạnh", " ") {
-		for _, step := range telexSteps(strings.TrimRight(word, ", ")) {
+		for _, step := range telexTypingSteps(strings.TrimRight(word, ", ")) {
 			at := int64(len([]rune(step)))
 			callCDP(b, input.ImeSetComposition, input.ImeSetCompositionParams{Text: step, SelectionStart: at, SelectionEnd: at})
 			b.waitFor(written+step+" is in the field", func() bool { return field() == written+step })

@@ -23,8 +23,8 @@ import (
 
 // threadTask is one task of a page's main thread, with times in ms.
 type threadTask struct {
-	wallMillis, cpuMillis float64
-	marksBefore           int
+	wallMillis, cpuMillis   float64
+	earlierTraceMarkerCount int
 }
 
 // thread identifies a browser thread in the trace.
@@ -53,15 +53,15 @@ const (
 	eventTimeStamp  = "TimeStamp"
 )
 
-// markTrace adds a mark to the trace.
-func (b *browserTab) markTrace() {
+// addTraceMarker adds a mark to the trace.
+func (b *browserTab) addTraceMarker() {
 	b.t.Helper()
 	eval[int](b, `(console.timeStamp("mark"), 0)`)
 }
 
-// traceTasks returns the tasks that the tab's thread ran during do, in order. The tab must be the busiest of its
+// traceThreadTasks returns the tasks that the tab's thread ran during do, in order. The tab must be the busiest of its
 // browser.
-func (b *browserTab) traceTasks(do func()) []threadTask {
+func (b *browserTab) traceThreadTasks(do func()) []threadTask {
 	b.t.Helper()
 	var mu sync.Mutex
 	var all []traceEvent
@@ -137,12 +137,12 @@ func busiestThreadTasks(all []traceEvent) (out []threadTask) {
 	return out
 }
 
-// longestTaskPerMark returns the longest CPU time of a task after each mark, sorted in ascending order.
-func longestTaskPerMark(all []threadTask) (out []float64) {
+// longestTaskPerTraceMarker returns the longest CPU time of a task after each mark, sorted in ascending order.
+func longestTaskPerTraceMarker(all []threadTask) (out []float64) {
 	longest := map[int]float64{}
 	for _, t := range all {
-		if t.marksBefore > 0 {
-			longest[t.marksBefore] = max(longest[t.marksBefore], t.cpuMillis)
+		if t.earlierTraceMarkerCount > 0 {
+			longest[t.earlierTraceMarkerCount] = max(longest[t.earlierTraceMarkerCount], t.cpuMillis)
 		}
 	}
 	for _, own := range longest {
@@ -197,7 +197,7 @@ func TestBusiestThreadTasks(t *testing.T) {
 	if want := []threadTask{{8, 7, 0}, {9, 6, 1}, {4, 3, 1}, {1, 1, 2}}; !slices.Equal(got, want) {
 		t.Fatalf("the tasks are %v, want %v", got, want)
 	}
-	if got, want := longestTaskPerMark(got), []float64{1, 6}; !slices.Equal(got, want) {
+	if got, want := longestTaskPerTraceMarker(got), []float64{1, 6}; !slices.Equal(got, want) {
 		t.Errorf("longest task after each mark: got %v, want %v", got, want)
 	}
 	if got := quantile([]float64{1, 2, 3, 4}, 0.5); got != 3 {

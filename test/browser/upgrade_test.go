@@ -125,8 +125,8 @@ func (b *browserTab) clientURL() string {
 	return eval[string](b, `document.body.dataset.program`)
 }
 
-// clientCaches lists the browser's caches of client files, one per version.
-func (b *browserTab) clientCaches() []string {
+// clientCacheNames lists the browser's caches of client files, one per version.
+func (b *browserTab) clientCacheNames() []string {
 	b.t.Helper()
 	eval[int](b, `(() => { window.kept = null; caches.keys().then(all => { window.kept = all.filter(n => n.startsWith("phonghop-client-")) }); return 0 })()`)
 	b.waitFor("the cache names are listed", func() bool { return eval[bool](b, `!!window.kept`) })
@@ -140,19 +140,19 @@ func (srv *testServer) replaceServer(b *browserTab, refPages referencePages, pag
 	b.turnPageByKey(refPages, page)
 	b.waitPendingPageTurn(page)
 	srv.serve(program, nil)
-	srv.redirectProxy(srv.url)
+	srv.pointProxyAt(srv.url)
 }
 
 // waitCommandSent waits until the server has the page turn and the outbox is empty.
 func (srv *testServer) waitCommandSent(b *browserTab, refPages referencePages, page int) {
 	srv.t.Helper()
-	srv.waitPresented(b, page)
+	srv.waitUntilPagePresented(b, page)
 	b.waitForPage(refPages, page)
 	b.waitFor("the outbox is empty", func() bool { return b.countOutboxes() == 0 })
 }
 
-// countLoads counts the tab's page loads from now on.
-func (b *browserTab) countLoads() *atomic.Int32 {
+// countPageLoads counts the tab's page loads from now on.
+func (b *browserTab) countPageLoads() *atomic.Int32 {
 	b.t.Helper()
 	var n atomic.Int32
 	callCDP(b, page.Enable, page.EnableParams{})
@@ -173,11 +173,11 @@ func startWithPresenterTab(t *testing.T) (*testServer, *browserTab, referencePag
 	h.signInChair()
 	h.openMeeting()
 	all := h.renderReferencePages()
-	b := newTab(t, startBrowser(t, h), portrait)
+	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("chair"))
-	b.tapThroughToPage(all, 1)
-	b.waitOfflineReady()
+	b.tapPrimaryButtonUntilPage(all, 1)
+	b.waitUntilReadyForOffline()
 	b.reload() // now controlled by the service worker
 	b.waitForPage(all, 1)
 	return h, b, all
@@ -187,17 +187,18 @@ func startWithPresenterTab(t *testing.T) (*testServer, *browserTab, referencePag
 func (srv *testServer) waitClientUpdated(b *browserTab, refPages referencePages, page int, before, old string) {
 	srv.t.Helper()
 	var now string
-	// Do not stop a worker while it is activating: it must be waiting or active.
+	// Do not stop a service worker while it is activating. Wait until its state is "waiting" or "active".
 	b.waitFor("the new client files are cached", func() bool {
 		eval[int](b, `navigator.serviceWorker.getRegistration().then(r => { window.waiting = !!r.waiting }), 0`)
-		sets := b.clientCaches()
+		sets := b.clientCacheNames()
 		return len(sets) > 1 && eval[bool](b, `!!window.waiting`) || !slices.Contains(sets, before)
 	})
-	// With a debugger attached, the browser does not stop an idle worker, which blocks the next one.
+	// With a debugger attached, the browser does not stop an idle service worker, and that worker prevents the new one
+	// from starting.
 	callCDP(b, serviceworker.Enable, cdp.Empty{})
 	callCDP(b, serviceworker.StopAllWorkers, cdp.Empty{})
 	b.waitFor("only the new client is cached", func() bool {
-		sets := b.clientCaches()
+		sets := b.clientCacheNames()
 		if len(sets) == 1 {
 			now = sets[0]
 		}
@@ -207,13 +208,13 @@ func (srv *testServer) waitClientUpdated(b *browserTab, refPages referencePages,
 	if running == old {
 		srv.t.Errorf("the old client %s is still running", old)
 	}
-	srv.proxy.setCut(true)
+	srv.proxy.setDisconnected(true)
 	b.reload()
 	b.waitForPage(refPages, page)
 	if is := b.clientURL(); is != running {
 		srv.t.Errorf("client after an offline reload: got %s, want %s", is, running)
 	}
-	srv.proxy.setCut(false)
+	srv.proxy.setDisconnected(false)
 }
 
 // After a server upgrade, the open tab keeps working and sends its pending commands. The next page load runs the new
@@ -224,7 +225,7 @@ func TestServerUpgradeReplacesCachedClient(t *testing.T) {
 	other := buildOverlay{}
 	other.useWebClient(t, modifiedWebClient(t))
 	program := other.buildServer(t)
-	before, old, loads := b.clientCaches(), b.clientURL(), b.countLoads()
+	before, old, loads := b.clientCacheNames(), b.clientURL(), b.countPageLoads()
 	if len(before) != 1 {
 		t.Fatalf("unexpected client caches: %v", before)
 	}
@@ -248,41 +249,41 @@ func TestServerUpgradeReplacesCachedClient(t *testing.T) {
 func TestClientFilesAreCachedAfterNetworkReturns(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
-	b := newTab(t, startBrowser(t, h), portrait)
+	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.do("open the page", chromedp.Navigate(h.proxyURL+"/"))
 	b.waitFor("the client is downloaded", func() bool {
 		return eval[bool](b, `performance.getEntriesByName("phonghop-fetched").length > 0`)
 	})
-	h.proxy.setCut(true)
+	h.proxy.setDisconnected(true)
 	b.waitForClient()
 	time.Sleep(2 * time.Second)
 	if eval[bool](b, `!!navigator.serviceWorker.controller`) {
 		t.Error("the client files were cached while offline")
 	}
-	h.proxy.setCut(false)
-	b.waitOfflineReady()
-	if sets := b.clientCaches(); len(sets) != 1 {
+	h.proxy.setDisconnected(false)
+	b.waitUntilReadyForOffline()
+	if sets := b.clientCacheNames(); len(sets) != 1 {
 		t.Errorf("unexpected client caches: %v", sets)
 	}
 	b.assertNoConsoleErrors()
 }
 
-// A worker that is killed while activating leaves the old cache behind. The next page load deletes it.
+// A service worker that is killed during activation does not delete the old cache. The next page load deletes it.
 func TestStaleClientCachesAreDeleted(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)
-	b := newTab(t, startBrowser(t, h), portrait)
+	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.visit(h.proxyURL + "/")
-	b.waitOfflineReady()
+	b.waitUntilReadyForOffline()
 	b.reload() // now controlled by the service worker
 	eval[int](b, `(() => { window.planted = false; caches.open("phonghop-client-earlier").then(() => { window.planted = true }); return 0 })()`)
 	b.waitFor("the stale cache is created", func() bool { return eval[bool](b, `window.planted`) })
-	if sets := b.clientCaches(); len(sets) != 2 {
+	if sets := b.clientCacheNames(); len(sets) != 2 {
 		t.Fatalf("unexpected client caches: %v", sets)
 	}
 	b.reload()
-	b.waitFor("the stale cache is deleted", func() bool { return len(b.clientCaches()) == 1 })
-	if sets := b.clientCaches(); sets[0] == "phonghop-client-earlier" {
+	b.waitFor("the stale cache is deleted", func() bool { return len(b.clientCacheNames()) == 1 })
+	if sets := b.clientCacheNames(); sets[0] == "phonghop-client-earlier" {
 		t.Errorf("unexpected client caches: %v", sets)
 	}
 	b.assertNoConsoleErrors()

@@ -22,38 +22,38 @@ func BenchmarkVisits(b *testing.B) {
 	h.openMeeting()
 	all := h.renderReferencePages()
 	for b.Loop() {
-		var took, slow [len(visitLimits)][]float64
+		var took, slow [len(loadLimitsByVisit)][]float64
 		for range browsersPerSample {
 			withIdleBrowser(b, h, func(browser context.Context) {
-				for visit := range visitLimits {
-					t := newTab(b, browser, portrait)
-					took[visit] = append(took[visit], t.timeVisit(h))
+				for visit := range loadLimitsByVisit {
+					t := newTab(b, browser, portraitTablet)
+					took[visit] = append(took[visit], t.measureVisitTime(h))
 					t.do("wait for background downloads", chromedp.Sleep(3*time.Second))
-					reportWithLimit(b, t.receivedBytes()/1e3, "kB-"+visitNames[visit], visitLimits[visit].kB)
+					reportWithLimit(b, t.receivedBytes()/1e3, "kB-"+visitOrdinalNames[visit], loadLimitsByVisit[visit].kB)
 					t.closeTab()
 				}
 			})
 			withIdleBrowser(b, h, func(browser context.Context) {
-				for visit := range visitLimits[:2] {
-					t := newTab(b, browser, portrait)
+				for visit := range loadLimitsByVisit[:2] {
+					t := newTab(b, browser, portraitTablet)
 					callCDP(t, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})
-					slow[visit] = append(slow[visit], t.timeVisit(h))
+					slow[visit] = append(slow[visit], t.measureVisitTime(h))
 					t.do("wait for background downloads", chromedp.Sleep(5*time.Second))
 					t.closeTab()
 				}
 			})
 		}
-		for visit, name := range visitNames {
-			reportWithLimit(b, median(took[visit]), "ms-"+name, visitLimits[visit].ms)
+		for visit, name := range visitOrdinalNames {
+			reportWithLimit(b, median(took[visit]), "ms-"+name, loadLimitsByVisit[visit].ms)
 			if len(slow[visit]) > 0 {
 				reportWithLimit(b, median(slow[visit]), "ms-slow-device-"+name, 5000)
 			}
 		}
 		withIdleBrowser(b, h, func(browser context.Context) {
-			t := newTab(b, browser, portrait)
+			t := newTab(b, browser, portraitTablet)
 			t.visit(h.proxyURL + "/")
 			t.signIn(h.personWithRole("delegate"))
-			t.tapThroughToPage(all, 1)
+			t.tapPrimaryButtonUntilPage(all, 1)
 			h.presentPage(2)
 			from := time.Now()
 			t.waitForPage(all, 2)
@@ -63,8 +63,8 @@ func BenchmarkVisits(b *testing.B) {
 	}
 }
 
-// BenchmarkFirstVisit compares a slow device's first visit with that of an empty, unpatched Fyne window, served by the
-// same page in the same browser.
+// BenchmarkFirstVisit compares the client's first load on a slow device with the first load of an empty, unpatched Fyne
+// program. Both use the same HTML page and the same browser.
 func BenchmarkFirstVisit(b *testing.B) {
 	ours := startServerWithAllDocuments(b)
 	b.Setenv("PHONGHOP_SERVER_PROGRAM", buildServerWithEmptyClient(b))
@@ -73,9 +73,9 @@ func BenchmarkFirstVisit(b *testing.B) {
 		took := map[*testServer][]float64{}
 		for _, h := range slices.Repeat([]*testServer{ours, empty}, 3*browsersPerSample) { // single visits vary by a third
 			withIdleBrowser(b, h, func(browser context.Context) {
-				t := newTab(b, browser, portrait)
+				t := newTab(b, browser, portraitTablet)
 				callCDP(t, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: 4})
-				took[h] = append(took[h], t.timeVisit(h))
+				took[h] = append(took[h], t.measureVisitTime(h))
 			})
 		}
 		b.ReportMetric(median(took[empty]), "ms-empty")
@@ -113,8 +113,8 @@ func withIdleBrowser(b *testing.B, srv *testServer, do func(browser context.Cont
 	do(browser)
 }
 
-// timeVisit returns the milliseconds until the client is displayed.
-func (b *browserTab) timeVisit(srv *testServer) float64 {
+// measureVisitTime returns the milliseconds until the client is displayed.
+func (b *browserTab) measureVisitTime(srv *testServer) float64 {
 	b.t.Helper()
 	from := time.Now()
 	b.visit(srv.proxyURL + "/")
@@ -141,10 +141,10 @@ func reportWithLimit(b *testing.B, value float64, unit string, limit float64) {
 	b.ReportMetric(value/limit, unit+"/limit")
 }
 
-var visitNames = [len(visitLimits)]string{"first", "second", "third"}
+var visitOrdinalNames = [len(loadLimitsByVisit)]string{"first", "second", "third"}
 
-// visitLimits are the limits for the first, second and third visit.
-var visitLimits = [3]struct{ ms, kB float64 }{{5000, 10_000}, {2000, 200}, {2000, 200}}
+// loadLimitsByVisit are the limits for the first, second and third visit.
+var loadLimitsByVisit = [3]struct{ ms, kB float64 }{{5000, 10_000}, {2000, 200}, {2000, 200}}
 
 // receivedBytes returns the number of bytes received from the network.
 func (b *browserTab) receivedBytes() float64 {

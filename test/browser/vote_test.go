@@ -23,8 +23,8 @@ func (srv *testServer) joinByQRLink(b *browserTab, p person) {
 	b.signIn(p)
 }
 
-// openVotePlan returns the plan of a non-secret vote with the given electors.
-func (srv *testServer) openVotePlan(electors []person) meeting.VotePlan {
+// newTestVotePlan returns the plan of a non-secret vote with the given electors.
+func (srv *testServer) newTestVotePlan(electors []person) meeting.VotePlan {
 	srv.t.Helper()
 	plan, ok := meeting.VoteTemplate(meeting.TemplateResolution)
 	if !ok || plan.Poll.Mode == poll.Secret {
@@ -37,10 +37,10 @@ func (srv *testServer) openVotePlan(electors []person) meeting.VotePlan {
 	return plan
 }
 
-// openVote prepares, poses and opens a vote with openVotePlan.
+// openVote prepares a vote from newTestVotePlan, shows its question, and opens it.
 func (srv *testServer) openVote(vote meeting.VoteID, electors []person) {
 	srv.t.Helper()
-	srv.sendAsChair(meeting.PrepareVote{Item: srv.item, Vote: vote, Plan: srv.openVotePlan(electors)}, meeting.PoseVote{Item: srv.item, Vote: vote}, meeting.OpenVote{Item: srv.item, Vote: vote})
+	srv.sendAsChair(meeting.PrepareVote{Item: srv.item, Vote: vote, Plan: srv.newTestVotePlan(electors)}, meeting.PoseVote{Item: srv.item, Vote: vote}, meeting.OpenVote{Item: srv.item, Vote: vote})
 	if v, _ := srv.meetingState().Contents[srv.item].FindVote(vote); v.State != meeting.Polling || len(v.Roll.Voters) != len(electors) {
 		srv.t.Fatalf("the vote is %s, its roll %v", v.State, v.Roll.Voters)
 	}
@@ -80,13 +80,13 @@ func TestDelegatesJoinedByQRLinkCanVote(t *testing.T) {
 	h.signInChair()
 	h.item = h.meetingState().Agenda[0]
 	electors := h.peopleWithRole("delegate")[:2]
-	portraitTab, landscapeTab := newTab(t, startBrowser(t, h), portrait), newTab(t, startBrowser(t, h), landscape.lowDPI())
+	portraitTab, landscapeTab := newTab(t, startBrowser(t, h), portraitTablet), newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	h.joinByQRLink(portraitTab, electors[0])
 	h.joinByQRLink(landscapeTab, electors[1])
 	h.openMeeting()
 	all := h.renderReferencePages()
-	portraitTab.tapThroughToPage(all, 1)
-	landscapeTab.tapThroughToPage(all, 1)
+	portraitTab.tapPrimaryButtonUntilPage(all, 1)
+	landscapeTab.tapPrimaryButtonUntilPage(all, 1)
 
 	h.openVote("v1", electors)
 	portraitTab.voteYes("vote-portrait", func() bool { return h.ballotCount("v1") == 1 })

@@ -9,13 +9,14 @@ const (
 	minButtonSaturation = 60 // minimum spread between the RGB channels, out of 255
 )
 
-// pixelRun is a horizontal run of pixels of one colour.
-type pixelRun struct {
+// sameColourPixelRun is a horizontal run of pixels of one colour.
+type sameColourPixelRun struct {
 	colour   [3]byte
 	from, to int
 }
 
-// colourArea counts the rows with the same run. They need not be adjacent, because a button's label interrupts them.
+// colourArea counts the pixel rows that contain the same sameColourPixelRun. The rows need not be adjacent, because a
+// button's label interrupts them.
 type colourArea struct {
 	rowCount    int
 	first, last int
@@ -23,10 +24,10 @@ type colourArea struct {
 
 // FindPrimaryButton returns the centre of the largest filled area in a saturated colour.
 func FindPrimaryButton(img *image.RGBA) (at image.Point, ok bool) {
-	areas := map[pixelRun]*colourArea{}
+	areas := map[sameColourPixelRun]*colourArea{}
 	b := img.Bounds()
 	for y := b.Min.Y; y < b.Max.Y; y++ {
-		for _, r := range saturatedRuns(img, y) {
+		for _, r := range saturatedPixelRuns(img, y) {
 			a := areas[r]
 			if a == nil || y-a.last > 80 {
 				a = &colourArea{first: y}
@@ -46,12 +47,13 @@ func FindPrimaryButton(img *image.RGBA) (at image.Point, ok bool) {
 	return at, ok
 }
 
-// saturatedRuns returns the runs of a saturated colour in row y that are wide enough for a button.
-func saturatedRuns(img *image.RGBA, y int) []pixelRun {
-	var all []pixelRun
+// saturatedPixelRuns returns the horizontal stretches of one saturated colour in row y that are wide enough to be a
+// button.
+func saturatedPixelRuns(img *image.RGBA, y int) []sameColourPixelRun {
+	var all []sameColourPixelRun
 	b := img.Bounds()
 	for x := b.Min.X; x < b.Max.X; {
-		r := pixelRun{colour: colourAt(img, x, y), from: x}
+		r := sameColourPixelRun{colour: colourAt(img, x, y), from: x}
 		for x < b.Max.X && colourAt(img, x, y) == r.colour {
 			x++
 		}

@@ -136,7 +136,7 @@ func (r *Client) MeetingState(ctx context.Context, meetingID string) (meeting.St
 		case name.Absence:
 			s, err = s.RestoreAbsences(v.Snapshot)
 		case name.Secretariat:
-			s, err = s.RestoreSecretariat(meeting.ItemID(name.Item), v.Snapshot)
+			s, err = s.RestoreSecretariatStream(meeting.ItemID(name.Item), v.Snapshot)
 		case name.Item == "":
 			s, err = s.RestoreMeeting(v.Snapshot)
 		default:
@@ -238,4 +238,4 @@ func (f *FollowerWatcher) Close() {
 }
 
 // FingerprintCode returns the server's key fingerprint in the short form that users compare.
-func (r *Client) FingerprintCode() string { return r.keyPin.Fingerprint().Code() }
+func (r *Client) FingerprintCode() string { return r.keyPin.Fingerprint().ShortCode() }

@@ -35,7 +35,7 @@ type Env struct {
 	DumpOnTimeout bool                             // on a timeout, send SIGQUIT to all processes and report their output
 	Logf          func(format string, args ...any) // prints progress; may be nil
 
-	People []Person // set by CreateSample
+	People []Person // set by CreateSampleData
 	API    *Client  // set by StartServer
 	Server *Process
 
@@ -61,9 +61,9 @@ type WindowSpec struct {
 	InputMethod InputMethod
 }
 
-// CreateSample creates the sample data directory and sets People. extraArgs holds extra arguments for `phonghop-server
-// demo`.
-func (h *Env) CreateSample(ctx context.Context, extraArgs ...string) error {
+// CreateSampleData creates the sample data directory and sets People. extraArgs holds extra arguments for
+// `phonghop-server demo`.
+func (h *Env) CreateSampleData(ctx context.Context, extraArgs ...string) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*h.StepTimeout)
 	defer cancel()
 	cmd := command(ctx, filepath.Join(h.BinDir, "phonghop-server"), append([]string{"demo", "--data", h.DataDir(), "--json"}, extraArgs...)...)
@@ -174,7 +174,7 @@ func (h *Env) WaitFor(ctx context.Context, description string, condition func(co
 		if ok {
 			return nil
 		}
-		if p := h.FirstExited(); p != nil {
+		if p := h.FirstExitedProcess(); p != nil {
 			return fmt.Errorf("%s: %s exited (%w)\n%s", description, p.Name, p.Err, p.LogTail())
 		}
 		select {

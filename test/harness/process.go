@@ -40,7 +40,7 @@ func (h *Env) Start(name, path string, args, env []string) (*Process, error) {
 	if err != nil {
 		return nil, err
 	}
-	// StopAll stops processes in order, so this command must not be cancelled by a context.
+	// Use a context that is never cancelled, because StopAll must stop the processes in a fixed order.
 	p.cmd = command(context.Background(), path, args...)
 	p.cmd.Env, p.cmd.Stdout, p.cmd.Stderr = env, out, out
 	err = p.cmd.Start()
@@ -55,8 +55,8 @@ func (h *Env) Start(name, path string, args, env []string) (*Process, error) {
 	return p, nil
 }
 
-// FirstExited returns a process that exited without being killed on purpose, or nil.
-func (h *Env) FirstExited() *Process {
+// FirstExitedProcess returns a process that exited without being killed on purpose, or nil.
+func (h *Env) FirstExitedProcess() *Process {
 	for _, p := range h.processes {
 		if p.killed {
 			continue
@@ -94,8 +94,8 @@ func (h *Env) dumpGoroutines() string {
 	return b.String()
 }
 
-// Crashed returns the processes that panicked, including during shutdown.
-func (h *Env) Crashed() (out []*Process) {
+// CrashedProcesses returns the processes that panicked, including during shutdown.
+func (h *Env) CrashedProcesses() (out []*Process) {
 	const panicStatus = 2 // exit status of a Go panic
 	for _, p := range h.processes {
 		var exit *exec.ExitError

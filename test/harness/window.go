@@ -39,8 +39,8 @@ type Element struct {
 // Centre returns the point to click.
 func (t Element) Centre() image.Point { return image.Pt(t.X+t.W/2, t.Y+t.H/2) }
 
-// OpenWindow starts a client on a new screen and waits until it shows something. Without args it is signed in as the
-// user that spec selects; otherwise it gets only args.
+// OpenWindow starts a client on a new screen and waits until it shows something. If args is empty, the client is signed
+// in as the user that spec selects. Otherwise the client is started with only args.
 func (h *Env) OpenWindow(ctx context.Context, spec WindowSpec, args ...string) (*Window, error) {
 	sc, err := h.NewScreen(ctx, spec)
 	if err != nil {
@@ -109,37 +109,37 @@ func (w *Window) Find(ctx context.Context, substring string, kind ...string) (El
 		if err != nil {
 			return false, nil //nolint:nilerr // the window is busy: poll again
 		}
-		t, ok := bestMatch(elements, substring, kind)
+		t, ok := bestMatchingElement(elements, substring, kind)
 		stable := ok && t == last
 		last = t
 		return stable, nil
 	})
 	if err != nil {
-		return last, errors.Join(err, w.VisibleTextError(ctx))
+		return last, errors.Join(err, w.ErrorWithVisibleText(ctx))
 	}
 	return last, nil
 }
 
-// Shows reports whether an element that contains the text is visible now.
-func (w *Window) Shows(ctx context.Context, substring string) bool {
+// ShowsText reports whether an element that contains the text is visible now.
+func (w *Window) ShowsText(ctx context.Context, substring string) bool {
 	elements, err := w.Elements(ctx)
-	_, ok := bestMatch(elements, substring, nil)
+	_, ok := bestMatchingElement(elements, substring, nil)
 	return err == nil && ok
 }
 
-// WaitGone waits until no visible element contains the text.
-func (w *Window) WaitGone(ctx context.Context, substring string) error {
+// WaitUntilTextGone waits until no visible element contains the text.
+func (w *Window) WaitUntilTextGone(ctx context.Context, substring string) error {
 	return w.testEnv.WaitFor(ctx, fmt.Sprintf("%s no longer shows %q", w.Spec.Name, substring), func(ctx context.Context) (bool, error) {
 		elements, err := w.Elements(ctx)
 		if err != nil {
 			return false, nil //nolint:nilerr // the window is busy: poll again
 		}
-		_, ok := bestMatch(elements, substring, nil)
+		_, ok := bestMatchingElement(elements, substring, nil)
 		return !ok, nil
 	})
 }
 
-func bestMatch(elements []Element, substring string, kind []string) (Element, bool) {
+func bestMatchingElement(elements []Element, substring string, kind []string) (Element, bool) {
 	var found []Element
 	for _, t := range elements {
 		if strings.Contains(t.Text, substring) && (len(kind) == 0 || slices.Contains(kind, t.Kind)) {
@@ -157,8 +157,8 @@ func bestMatch(elements []Element, substring string, kind []string) (Element, bo
 	}), true
 }
 
-// VisibleTextError returns an error that lists the visible text, to explain a failed search.
-func (w *Window) VisibleTextError(ctx context.Context) error {
+// ErrorWithVisibleText returns an error that lists the visible text, to explain a failed search.
+func (w *Window) ErrorWithVisibleText(ctx context.Context) error {
 	elements, err := w.Elements(context.WithoutCancel(ctx))
 	if err != nil {
 		return err
@@ -187,12 +187,12 @@ func (w *Window) PressKeys(ctx context.Context, names ...string) error {
 	return w.xdotool(ctx, append([]string{"key", "--delay", "60"}, names...)...)
 }
 
-// TabTo presses Tab until an element that contains the text has the focus, and returns the number of presses. It gives
-// up after 80, more than a user would try.
-func (w *Window) TabTo(ctx context.Context, substring string) (presses int, err error) {
+// PressTabUntilFocused presses Tab until an element that contains the text has the focus, and returns the number of
+// presses. It gives up after 80, more than a user would try.
+func (w *Window) PressTabUntilFocused(ctx context.Context, substring string) (presses int, err error) {
 	const maxPresses = 80
 	for ; presses <= maxPresses; presses++ {
-		before, err := w.focused(ctx)
+		before, err := w.focusedElement(ctx)
 		if err != nil {
 			return presses, err
 		}
@@ -203,18 +203,18 @@ func (w *Window) TabTo(ctx context.Context, substring string) (presses int, err 
 			return presses, err
 		}
 		for range 40 { // wait for the focus to move
-			now, err := w.focused(ctx)
+			now, err := w.focusedElement(ctx)
 			if err == nil && now != before {
 				break
 			}
 			time.Sleep(25 * time.Millisecond)
 		}
 	}
-	return presses, errors.Join(fmt.Errorf("%s: cannot reach %q with the Tab key", w.Spec.Name, substring), w.VisibleTextError(ctx))
+	return presses, errors.Join(fmt.Errorf("%s: cannot reach %q with the Tab key", w.Spec.Name, substring), w.ErrorWithVisibleText(ctx))
 }
 
-// focused returns the smallest focused element with text, or the zero value.
-func (w *Window) focused(ctx context.Context) (Element, error) {
+// focusedElement returns the smallest focused element with text, or the zero value.
+func (w *Window) focusedElement(ctx context.Context) (Element, error) {
 	elements, err := w.Elements(ctx)
 	var at Element
 	for _, t := range elements {
@@ -225,8 +225,8 @@ func (w *Window) focused(ctx context.Context) (Element, error) {
 	return at, err
 }
 
-// Type types text, which must use only characters of the basic keyboard layout. Others need a temporary key mapping,
-// which a busy window can miss.
+// Type types text, which must use only characters of the basic keyboard layout. Other characters need a temporary key
+// mapping, and a busy window may read the key after that mapping is gone.
 func (w *Window) Type(ctx context.Context, text string) error {
 	for text != "" {
 		plain := strings.IndexFunc(text, isCapital)
@@ -250,8 +250,8 @@ func (w *Window) Type(ctx context.Context, text string) error {
 	return nil
 }
 
-// isCapital reports whether r is typed with Shift held down for a while. fcitx5 checks Shift when the window forwards
-// the key, which may be long after the press.
+// isCapital reports whether r is a capital letter. Shift must be held longer for these, because fcitx5 checks Shift
+// when the window forwards the key, which may be long after the press.
 func isCapital(r rune) bool { return r >= 'A' && r <= 'Z' }
 
 // Drag drags the pointer through the points in small steps.

@@ -21,7 +21,7 @@ func TestBestMatchPrefersExactSmallestOfKind(t *testing.T) {
 		{"Cancel", []string{"widget.Button"}, -1},
 		{"Open", nil, -1},
 	} {
-		got, ok := bestMatch(elements, c.words, c.kind)
+		got, ok := bestMatchingElement(elements, c.words, c.kind)
 		if ok != (c.want >= 0) || ok && got != elements[c.want] {
 			t.Errorf("%q %q: %+v, %t", c.words, c.kind, got, ok)
 		}

@@ -15,8 +15,8 @@ import (
 	"phonghop/test/harness"
 )
 
-// arrivalPlan describes new devices that join a meeting. They run in a separate low-priority process, because real
-// devices bring their own CPUs and take none from those already connected.
+// arrivalPlan describes new devices that join a meeting. They are simulated in a separate low-priority process, so that
+// they take no CPU time from the connected devices. Real devices have their own CPUs.
 type arrivalPlan struct {
 	ServerAddr string         `json:"at"`
 	MeetingID  string         `json:"meeting"` // "" when the target is the baseline server
@@ -42,9 +42,9 @@ func (a arrivalResult) result() (time.Duration, error) {
 	return a.Elapsed, nil
 }
 
-// startArrivals starts the arrivals process. done reports how long it took until the last device had the meeting. The
-// devices stay connected until leave is called.
-func (r *benchRun) startArrivals(ctx context.Context, plan arrivalPlan) (done <-chan arrivalResult, leave func(), err error) {
+// startArrivalsProcess starts the process that simulates joining devices. done reports how long it took until the last
+// device had loaded the meeting. The devices stay connected until leave is called.
+func (r *benchRun) startArrivalsProcess(ctx context.Context, plan arrivalPlan) (done <-chan arrivalResult, leave func(), err error) {
 	program, err := os.Executable()
 	if err != nil {
 		return nil, nil, err
@@ -87,8 +87,8 @@ func (r *benchRun) startArrivals(ctx context.Context, plan arrivalPlan) (done <-
 	return answer, leave, nil
 }
 
-// runArrivals is the main function of the arrivals process.
-func runArrivals(in io.Reader, out io.Writer) error {
+// runArrivalsProcess is the main function of the arrivals process.
+func runArrivalsProcess(in io.Reader, out io.Writer) error {
 	debug.SetGCPercent(800) // no real device pays for the garbage of a thousand
 	var plan arrivalPlan
 	from := json.NewDecoder(in)
@@ -103,7 +103,7 @@ func runArrivals(in io.Reader, out io.Writer) error {
 	all := make([]*device, len(plan.People))
 	defer func() { closeAll(all) }()
 	begin := time.Now()
-	_, err = spreadOver(len(all), plan.Duration, func(i int) (_ time.Duration, err error) {
+	_, err = callEvenlyOverPeriod(len(all), plan.Duration, func(i int) (_ time.Duration, err error) {
 		all[i], err = c.join(context.Background(), person{id: plan.People[i].ID, token: plan.People[i].Token}, plan.MeetingID, nil)
 		return 0, err
 	})

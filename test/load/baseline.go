@@ -11,12 +11,12 @@ import (
 
 // echoClient sends messages to the baseline server and gets each back once it is on disk.
 type echoClient struct {
-	*peer
+	*comparisonServer
 	ws *websocket.Conn
 }
 
-func (t *peerSet) startEcho(ctx context.Context) (*echoClient, error) {
-	p := baselinePeer(t.dir)
+func (t *comparisonServerSet) startEchoClient(ctx context.Context) (*echoClient, error) {
+	p := newBaselineServerSpec(t.dir)
 	if err := t.start(ctx, p); err != nil {
 		return nil, err
 	}
@@ -28,8 +28,8 @@ func (t *peerSet) startEcho(ctx context.Context) (*echoClient, error) {
 	return &echoClient{p, ws}, nil
 }
 
-// roundTrips sends n messages of the given size, one at a time, and returns their latencies.
-func (e *echoClient) roundTrips(messageBytes, n int) (elapsed latencies, err error) {
+// measureRoundTrips sends n messages of the given size, one at a time, and returns their latencies.
+func (e *echoClient) measureRoundTrips(messageBytes, n int) (elapsed latencies, err error) {
 	data := make([]byte, messageBytes)
 	for range n {
 		at := time.Now()
@@ -49,38 +49,38 @@ func (e *echoClient) close() {
 	e.process.Kill()
 }
 
-// baselineCPU returns the baseline server's CPU time for one durable command and its answer.
-func (r *benchRun) baselineCPU(ctx context.Context) (Measurement, error) {
+// measureBaselineCPU returns the baseline server's CPU time for one durable command and its answer.
+func (r *benchRun) measureBaselineCPU(ctx context.Context) (Measurement, error) {
 	const turn, commands = 250, 2000
-	e, err := r.peers.startEcho(ctx)
+	e, err := r.comparisonServers.startEchoClient(ctx)
 	if err != nil {
 		return Measurement{}, err
 	}
 	defer e.close()
 	before := cpuSeconds(e.process)
-	_, err = e.roundTrips(turn, commands)
+	_, err = e.measureRoundTrips(turn, commands)
 	return Measurement{(cpuSeconds(e.process) - before) * 1000 / commands, "ms"}, err
 }
 
-// baselineLatencies returns the baseline server's latencies for durable writes of the size of a stroke.
-func (r *benchRun) baselineLatencies(ctx context.Context, commands int) (latencies, error) {
+// measureBaselineLatencies returns the baseline server's latencies for durable writes of the size of a stroke.
+func (r *benchRun) measureBaselineLatencies(ctx context.Context, commands int) (latencies, error) {
 	const stroke = 600
-	e, err := r.peers.startEcho(ctx)
+	e, err := r.comparisonServers.startEchoClient(ctx)
 	if err != nil {
 		return nil, err
 	}
 	defer e.close()
-	return e.roundTrips(stroke, commands)
+	return e.measureRoundTrips(stroke, commands)
 }
 
-// baselineArrival returns how long all devices take to connect to the baseline server.
-func (r *benchRun) baselineArrival(ctx context.Context, period time.Duration) (time.Duration, error) {
-	p := baselinePeer(r.peers.dir)
-	if err := r.peers.start(ctx, p); err != nil {
+// measureBaselineConnectTime returns how long all devices take to connect to the baseline server.
+func (r *benchRun) measureBaselineConnectTime(ctx context.Context, period time.Duration) (time.Duration, error) {
+	p := newBaselineServerSpec(r.comparisonServers.dir)
+	if err := r.comparisonServers.start(ctx, p); err != nil {
 		return 0, err
 	}
 	defer p.process.Kill()
-	arrived, leave, err := r.startArrivals(ctx, arrivalPlan{ServerAddr: "https://" + p.address, Duration: period})
+	arrived, leave, err := r.startArrivalsProcess(ctx, arrivalPlan{ServerAddr: "https://" + p.address, Duration: period})
 	if err != nil {
 		return 0, err
 	}

@@ -20,15 +20,15 @@ import (
 
 // benchRun is the state of one run: the room and the programs that it is compared with.
 type benchRun struct {
-	room            *testRoom
-	peers           *peerSet
-	installedPeers  map[string]bool // by name of the compared program
-	deviceCount     int             // maximum number of devices
-	rounds          int             // repetitions of each fast measurement
-	oldMeetingCount int             // number of old meetings for benchGrowth
-	idleTime        time.Duration   // wait before measuring memory a second time; 0 skips that
-	lowPriority     bool            // arriving devices use only idle CPU time, and starve on a busy machine
-	logf            func(string, ...any)
+	room                    *testRoom
+	comparisonServers       *comparisonServerSet
+	isInstalledByServerName map[string]bool // by name of the compared program
+	deviceCount             int             // maximum number of devices
+	rounds                  int             // repetitions of each fast measurement
+	oldMeetingCount         int             // number of old meetings for benchLargeDataSet
+	idleTime                time.Duration   // wait before measuring memory a second time; 0 skips that
+	lowPriority             bool            // arriving devices use only idle CPU time, and starve on a busy machine
+	logf                    func(string, ...any)
 }
 
 // benchmark is a named measurement.
@@ -37,10 +37,11 @@ type benchmark struct {
 	run  func(*benchRun, context.Context) ([]Row, error)
 }
 
-// formerBenchmarkNames are still accepted by -only.
+// formerBenchmarkNames maps old benchmark names to the current ones, so that the -only flag still accepts the old
+// names.
 var formerBenchmarkNames = strings.NewReplacer("pens", "strokes", "storm", "arrivals")
 
-// benchmarks are in running order: those that change the room most come last.
+// benchmarks lists the benchmarks in the order in which they run. Those that change the room's data most come last.
 var benchmarks = []benchmark{
 	{"turns", (*benchRun).benchPageTurns},
 	{"strokes", (*benchRun).benchAnnotations},
@@ -48,13 +49,13 @@ var benchmarks = []benchmark{
 	{"ballots", (*benchRun).benchBallots},
 	{"arrivals", (*benchRun).benchArrivalBurst},
 	{"long", (*benchRun).benchLongMeeting},
-	{"growth", (*benchRun).benchGrowth},
+	{"growth", (*benchRun).benchLargeDataSet},
 }
 
 // benchPageTurns measures the time from a page turn until the last device has it, for small and large meetings, and
 // the server's memory per device.
 func (r *benchRun) benchPageTurns(ctx context.Context) (rows []Row, err error) {
-	baseline, err := r.baselineCPU(ctx)
+	baseline, err := r.measureBaselineCPU(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -75,9 +76,9 @@ func (r *benchRun) benchPageTurns(ctx context.Context) (rows []Row, err error) {
 			return rows, err
 		}
 		targets := []*broadcaster{ours}
-		for _, p := range r.peersFor("turns") {
+		for _, p := range r.comparisonServersFor("turns") {
 			payload := []byte(`{"type":"event","stream":"` + protocol.ItemStream(id, itemID) + `","seq":1000,"command":"` + id[2:] + `","at":"2026-11-24T01:31:02.512Z","by":"load-0","body":{"kind":"page.shown","v":1,"data":{"document":"d-1","version":1,"page":7}}}`)
-			f, err := r.peers.newBroadcaster(ctx, p, n, `"page.shown"`, payload, 1)
+			f, err := r.comparisonServers.newBroadcaster(ctx, p, n, `"page.shown"`, payload, 1)
 			if err != nil {
 				return rows, err
 			}
@@ -164,16 +165,16 @@ func castFirstOption(item meeting.ItemID, vote meeting.VoteID) meeting.CastVote 
 	return meeting.CastVote{Item: item, Vote: vote, Ballot: poll.Ballot{Marks: []int{0}}}
 }
 
-// openVotePlan returns the plan of a non-secret vote.
-func openVotePlan(inAdvance bool) meeting.VotePlan {
+// newNonSecretVotePlan returns the plan of a non-secret vote.
+func newNonSecretVotePlan(inAdvance bool) meeting.VotePlan {
 	p, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 	p.Question, p.InAdvance, p.WaitForOffline = "Thông qua dự thảo Nghị quyết?", inAdvance, false
 	p.Poll.Mode = poll.NamedLive
 	return p
 }
 
-// benchVotes has everybody vote within five seconds, each on a subscribed device, and measures until the ballot is
-// acknowledged.
+// benchVotes makes all people vote within five seconds, each on a subscribed device. It measures the time until each
+// ballot is acknowledged.
 func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
 	id, err := r.room.createMeeting(ctx, r.deviceCount)
 	if err != nil {
@@ -188,7 +189,7 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: itemID, Vote: "v-1", Plan: openVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: "v-1"}); err != nil {
+	if err := r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: itemID, Vote: "v-1", Plan: newNonSecretVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: "v-1"}); err != nil {
 		return nil, err
 	}
 	all, err := r.subscribeAll(ctx, r.deviceCount, nil, protocol.MeetingStream(id), protocol.ItemStream(id, itemID))
@@ -197,7 +198,7 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
 		return nil, err
 	}
 	r.logf("%d people vote within 5 s", r.deviceCount)
-	elapsed, err := spreadOver(r.deviceCount, 5*time.Second, func(i int) (time.Duration, error) {
+	elapsed, err := callEvenlyOverPeriod(r.deviceCount, 5*time.Second, func(i int) (time.Duration, error) {
 		return all[i].do(protocol.ItemStream(id, itemID), castFirstOption(itemID, "v-1"))
 	})
 	if err != nil {
@@ -225,7 +226,7 @@ func (r *benchRun) measureOtherBroadcasts(ctx context.Context, meetingID string,
 	do := func(c meeting.Command) error { _, err := chair.do(protocol.MeetingStream(meetingID), c); return err }
 	vote := func(i int) meeting.VoteID { return meeting.VoteID(fmt.Sprint("vote-", i)) }
 	prepare := func(i int) error {
-		return do(meeting.PrepareVote{Item: itemID, Vote: vote(i), Plan: openVotePlan(false)})
+		return do(meeting.PrepareVote{Item: itemID, Vote: vote(i), Plan: newNonSecretVotePlan(false)})
 	}
 	if err := prepare(0); err != nil {
 		return nil, err
@@ -251,7 +252,7 @@ func (r *benchRun) measureOtherBroadcasts(ctx context.Context, meetingID string,
 // advanceVoteItemID returns the ID of the i-th agenda item that has an advance (written) vote.
 func advanceVoteItemID(i int) meeting.ItemID { return meeting.ItemID(fmt.Sprint("written-", i)) }
 
-// benchBallots has everybody cast ballots in five advance votes, all at once.
+// benchBallots makes all people cast ballots at the same time in five votes that are held before the meeting.
 func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
 	const votes = 5
 	id, err := r.room.createMeeting(ctx, r.deviceCount)
@@ -262,7 +263,7 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
 		if err := r.room.api.Do(ctx, id, meeting.AddItem{ID: advanceVoteItemID(i), Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Lấy ý kiến"}}); err != nil {
 			return nil, err
 		}
-		if err := r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: advanceVoteItemID(i), Vote: "v-1", Plan: openVotePlan(true)}, meeting.OpenVote{Item: advanceVoteItemID(i), Vote: "v-1"}); err != nil {
+		if err := r.room.doAsChair(ctx, id, meeting.PrepareVote{Item: advanceVoteItemID(i), Vote: "v-1", Plan: newNonSecretVotePlan(true)}, meeting.OpenVote{Item: advanceVoteItemID(i), Vote: "v-1"}); err != nil {
 			return nil, err
 		}
 	}
@@ -284,7 +285,7 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
 	}
 	r.logf("%d ballots at once", count)
 	begin := time.Now()
-	_, err = spreadOver(r.deviceCount, 0, func(i int) (time.Duration, error) {
+	_, err = callEvenlyOverPeriod(r.deviceCount, 0, func(i int) (time.Duration, error) {
 		for _, m := range messages[i] {
 			if err := all[i].ws.WriteJSON(m); err != nil {
 				return 0, err
@@ -302,19 +303,19 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
 		return nil, err
 	}
 	label := fmt.Sprintf("%d ballots of %d people at once, until all are durable", count, r.deviceCount)
-	if !r.installedPeers["sqlite"] {
+	if !r.isInstalledByServerName["sqlite"] {
 		return []Row{newRow(label, millis(elapsed), "nothing", Measurement{}, 0)}, nil
 	}
-	same, bare, err := r.peers.measureSQLite(ctx, count, r.deviceCount)
+	same, bare, err := r.comparisonServers.measureSQLite(ctx, count, r.deviceCount)
 	return []Row{
 		newRow(label, millis(elapsed), fmt.Sprintf("SQLite, the same rows with their keys in %d commits", votes), same, 5),
 		newRow(label, millis(elapsed), "SQLite, as many bytes without keys", bare, 0),
 	}, err
 }
 
-// measureSQLite times SQLite storing the events and receipts of the ballots, and then as many bytes in rows without
-// keys.
-func (t *peerSet) measureSQLite(ctx context.Context, ballots, people int) (withKeys, withoutKeys Measurement, err error) {
+// measureSQLite measures how long SQLite takes to store the ballots' events and command receipts. It then measures
+// storing the same number of bytes in rows without keys.
+func (t *comparisonServerSet) measureSQLite(ctx context.Context, ballots, people int) (withKeys, withoutKeys Measurement, err error) {
 	folder := filepath.Join(t.dir, "sqlite")
 	defer func() { _ = os.Remove(filepath.Join(folder, "rows.db")) }()
 	out, err := exec.CommandContext(ctx, filepath.Join(folder, "peer"), folder, strconv.Itoa(ballots), strconv.Itoa(people)).Output() //nolint:gosec // built by this program

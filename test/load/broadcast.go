@@ -26,7 +26,7 @@ type broadcaster struct {
 func measureInterleaved(targets []*broadcaster, rounds int) error {
 	for i := range rounds {
 		for _, f := range targets {
-			r := f.counter.expect(f.expectedDeliveries)
+			r := f.counter.startCountdown(f.expectedDeliveries)
 			if err := f.send(i); err != nil {
 				return fmt.Errorf("%s: %w", f.name, err)
 			}
@@ -42,8 +42,9 @@ func measureInterleaved(targets []*broadcaster, rounds int) error {
 	return nil
 }
 
-// newBroadcaster starts a peer and connects n devices. A received message counts if it contains marker.
-func (t *peerSet) newBroadcaster(ctx context.Context, p *peer, n int, marker string, payload []byte, messagesPerSend int) (*broadcaster, error) {
+// newBroadcaster starts a comparison server and connects n devices to it. Only received messages that contain marker
+// are counted.
+func (t *comparisonServerSet) newBroadcaster(ctx context.Context, p *comparisonServer, n int, marker string, payload []byte, messagesPerSend int) (*broadcaster, error) {
 	if err := t.start(ctx, p); err != nil {
 		return nil, err
 	}
@@ -156,25 +157,27 @@ func (r *benchRun) newBroadcasterWithMemory(ctx context.Context, meetingID strin
 	return f, err
 }
 
-// peersFor returns the installed programs that the named benchmark is compared with. The baseline server is first.
-func (r *benchRun) peersFor(name string) []*peer {
-	out := []*peer{baselinePeer(r.peers.dir)}
+// comparisonServersFor returns the installed programs that the named benchmark is compared with. The baseline server
+// is first.
+func (r *benchRun) comparisonServersFor(name string) []*comparisonServer {
+	out := []*comparisonServer{newBaselineServerSpec(r.comparisonServers.dir)}
 	switch {
 	case name == "turns":
-		if r.installedPeers["centrifuge"] {
-			out = append(out, r.peers.centrifugePeer())
+		if r.isInstalledByServerName["centrifuge"] {
+			out = append(out, r.comparisonServers.centrifugePeer())
 		}
-		if r.installedPeers["node"] {
-			out = append(out, r.peers.socketIOPeer())
+		if r.isInstalledByServerName["node"] {
+			out = append(out, r.comparisonServers.socketIOPeer())
 		}
-	case r.installedPeers["node"]:
-		out = append(out, r.peers.yjsPeer())
+	case r.isInstalledByServerName["node"]:
+		out = append(out, r.comparisonServers.yjsPeer())
 	}
 	return out
 }
 
-// spreadOver starts n calls of do at even intervals over a period, without waiting for earlier ones (open-loop load).
-func spreadOver(n int, period time.Duration, do func(i int) (time.Duration, error)) (latencies, error) {
+// callEvenlyOverPeriod starts n calls of do at even intervals over a period, without waiting for earlier ones
+// (open-loop load).
+func callEvenlyOverPeriod(n int, period time.Duration, do func(i int) (time.Duration, error)) (latencies, error) {
 	elapsed, failed := make(latencies, n), make([]error, n)
 	var all sync.WaitGroup
 	begin := time.Now()
@@ -190,7 +193,7 @@ func spreadOver(n int, period time.Duration, do func(i int) (time.Duration, erro
 // effect of do and is not timed.
 func (f *broadcaster) measure(rounds int, do, undo func(i int) error) (elapsed latencies, err error) {
 	for i := range rounds {
-		r := f.counter.expect(f.expectedDeliveries)
+		r := f.counter.startCountdown(f.expectedDeliveries)
 		if err := do(i); err != nil {
 			return nil, err
 		}

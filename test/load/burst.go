@@ -11,40 +11,41 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Parameters of the arrival burst.
+// Parameters of the benchmark in which all devices join at once.
 const (
-	burstDuration        = 3 * time.Second
-	maxBursts            = 5                      // enough samples that p99 is not just the slowest page turn
+	arrivalBurstDuration = 3 * time.Second
+	maxArrivalBursts     = 5                      // enough samples that p99 is not just the slowest page turn
 	fastPageTurnInterval = 100 * time.Millisecond // as fast as a user can turn pages
 )
 
-// burstResults collects the measurements of all bursts.
-type burstResults struct{ arrival, baseline, idleTurns, burstTurns latencies }
+// arrivalBurstResults collects the measurements of all bursts.
+type arrivalBurstResults struct{ arrival, baseline, idlePageTurnLatencies, burstPageTurnLatencies latencies }
 
-// benchArrivalBurst has all devices join within three seconds, while pages turn for those already connected.
+// benchArrivalBurst makes all devices join within three seconds. Meanwhile the presenter turns pages for the devices
+// that are already connected.
 func (r *benchRun) benchArrivalBurst(ctx context.Context) ([]Row, error) {
-	var w burstResults
-	for range min(maxBursts, max(1, r.rounds/40)) {
-		if err := r.runBurst(ctx, &w); err != nil {
+	var w arrivalBurstResults
+	for range min(maxArrivalBursts, max(1, r.rounds/40)) {
+		if err := r.runArrivalBurst(ctx, &w); err != nil {
 			return nil, err
 		}
 	}
 	label, elapsed := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d runs", r.deviceCount, len(w.arrival)), millis(w.arrival.quantile(0.5))
 	return []Row{
-		newRow(label, elapsed, "the arrival period", millis(burstDuration), 1.2),
+		newRow(label, elapsed, "the arrival period", millis(arrivalBurstDuration), 1.2),
 		newRow(label, elapsed, "the same connections to the baseline server", millis(w.baseline.quantile(0.5)), 0),
-		newRow("ten page turns a second while they arrive: median", millis(w.burstTurns.quantile(0.5)), "when idle", millis(w.idleTurns.quantile(0.5)), 0),
-		newRow("ten page turns a second while they arrive: p99", millis(w.burstTurns.quantile(0.99)), "when idle", millis(w.idleTurns.quantile(0.99)), 5),
+		newRow("ten page turns a second while they arrive: median", millis(w.burstPageTurnLatencies.quantile(0.5)), "when idle", millis(w.idlePageTurnLatencies.quantile(0.5)), 0),
+		newRow("ten page turns a second while they arrive: p99", millis(w.burstPageTurnLatencies.quantile(0.99)), "when idle", millis(w.idlePageTurnLatencies.quantile(0.99)), 5),
 	}, nil
 }
 
-// runBurst runs one burst on a new meeting, for which the server has nothing cached.
-func (r *benchRun) runBurst(ctx context.Context, w *burstResults) error {
+// runArrivalBurst makes all devices join a new meeting, for which the server has nothing cached.
+func (r *benchRun) runArrivalBurst(ctx context.Context, w *arrivalBurstResults) error {
 	id, err := r.room.createMeeting(ctx, r.deviceCount)
 	if err != nil {
 		return err
 	}
-	baseline, err := r.baselineArrival(ctx, burstDuration)
+	baseline, err := r.measureBaselineConnectTime(ctx, arrivalBurstDuration)
 	if err != nil {
 		return err
 	}
@@ -57,24 +58,25 @@ func (r *benchRun) runBurst(ctx context.Context, w *burstResults) error {
 		return err
 	}
 	idleDone := make(chan arrivalResult, 1)
-	time.AfterFunc(burstDuration, func() { idleDone <- arrivalResult{} })
+	time.AfterFunc(arrivalBurstDuration, func() { idleDone <- arrivalResult{} })
 	idleTurns, _, err := early.turnPagesUntil(idleDone)
 	if err != nil {
 		return err
 	}
-	r.logf("%d devices arrive within %v", r.deviceCount, burstDuration)
-	done, leave, err := r.startArrivals(ctx, arrivalPlan{ServerAddr: r.room.api.Address.URL(), MeetingID: id, Duration: burstDuration})
+	r.logf("%d devices arrive within %v", r.deviceCount, arrivalBurstDuration)
+	done, leave, err := r.startArrivalsProcess(ctx, arrivalPlan{ServerAddr: r.room.api.Address.URL(), MeetingID: id, Duration: arrivalBurstDuration})
 	if err != nil {
 		return err
 	}
 	defer leave()
 	burstTurns, elapsed, err := early.turnPagesUntil(done)
 	w.arrival, w.baseline = append(w.arrival, elapsed), append(w.baseline, baseline)
-	w.idleTurns, w.burstTurns = append(w.idleTurns, idleTurns...), append(w.burstTurns, burstTurns...)
+	w.idlePageTurnLatencies, w.burstPageTurnLatencies = append(w.idlePageTurnLatencies, idleTurns...), append(w.burstPageTurnLatencies, burstTurns...)
 	return err
 }
 
-// turnPagesUntil turns pages until the arrivals finish, and returns the page turn latencies and the arrival time.
+// turnPagesUntil turns pages until all new devices have joined. It returns the page turn latencies and the time that
+// joining took.
 func (f *broadcaster) turnPagesUntil(arrivalsDone <-chan arrivalResult) (turns latencies, arrival time.Duration, err error) {
 	f.latencies = nil
 	next := time.NewTicker(fastPageTurnInterval)
@@ -104,8 +106,8 @@ func sampleStroke(i int) (meeting.AddStroke, error) {
 	}}, err
 }
 
-// benchAnnotations has ten people add a stroke at the same moment, and measures until the last of 100 devices has all
-// ten.
+// benchAnnotations makes ten people add a stroke at the same moment. It measures the time until all 100 devices have
+// received the ten strokes.
 func (r *benchRun) benchAnnotations(ctx context.Context) ([]Row, error) {
 	viewers, writers := min(100, r.deviceCount), min(10, r.deviceCount)
 	id, err := r.room.createMeeting(ctx, viewers)
@@ -141,8 +143,8 @@ func (r *benchRun) benchAnnotations(ctx context.Context) ([]Row, error) {
 	}
 	payload := []byte(`{"kind":"stroke.added","v":1,"data":{"stroke":{"id":"s-1000","page":4,"version":1,"tool":"pen","ink":"` + sample.Stroke.Ink + `"}}}`)
 	targets := []*broadcaster{ours}
-	for _, p := range r.peersFor("strokes") {
-		f, err := r.peers.newBroadcaster(ctx, p, viewers, `"stroke.added"`, payload, writers)
+	for _, p := range r.comparisonServersFor("strokes") {
+		f, err := r.comparisonServers.newBroadcaster(ctx, p, viewers, `"stroke.added"`, payload, writers)
 		if err != nil {
 			return nil, err
 		}
@@ -162,7 +164,7 @@ func (r *benchRun) benchAnnotations(ctx context.Context) ([]Row, error) {
 
 // writeStrokes adds the given number of strokes to a layer, as fast as the server accepts them.
 func writeStrokes(devices []*device, layer string, strokes int) error {
-	_, err := spreadOver(len(devices), 0, func(i int) (time.Duration, error) {
+	_, err := callEvenlyOverPeriod(len(devices), 0, func(i int) (time.Duration, error) {
 		for s := i; s < strokes; s += len(devices) {
 			w, err := sampleStroke(s)
 			if err != nil {
@@ -185,7 +187,7 @@ func (r *benchRun) benchLongMeeting(ctx context.Context) ([]Row, error) {
 	}
 	label := fmt.Sprintf("a command in a meeting with %d strokes: p99.9", 20*r.deviceCount)
 	rows := []Row{newRow(label, millis(elapsed.quantile(0.999)), "median", millis(elapsed.quantile(0.5)), 3)}
-	baseline, err := r.baselineLatencies(ctx, len(elapsed))
+	baseline, err := r.measureBaselineLatencies(ctx, len(elapsed))
 	if err != nil {
 		return rows, err
 	}

@@ -19,13 +19,14 @@ import (
 	"phonghop/test/harness"
 )
 
-// clusterBench compares many rooms on several servers with as many meetings on one server.
+// clusterBench compares two setups: many rooms on a cluster of servers, and the same number of meetings on a single
+// server.
 type clusterBench struct {
-	env                    *harness.Env
-	rooms, devices, rounds int
-	storage                *clusterStorage
-	ports                  []int // the cluster port, then one for each room
-	servers                []*harness.Process
+	env                            *harness.Env
+	roomCount, deviceCount, rounds int
+	storage                        *clusterStorage
+	ports                          []int // the cluster port, then one for each room
+	servers                        []*harness.Process
 }
 
 // nodeHosts are the servers' loopback addresses; each stands for a separate machine.
@@ -39,9 +40,9 @@ const (
 
 // clusterResult holds the latencies and CPU costs of one run.
 type clusterResult struct {
-	turns, strokes         latencies
-	arrivalCPU             float64 // server CPU time per arriving device, in ms
-	serverCPU, databaseCPU float64 // CPU time of the servers and of PostgreSQL per page turn, in ms
+	pageTurnLatencies, strokeLatencies latencies
+	arrivalCPU                         float64 // server CPU time per arriving device, in ms
+	serverCPU, databaseCPU             float64 // CPU time of the servers and of PostgreSQL per page turn, in ms
 }
 
 // measure runs the same load on one server and on the cluster, then kills a server of the cluster.
@@ -71,13 +72,13 @@ func (c *clusterBench) measure(ctx context.Context) (*Table, error) {
 }
 
 func (c *clusterBench) compare(clustered, single clusterResult) []Row {
-	turn := fmt.Sprintf("a page turn each second in %d rooms on %d servers, until the last of %d devices has it: ", c.rooms, len(nodeHosts), c.devices)
+	turn := fmt.Sprintf("a page turn each second in %d rooms on %d servers, until the last of %d devices has it: ", c.roomCount, len(nodeHosts), c.deviceCount)
 	stroke := "a concurrent stroke, until it is durable: "
 	return []Row{
-		newRow(turn+"median", millis(clustered.turns.quantile(0.5)), singleServerLabel, millis(single.turns.quantile(0.5)), 0),
-		newRow(turn+"p99", millis(clustered.turns.quantile(0.99)), singleServerLabel, millis(single.turns.quantile(0.99)), 2),
-		newRow(stroke+"median", millis(clustered.strokes.quantile(0.5)), singleServerLabel, millis(single.strokes.quantile(0.5)), 0),
-		newRow(stroke+"p99", millis(clustered.strokes.quantile(0.99)), singleServerLabel, millis(single.strokes.quantile(0.99)), 0),
+		newRow(turn+"median", millis(clustered.pageTurnLatencies.quantile(0.5)), singleServerLabel, millis(single.pageTurnLatencies.quantile(0.5)), 0),
+		newRow(turn+"p99", millis(clustered.pageTurnLatencies.quantile(0.99)), singleServerLabel, millis(single.pageTurnLatencies.quantile(0.99)), 2),
+		newRow(stroke+"median", millis(clustered.strokeLatencies.quantile(0.5)), singleServerLabel, millis(single.strokeLatencies.quantile(0.5)), 0),
+		newRow(stroke+"p99", millis(clustered.strokeLatencies.quantile(0.99)), singleServerLabel, millis(single.strokeLatencies.quantile(0.99)), 0),
 		newRow("CPU time of the servers per joining device", Measurement{clustered.arrivalCPU, "ms"}, singleServerLabel, Measurement{single.arrivalCPU, "ms"}, 0),
 		newRow("CPU time of the servers per page turn, including concurrent strokes", Measurement{clustered.serverCPU, "ms"}, singleServerLabel, Measurement{single.serverCPU, "ms"}, 0),
 		newRow("CPU time of PostgreSQL per page turn, including concurrent strokes", Measurement{clustered.databaseCPU, "ms"}, "the servers", Measurement{clustered.serverCPU, "ms"}, 0),
@@ -92,19 +93,19 @@ func (c *clusterBench) runSingleServer(ctx context.Context) (p clusterResult, er
 	defer c.env.Server.Kill()
 	all, err := newTestRoom(ctx, c.env, c.env.API, testPIN)
 	if err == nil {
-		logf("creating %d people on one server", c.rooms*c.devices)
-		err = all.ensurePeople(ctx, c.rooms*c.devices)
+		logf("creating %d people on one server", c.roomCount*c.deviceCount)
+		err = all.ensurePeople(ctx, c.roomCount*c.deviceCount)
 	}
 	if err != nil {
 		return p, err
 	}
 	ctx, leave := context.WithCancel(ctx)
 	defer leave()
-	meetings := make([]*liveMeeting, c.rooms)
-	err = forEachParallel(c.rooms, func(i int) (err error) {
+	meetings := make([]*liveMeeting, c.roomCount)
+	err = forEachParallel(c.roomCount, func(i int) (err error) {
 		part := *all
-		part.people = all.people[i*c.devices : (i+1)*c.devices]
-		meetings[i], err = newLiveMeeting(ctx, []*testRoom{&part}, c.devices)
+		part.people = all.people[i*c.deviceCount : (i+1)*c.deviceCount]
+		meetings[i], err = newLiveMeeting(ctx, []*testRoom{&part}, c.deviceCount)
 		return err
 	})
 	if err != nil {
@@ -115,13 +116,13 @@ func (c *clusterBench) runSingleServer(ctx context.Context) (p clusterResult, er
 
 // startCluster starts the servers and creates a meeting in each room.
 func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeeting, err error) {
-	if c.storage, err = startStorage(ctx, c.env, c.rooms); err != nil {
+	if c.storage, err = startStorage(ctx, c.env, c.roomCount); err != nil {
 		return nil, err
 	}
-	if c.ports, err = freePorts(ctx, c.rooms+1, nodeHosts...); err != nil {
+	if c.ports, err = freePorts(ctx, c.roomCount+1, nodeHosts...); err != nil {
 		return nil, err
 	}
-	logf("creating %d rooms", c.rooms)
+	logf("creating %d rooms", c.roomCount)
 	server := filepath.Join(c.env.BinDir, "phonghop-server")
 	for i, port := range c.ports[1:] {
 		add := exec.CommandContext(ctx, server, "add-room", fmt.Sprint("xa_", i+1), "--port", strconv.Itoa(port), "--name", nodeHosts[0]) //nolint:gosec // our own program
@@ -133,7 +134,7 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 	for i, host := range nodeHosts {
 		name := fmt.Sprint("server-", i+1)
 		data := filepath.Join(c.env.Dir, name)
-		// Reuse the code that the single server compiled for its first document.
+		// Reuse the compiled PDF renderer that the single server cached when it rendered its first document.
 		const compiled = "cache/code"
 		if err := os.CopyFS(filepath.Join(data, compiled), os.DirFS(filepath.Join(c.env.DataDir(), compiled))); err != nil {
 			return nil, err
@@ -148,18 +149,18 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 	err = c.env.WaitFor(ctx, "each server has its rooms", func(ctx context.Context) (bool, error) {
 		has, err := c.roomsByServer(ctx)
 		for _, rooms := range has {
-			if len(rooms) < c.rooms/len(nodeHosts) {
+			if len(rooms) < c.roomCount/len(nodeHosts) {
 				return false, err
 			}
 		}
-		return len(slices.Concat(has...)) == c.rooms, err
+		return len(slices.Concat(has...)) == c.roomCount, err
 	})
 	if err != nil {
 		return nil, err
 	}
-	logf("creating %d people on %d servers", c.rooms*c.devices, len(nodeHosts))
-	meetings = make([]*liveMeeting, c.rooms)
-	return meetings, forEachParallel(c.rooms, func(i int) (err error) {
+	logf("creating %d people on %d servers", c.roomCount*c.deviceCount, len(nodeHosts))
+	meetings = make([]*liveMeeting, c.roomCount)
+	return meetings, forEachParallel(c.roomCount, func(i int) (err error) {
 		meetings[i], err = c.openRoom(ctx, i)
 		return err
 	})
@@ -178,14 +179,14 @@ func (c *clusterBench) openRoom(ctx context.Context, i int) (*liveMeeting, error
 		}
 		first, err := newTestRoom(ctx, nil, at, testPIN)
 		if err == nil {
-			err = first.ensurePeople(ctx, c.devices)
+			err = first.ensurePeople(ctx, c.deviceCount)
 		}
 		if err != nil {
 			return nil, err
 		}
 		endpoints = []*testRoom{first}
 	}
-	return newLiveMeeting(ctx, endpoints, c.devices)
+	return newLiveMeeting(ctx, endpoints, c.deviceCount)
 }
 
 // roomsByServer returns the indexes of the rooms that each server owns.
@@ -205,18 +206,18 @@ func (c *clusterBench) roomsByServer(ctx context.Context) ([][]int, error) {
 
 // runMeetings connects all devices and runs all meetings, with their starts spread over one second.
 func (c *clusterBench) runMeetings(ctx context.Context, meetings []*liveMeeting, servers []*harness.Process, database *harness.Process) (p clusterResult, err error) {
-	logf("%d rooms of %d devices, %d page turns in each", len(meetings), c.devices, c.rounds)
+	logf("%d rooms of %d devices, %d page turns in each", len(meetings), c.deviceCount, c.rounds)
 	waitForIdle()
 	before := cpuSeconds(servers...)
-	if _, err := spreadOver(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].connectAll(ctx) }); err != nil {
+	if _, err := callEvenlyOverPeriod(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].connectAll(ctx) }); err != nil {
 		return p, err
 	}
-	p.arrivalCPU = (cpuSeconds(servers...) - before) * 1000 / float64(len(meetings)*c.devices)
+	p.arrivalCPU = (cpuSeconds(servers...) - before) * 1000 / float64(len(meetings)*c.deviceCount)
 	waitForIdle()
 	before, stored := cpuSeconds(servers...), cpuSeconds(database)
-	_, err = spreadOver(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].run(ctx, c.rounds) })
+	_, err = callEvenlyOverPeriod(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) { return 0, meetings[i].run(ctx, c.rounds) })
 	for _, h := range meetings {
-		p.turns, p.strokes = append(p.turns, h.pageTurnLatencies...), append(p.strokes, h.strokeLatencies()...)
+		p.pageTurnLatencies, p.strokeLatencies = append(p.pageTurnLatencies, h.pageTurnLatencies...), append(p.strokeLatencies, h.strokeLatencies()...)
 	}
 	each := 1000 / float64(len(meetings)*c.rounds)
 	p.serverCPU, p.databaseCPU = (cpuSeconds(servers...)-before)*each, (cpuSeconds(database)-stored)*each
@@ -238,12 +239,12 @@ func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) 
 	logf("killing the server at %s, which owns %d rooms", nodeHosts[victim], len(has[victim]))
 	var stops []func() error
 	for _, h := range meetings {
-		stops = append(stops, h.startWriters(ctx))
+		stops = append(stops, h.startAnnotators(ctx))
 	}
 	sleep(ctx, strokeInterval+strokeInterval/2)
 	at := time.Now()
 	c.servers[victim].Kill()
-	back, err := spreadOver(len(meetings), 0, func(i int) (time.Duration, error) { return meetings[i].turnPage(ctx, at) })
+	back, err := callEvenlyOverPeriod(len(meetings), 0, func(i int) (time.Duration, error) { return meetings[i].turnPage(ctx, at) })
 	sleep(ctx, strokeInterval)
 	for _, stopWriters := range stops {
 		err = errors.Join(err, stopWriters())
@@ -260,7 +261,7 @@ func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) 
 		}
 	}
 	rows := []Row{
-		newRow(fmt.Sprintf("failover of %d of the %d rooms, until each has delivered a page turn to all its devices", len(has[victim]), c.rooms), millis(its), "target", millis(maxFailoverTime), 1),
+		newRow(fmt.Sprintf("failover of %d of the %d rooms, until each has delivered a page turn to all its devices", len(has[victim]), c.roomCount), millis(its), "target", millis(maxFailoverTime), 1),
 		newRow("the same in the other rooms, where a third of the devices were connected through the killed server", millis(others), "target", millis(maxFailoverTime), 1),
 	}
 	lost, err := c.checkStrokes(ctx, meetings)
@@ -271,7 +272,7 @@ func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) 
 func (c *clusterBench) checkStrokes(ctx context.Context, meetings []*liveMeeting) (Row, error) {
 	wrong, all := 0, 0
 	for _, h := range meetings {
-		n, err := h.countBadStrokes(ctx)
+		n, err := h.countMissingOrDuplicateStrokes(ctx)
 		if err != nil {
 			return Row{}, err
 		}

@@ -24,7 +24,7 @@ type liveMeeting struct {
 	tracker           pageTurnTracker
 	presenter         *commandSender
 	pageTurnLatencies latencies // time until the last device had the page
-	writers           []*annotator
+	annotators        []*annotator
 }
 
 // annotator is a person who annotates the document.
@@ -48,18 +48,18 @@ func newLiveMeeting(ctx context.Context, endpoints []*testRoom, people int) (*li
 	if err != nil {
 		return nil, err
 	}
-	h := &liveMeeting{endpoints: endpoints, meetingID: id, tracker: pageTurnTracker{lastSeen: make([]int, people)}}
+	h := &liveMeeting{endpoints: endpoints, meetingID: id, tracker: pageTurnTracker{lastSeenTurnByDevice: make([]int, people)}}
 	all := endpoints[0].people[:people]
 	h.presenter = h.newSender(all[0], 0)
 	for i := range min(maxAnnotators, people) {
-		h.writers = append(h.writers, &annotator{commandSender: h.newSender(all[people-1-i], i), firstStrokeID: i * 1e6})
+		h.annotators = append(h.annotators, &annotator{commandSender: h.newSender(all[people-1-i], i), firstStrokeID: i * 1e6})
 	}
 	return h, nil
 }
 
 // connectAll connects one device per person, spread evenly over the endpoints. They stay connected until ctx ends.
 func (h *liveMeeting) connectAll(ctx context.Context) error {
-	for i := range h.tracker.lastSeen {
+	for i := range h.tracker.lastSeenTurnByDevice {
 		go h.runDevice(ctx, h.endpoints[0].people[i], i)
 	}
 	_, err := h.turnPage(ctx, time.Now()) // once all have seen this turn, all are connected
@@ -109,11 +109,11 @@ func parseShownPage(data []byte) (page int, ok bool) {
 
 // pageTurnTracker records which page turn each device has seen. Turns are numbered from 1.
 type pageTurnTracker struct {
-	mu             sync.Mutex
-	currentTurn    int   // the latest turn
-	lastSeen       []int // by device
-	pendingDevices int   // devices that have not seen the latest turn
-	done           chan time.Time
+	mu                   sync.Mutex
+	currentTurn          int   // the latest turn
+	lastSeenTurnByDevice []int // by device
+	pendingDeviceCount   int   // devices that have not seen the latest turn
+	done                 chan time.Time
 }
 
 // beginTurn starts the next turn. The channel receives the time at which the last device saw it.
@@ -121,23 +121,23 @@ func (b *pageTurnTracker) beginTurn() (turn int, allSeen <-chan time.Time) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.currentTurn++
-	b.pendingDevices, b.done = len(b.lastSeen), make(chan time.Time, 1)
+	b.pendingDeviceCount, b.done = len(b.lastSeenTurnByDevice), make(chan time.Time, 1)
 	return b.currentTurn, b.done
 }
 
-// recordPage records that a device saw a page, and attributes it to the latest turn to that page.
+// recordPage records that a device saw a page. It counts this for the most recent page turn that showed that page.
 func (b *pageTurnTracker) recordPage(device, page int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	turn := b.currentTurn - (b.currentTurn-page+1+pageCount)%pageCount
-	if turn <= b.lastSeen[device] {
+	if turn <= b.lastSeenTurnByDevice[device] {
 		return
 	}
-	b.lastSeen[device] = turn
+	b.lastSeenTurnByDevice[device] = turn
 	if turn != b.currentTurn {
 		return
 	}
-	if b.pendingDevices--; b.pendingDevices == 0 {
+	if b.pendingDeviceCount--; b.pendingDeviceCount == 0 {
 		b.done <- time.Now()
 	}
 }
@@ -156,13 +156,13 @@ func (h *liveMeeting) turnPage(ctx context.Context, since time.Time) (time.Durat
 	case <-time.After(stepTimeout):
 		h.tracker.mu.Lock()
 		defer h.tracker.mu.Unlock()
-		return 0, fmt.Errorf("%d devices did not see page turn %d within %v", h.tracker.pendingDevices, turn, stepTimeout)
+		return 0, fmt.Errorf("%d devices did not see page turn %d within %v", h.tracker.pendingDeviceCount, turn, stepTimeout)
 	}
 }
 
 // run turns pages while people annotate. The first tenth of the rounds is a warm-up.
 func (h *liveMeeting) run(ctx context.Context, rounds int) (err error) {
-	stopWriters := h.startWriters(ctx)
+	stopWriters := h.startAnnotators(ctx)
 	for i := 0; i < rounds && err == nil; i++ {
 		var elapsed time.Duration
 		if elapsed, err = h.turnPage(ctx, time.Now()); i >= rounds/10 {
@@ -173,16 +173,16 @@ func (h *liveMeeting) run(ctx context.Context, rounds int) (err error) {
 	return errors.Join(err, stopWriters())
 }
 
-// startWriters has people annotate, at least once each, until stopWriters is called. stopWriters waits for all
-// acknowledgements.
-func (h *liveMeeting) startWriters(ctx context.Context) (stopWriters func() error) {
+// startAnnotators makes people annotate until stopWriters is called; each person adds at least one stroke. stopWriters
+// waits for all acknowledgements.
+func (h *liveMeeting) startAnnotators(ctx context.Context) (stopWriters func() error) {
 	writing, stop := context.WithCancel(ctx)
 	var wg sync.WaitGroup
-	failed := make([]error, len(h.writers))
-	for i, w := range h.writers {
+	failed := make([]error, len(h.annotators))
+	for i, w := range h.annotators {
 		wg.Go(func() {
 			for failed[i] == nil && (writing.Err() == nil || len(w.ackLatencies) == 0) {
-				failed[i] = w.write(ctx, protocol.InkStream(h.meetingID, itemID, documentID))
+				failed[i] = w.addStroke(ctx, protocol.InkStream(h.meetingID, itemID, documentID))
 				sleep(writing, strokeInterval)
 			}
 		})
@@ -194,8 +194,8 @@ func (h *liveMeeting) startWriters(ctx context.Context) (stopWriters func() erro
 	}
 }
 
-// write adds one stroke.
-func (w *annotator) write(ctx context.Context, layer string) error {
+// addStroke adds one stroke.
+func (w *annotator) addStroke(ctx context.Context, layer string) error {
 	stroke, err := sampleStroke(w.firstStrokeID + len(w.ackLatencies))
 	if err != nil {
 		return err
@@ -210,16 +210,16 @@ func (w *annotator) write(ctx context.Context, layer string) error {
 
 // strokeLatencies returns the latencies of all acknowledged strokes.
 func (h *liveMeeting) strokeLatencies() (all latencies) {
-	for _, w := range h.writers {
+	for _, w := range h.annotators {
 		all = append(all, w.ackLatencies...)
 	}
 	return all
 }
 
-// countBadStrokes counts the acknowledged strokes that are missing or duplicated.
-func (h *liveMeeting) countBadStrokes(ctx context.Context) (n int, err error) {
+// countMissingOrDuplicateStrokes counts the acknowledged strokes that are missing or duplicated.
+func (h *liveMeeting) countMissingOrDuplicateStrokes(ctx context.Context) (n int, err error) {
 	has, err := h.fetchStrokes(ctx)
-	for _, w := range h.writers {
+	for _, w := range h.annotators {
 		for i := range w.ackLatencies {
 			if strings.Count(has, fmt.Sprintf(`"id":"s-%d"`, w.firstStrokeID+i)) != 1 {
 				n++

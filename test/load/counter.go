@@ -18,8 +18,8 @@ type countdown struct {
 	done      chan time.Duration
 }
 
-// expect starts a countdown of n deliveries.
-func (g *deliveryCounter) expect(n int) *countdown {
+// startCountdown starts a countdown of n deliveries.
+func (g *deliveryCounter) startCountdown(n int) *countdown {
 	r := &countdown{startedAt: time.Now(), done: make(chan time.Duration, 1)}
 	r.remaining.Store(int64(n))
 	g.current.Store(r)

@@ -65,11 +65,11 @@ func hasType(data []byte, kind string) bool {
 	return bytes.HasPrefix(data, []byte(`{"type":"`+kind+`"`))
 }
 
-// messageHeadSize is the number of bytes needed to identify a stream's first message.
-const messageHeadSize = 200
+// messagePrefixBytes is the number of bytes needed to identify a stream's first message.
+const messagePrefixBytes = 200
 
-// read returns the next message. Unless decompressAll is set, it decompresses only the head of a snapshot: a real
-// device would use its own CPU for the rest.
+// read returns the next message. Unless decompressAll is set, it decompresses only the start of a snapshot. This saves
+// CPU time on the benchmark host; a real device would use its own CPU.
 func (d *device) read(decompressAll bool) ([]byte, error) {
 	if decompressAll { // the same way as the clients of the compared programs
 		_, data, err := d.ws.ReadMessage()
@@ -79,8 +79,8 @@ func (d *device) read(decompressAll bool) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	data, err := io.ReadAll(io.LimitReader(r, messageHeadSize))
-	if err != nil || len(data) < messageHeadSize || hasType(data, protocol.TypeStream) {
+	data, err := io.ReadAll(io.LimitReader(r, messagePrefixBytes))
+	if err != nil || len(data) < messagePrefixBytes || hasType(data, protocol.TypeStream) {
 		return data, err
 	}
 	rest, err := io.ReadAll(r)
@@ -97,7 +97,7 @@ func (d *device) readLoop(onMessage func([]byte), pending int) error {
 		case hasType(data, protocol.TypeWelcome) && pending == 0:
 			close(d.ready)
 		case hasType(data, protocol.TypeStream):
-			if bytes.Contains(data[:min(len(data), messageHeadSize)], []byte(`"code":`)) {
+			if bytes.Contains(data[:min(len(data), messagePrefixBytes)], []byte(`"code":`)) {
 				return fmt.Errorf("refused: %s", data)
 			}
 			if pending--; pending == 0 {

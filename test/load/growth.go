@@ -15,9 +15,10 @@ import (
 // errExternalServer means that a benchmark must kill a server that this program did not start.
 var errExternalServer = errors.New("cannot kill an external server")
 
-// benchGrowth measures a room with much stored data: the time from a power cut, with a cold page cache, until a device
-// has its meeting again, and the memory used by old meetings that were opened once.
-func (r *benchRun) benchGrowth(ctx context.Context) ([]Row, error) {
+// benchLargeDataSet measures two things in a room with much stored data. The first is the time from a simulated power
+// cut until a device has its meeting again. The second is the memory that old meetings use after they were opened
+// once.
+func (r *benchRun) benchLargeDataSet(ctx context.Context) ([]Row, error) {
 	if r.room.env == nil {
 		return nil, errExternalServer
 	}
@@ -40,7 +41,7 @@ func (r *benchRun) benchGrowth(ctx context.Context) ([]Row, error) {
 	return append([]Row{start}, rows...), err
 }
 
-// addStrokes has ten people annotate the meeting's document.
+// addStrokes makes ten people annotate the meeting's document.
 func (r *benchRun) addStrokes(ctx context.Context, meetingID string) error {
 	writers, err := r.subscribeAll(ctx, 10, nil)
 	defer closeAll(writers)

@@ -27,7 +27,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// Running the building blocks of all benchmarks shows that the load generator matches the current protocol.
+// This test runs the steps that all benchmarks use, to check that the load generator matches the current protocol.
 func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 	room := servertest.New(t)
 	at, err := discovery.ParseAddress(room.URL)
@@ -42,8 +42,8 @@ func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 	c.newDocument = func() ([]byte, error) { return servertest.PDF("Tờ trình", pageCount), nil }
 	env := &harness.Env{Dir: t.TempDir(), StepTimeout: stepTimeout}
 	defer env.StopAll()
-	r := &benchRun{room: c, peers: &peerSet{dir: env.Dir, env: env}, deviceCount: 3, rounds: 3, logf: t.Logf}
-	if err := r.peers.createCertificate(); err != nil {
+	r := &benchRun{room: c, comparisonServers: &comparisonServerSet{dir: env.Dir, env: env}, deviceCount: 3, rounds: 3, logf: t.Logf}
+	if err := r.comparisonServers.createCertificate(); err != nil {
 		t.Fatal(err)
 	}
 	for _, w := range []struct {
@@ -77,7 +77,7 @@ func runBroadcastSteps(ctx context.Context, r *benchRun) ([]Row, error) {
 	}
 	defer f.close()
 	long := &backgroundLoad{run: r, meetingID: id}
-	if err := errors.Join(long.tick(ctx, 30), long.vote(ctx)); err != nil {
+	if err := errors.Join(long.tick(ctx, 30), long.runVote(ctx)); err != nil {
 		return nil, err
 	}
 	late, err := r.room.join(ctx, r.room.people[1], id, nil)
@@ -94,7 +94,7 @@ func runBroadcastSteps(ctx context.Context, r *benchRun) ([]Row, error) {
 func TestDeliveryCounterWaitsForLastDelivery(t *testing.T) {
 	var g deliveryCounter
 	g.add(1) // no countdown yet
-	r := g.expect(4)
+	r := g.startCountdown(4)
 	onMessage := g.countingHandler("page.shown", "vote.opened")
 	for _, messages := range []string{`{"kind":"page.shown"}`, `{"kind":"ink"}`, `[{"kind":"vote.opened"},{"kind":"page.shown"}]`} {
 		onMessage([]byte(messages))
@@ -176,10 +176,10 @@ func TestParseSystemMetrics(t *testing.T) {
 // The expected bytes are what Yjs itself produces for the first insertion into a list.
 func TestYjsUpdate(t *testing.T) {
 	const messages = "010107000301077374726f6b65730301020300"
-	if got := hex.EncodeToString(yjsUpdate(7, 0, []byte{1, 2, 3})); got != "000213"+messages {
+	if got := hex.EncodeToString(encodeYjsUpdate(7, 0, []byte{1, 2, 3})); got != "000213"+messages {
 		t.Error(got)
 	}
-	if got := yjsUpdate(7, 300, make([]byte, 200)); len(got) != 2+2+len(messages)/2-3+200+1+1 {
+	if got := encodeYjsUpdate(7, 300, make([]byte, 200)); len(got) != 2+2+len(messages)/2-3+200+1+1 {
 		t.Error(len(got))
 	}
 }
@@ -198,7 +198,7 @@ func TestCheckGrowth(t *testing.T) {
 		for i := range 100 {
 			all = append(all, Sample{Elapsed: time.Duration(i) * time.Second, Memory: memory(i), Goroutines: 900, OpenFiles: 210, P99: float64(i)})
 		}
-		return checkGrowth(all)
+		return checkResourceGrowth(all)
 	}
 	for name, c := range map[string]struct {
 		memory func(i int) float64
@@ -212,7 +212,7 @@ func TestCheckGrowth(t *testing.T) {
 			t.Errorf("%s: %v\n%s", name, passed, text)
 		}
 	}
-	if text, passed := checkGrowth(make([]Sample, 3)); !passed || !strings.Contains(text, "too few") {
+	if text, passed := checkResourceGrowth(make([]Sample, 3)); !passed || !strings.Contains(text, "too few") {
 		t.Error(text)
 	}
 }

@@ -43,10 +43,10 @@ func moduleVersion(ctx context.Context, module string) string {
 // versions returns the versions of Go and of the compared programs.
 func (r *benchRun) versions() map[string]string {
 	out := map[string]string{"Go": strings.TrimPrefix(runtime.Version(), "go")}
-	if r.installedPeers["centrifuge"] {
+	if r.isInstalledByServerName["centrifuge"] {
 		out["centrifuge"] = strings.TrimPrefix(centrifugeVersion, "v")
 	}
-	if r.installedPeers["node"] {
+	if r.isInstalledByServerName["node"] {
 		out["socket.io"], out["y-websocket"] = socketIOVersion, yWebsocketVersion
 	}
 	return out
@@ -61,19 +61,19 @@ func describeMachine() Machine {
 			break
 		}
 	}
-	before, ok := busySeconds()
+	before, ok := systemBusyCPUSeconds()
 	if !ok {
 		return m
 	}
 	begin := time.Now()
 	time.Sleep(time.Second)
-	after, _ := busySeconds()
+	after, _ := systemBusyCPUSeconds()
 	m.Busy = (after - before) / time.Since(begin).Seconds()
 	return m
 }
 
-// busySeconds returns the CPU time used since boot, including steal time.
-func busySeconds() (seconds float64, ok bool) {
+// systemBusyCPUSeconds returns the CPU time used since boot, including steal time.
+func systemBusyCPUSeconds() (seconds float64, ok bool) {
 	data, err := os.ReadFile("/proc/stat")
 	if err != nil {
 		return 0, false

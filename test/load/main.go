@@ -42,7 +42,7 @@ func main() {
 		os.Exit(1)
 	}
 	if len(os.Args) == 2 && os.Args[1] == "-arrive" { // child process: arriving devices
-		if err := runArrivals(os.Stdin, os.Stdout); err != nil {
+		if err := runArrivalsProcess(os.Stdin, os.Stdout); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(1)
 		}
@@ -88,7 +88,7 @@ func (o *options) run(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		return province.Write(os.Stdout, province.DefaultLoad, costs)
+		return province.WriteMarkdownReport(os.Stdout, province.DefaultLoad, costs)
 	}
 	dir, err := os.MkdirTemp("", "phonghop-load-")
 	if err != nil {
@@ -116,7 +116,7 @@ func (o *options) run(ctx context.Context) error {
 		}
 		return runSoakTest(ctx, c, o)
 	}
-	return o.measure(ctx, &benchRun{room: c, peers: &peerSet{dir: dir, env: env}, deviceCount: cmp.Or(o.devices, 1000), rounds: cmp.Or(o.rounds, 200), oldMeetingCount: o.oldMeetings, idleTime: o.idleTime, lowPriority: true, logf: logf})
+	return o.measure(ctx, &benchRun{room: c, comparisonServers: &comparisonServerSet{dir: dir, env: env}, deviceCount: cmp.Or(o.devices, 1000), rounds: cmp.Or(o.rounds, 200), oldMeetingCount: o.oldMeetings, idleTime: o.idleTime, lowPriority: true, logf: logf})
 }
 
 func (o *options) measureCluster(ctx context.Context, env *harness.Env) error {
@@ -126,9 +126,9 @@ func (o *options) measureCluster(ctx context.Context, env *harness.Env) error {
 	if err := setRoomEnv("Phòng họp"); err != nil {
 		return err
 	}
-	c := &clusterBench{env: env, rooms: o.rooms, devices: cmp.Or(o.devices, 40), rounds: cmp.Or(o.rounds, 60)}
+	c := &clusterBench{env: env, roomCount: o.rooms, deviceCount: cmp.Or(o.devices, 40), rounds: cmp.Or(o.rounds, 60)}
 	t, err := c.measure(ctx)
-	return errors.Join(err, o.publish(t))
+	return errors.Join(err, o.printAndSaveTable(t))
 }
 
 // setRoomEnv sets the environment from which started servers create their room.
@@ -165,11 +165,11 @@ func (o *options) openRoom(ctx context.Context, env *harness.Env) (*testRoom, er
 // measure runs the selected benchmarks, prints the table and returns all failures.
 func (o *options) measure(ctx context.Context, r *benchRun) error {
 	t := &Table{MeasuredAt: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine()}
-	if err := r.peers.createCertificate(); err != nil {
+	if err := r.comparisonServers.createCertificate(); err != nil {
 		return err
 	}
 	if !o.skipPeers {
-		r.installedPeers, t.MissingPrograms = r.peers.install(ctx, logf)
+		r.isInstalledByServerName, t.MissingPrograms = r.comparisonServers.install(ctx, logf)
 	}
 	t.Versions = r.versions()
 	var failed error
@@ -190,11 +190,11 @@ func (o *options) measure(ctx context.Context, r *benchRun) error {
 			}
 		}
 	}
-	return errors.Join(failed, o.publish(t))
+	return errors.Join(failed, o.printAndSaveTable(t))
 }
 
-// publish prints the table and, with -out, saves it as Markdown and JSON.
-func (o *options) publish(t *Table) error {
+// printAndSaveTable prints the table and, with -out, saves it as Markdown and JSON.
+func (o *options) printAndSaveTable(t *Table) error {
 	if err := t.writeMarkdown(os.Stdout); err != nil || o.outputDir == "" {
 		return err
 	}

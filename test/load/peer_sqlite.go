@@ -1,8 +1,8 @@
 //go:build ignore
 
-// A baseline for storing ballots. It inserts rows into a new SQLite database in durable batches and prints the total
-// milliseconds for two layouts: an event and a receipt per ballot with the server's keys, then one row of the same
-// size without a key. It is built in its own module.
+// This program is the baseline for storing ballots. It inserts rows into a new SQLite database in durable batches and
+// prints the total milliseconds for two layouts. The first layout has an event and a receipt per ballot, with the
+// server's keys. The second has one row of the same size without a key. The program is built in its own module.
 package main
 
 import (

@@ -27,7 +27,7 @@ import (
 )
 
 //go:embed peer_*
-var peerSources embed.FS
+var comparisonServerSources embed.FS
 
 // Versions of the compared programs.
 const (
@@ -37,8 +37,9 @@ const (
 	wsVersion         = "8.18.0"
 )
 
-// peer is a broadcast server to compare with. It also uses TLS.
-type peer struct {
+// comparisonServer is a third-party or baseline broadcast server that our server is compared with. Like our server, it
+// uses TLS.
+type comparisonServer struct {
 	name         string
 	path         string                   // URL path of the peer's WebSocket endpoint
 	helloMessage string                   // the client's first message, if any
@@ -50,23 +51,24 @@ type peer struct {
 	process *harness.Process
 }
 
-// peerSet installs and runs the compared programs in one directory.
-type peerSet struct {
+// comparisonServerSet installs and runs the compared programs in one directory.
+type comparisonServerSet struct {
 	dir   string
 	env   *harness.Env
 	roots *x509.CertPool
 }
 
-// baselinePeer returns the baseline: one synced disk write and a broadcast, using only gorilla/websocket and TLS.
-func baselinePeer(folder string) *peer {
+// newBaselineServerSpec returns the baseline: one synced disk write and a broadcast, using only gorilla/websocket and
+// TLS.
+func newBaselineServerSpec(folder string) *comparisonServer {
 	program, _ := os.Executable()
-	return &peer{name: "baseline (one durable write and a broadcast)", path: "/", readyMarker: "ready", encode: func(p []byte) any { return string(p) },
+	return &comparisonServer{name: "baseline (one durable write and a broadcast)", path: "/", readyMarker: "ready", encode: func(p []byte) any { return string(p) },
 		commandLine: func(address string) (string, []string) { return program, []string{"-bare", address, folder} }}
 }
 
 // centrifugePeer returns https://github.com/centrifugal/centrifuge, without persistence.
-func (t *peerSet) centrifugePeer() *peer {
-	return &peer{name: "centrifuge, not durable", path: "/", helloMessage: `{"id":1,"connect":{}}`, readyMarker: `"connect"`,
+func (t *comparisonServerSet) centrifugePeer() *comparisonServer {
+	return &comparisonServer{name: "centrifuge, not durable", path: "/", helloMessage: `{"id":1,"connect":{}}`, readyMarker: `"connect"`,
 		encode: func(p []byte) any { return `{"id":2,"publish":{"channel":"room","data":` + string(p) + `}}` },
 		commandLine: func(address string) (string, []string) {
 			return filepath.Join(t.dir, "centrifuge", "peer"), []string{address, t.dir}
@@ -74,26 +76,26 @@ func (t *peerSet) centrifugePeer() *peer {
 }
 
 // socketIOPeer returns https://socket.io, without persistence.
-func (t *peerSet) socketIOPeer() *peer {
-	return &peer{name: "socket.io, not durable", path: "/socket.io/?EIO=4&transport=websocket", helloMessage: "40", readyMarker: `40{`,
+func (t *comparisonServerSet) socketIOPeer() *comparisonServer {
+	return &comparisonServer{name: "socket.io, not durable", path: "/socket.io/?EIO=4&transport=websocket", helloMessage: "40", readyMarker: `40{`,
 		encode:      func(p []byte) any { return `42["event",` + string(p) + `]` },
 		commandLine: func(address string) (string, []string) { return "node", []string{"peer_socketio.js", address, t.dir} }}
 }
 
 // yjsPeer returns y-websocket (https://yjs.dev), with one shared document.
-func (t *peerSet) yjsPeer() *peer {
+func (t *comparisonServerSet) yjsPeer() *comparisonServer {
 	clock := 0
-	return &peer{name: "y-websocket, not durable", path: "/page", readyMarker: "\x00\x00",
+	return &comparisonServer{name: "y-websocket, not durable", path: "/page", readyMarker: "\x00\x00",
 		encode: func(p []byte) any {
 			clock++
-			return yjsUpdate(7, clock-1, p)
+			return encodeYjsUpdate(7, clock-1, p)
 		},
 		commandLine: func(address string) (string, []string) { return "node", []string{"peer_yjs.js", address, t.dir} }}
 }
 
-// yjsUpdate returns the y-websocket message that inserts content into a shared list, as a Yjs v1 update with the given
-// client ID and clock.
-func yjsUpdate(client, clock int, content []byte) []byte {
+// encodeYjsUpdate returns the y-websocket message that inserts content into a shared list, as a Yjs v1 update with the
+// given client ID and clock.
+func encodeYjsUpdate(client, clock int, content []byte) []byte {
 	number := func(to []byte, n int) []byte {
 		for ; n > 127; n >>= 7 {
 			to = append(to, byte(n)|128)
@@ -111,7 +113,7 @@ func yjsUpdate(client, clock int, content []byte) []byte {
 }
 
 // install installs the compared programs and reports which are unavailable.
-func (t *peerSet) install(ctx context.Context, logf func(string, ...any)) (installed map[string]bool, missing []string) {
+func (t *comparisonServerSet) install(ctx context.Context, logf func(string, ...any)) (installed map[string]bool, missing []string) {
 	installed = map[string]bool{}
 	try := func(name string, steps ...[]string) {
 		logf("installing %s", name)
@@ -127,7 +129,7 @@ func (t *peerSet) install(ctx context.Context, logf func(string, ...any)) (insta
 		installed[name] = true
 	}
 	for file, folder := range map[string]string{"peer_centrifuge.go": "centrifuge", "peer_sqlite.go": "sqlite", "peer_socketio.js": "node", "peer_yjs.js": "node"} {
-		data, err := peerSources.ReadFile(file)
+		data, err := comparisonServerSources.ReadFile(file)
 		at := filepath.Join(t.dir, folder)
 		if err = errors.Join(err, os.MkdirAll(at, 0o700), os.WriteFile(filepath.Join(at, file), data, 0o600)); err != nil { //nolint:gosec // inside its own temporary directory
 			return installed, []string{err.Error()}
@@ -147,7 +149,7 @@ func lastLine(out []byte) string {
 }
 
 // createCertificate creates the TLS certificate that all peers use.
-func (t *peerSet) createCertificate() error {
+func (t *comparisonServerSet) createCertificate() error {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return err
@@ -169,7 +171,7 @@ func (t *peerSet) createCertificate() error {
 }
 
 // start starts a peer on a free port and waits until it answers.
-func (t *peerSet) start(ctx context.Context, p *peer) error {
+func (t *comparisonServerSet) start(ctx context.Context, p *comparisonServer) error {
 	var lc net.ListenConfig
 	l, err := lc.Listen(ctx, "tcp", "127.0.0.1:0")
 	if err != nil {
@@ -195,7 +197,7 @@ func (t *peerSet) start(ctx context.Context, p *peer) error {
 	})
 }
 
-func (t *peerSet) dial(ctx context.Context, p *peer) (*websocket.Conn, error) {
+func (t *comparisonServerSet) dial(ctx context.Context, p *comparisonServer) (*websocket.Conn, error) {
 	d := websocket.Dialer{TLSClientConfig: &tls.Config{RootCAs: t.roots, MinVersion: tls.VersionTLS12}, HandshakeTimeout: stepTimeout}
 	ws, resp, err := d.DialContext(ctx, "wss://"+p.address+p.path, nil)
 	if err != nil {
@@ -215,7 +217,7 @@ func (t *peerSet) dial(ctx context.Context, p *peer) (*websocket.Conn, error) {
 }
 
 // residentBytes returns the resident memory of the peer's process, or 0 if it is unknown.
-func (p *peer) residentBytes() float64 {
+func (p *comparisonServer) residentBytes() float64 {
 	data, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.process.PID()))
 	if err != nil {
 		return 0

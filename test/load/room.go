@@ -44,7 +44,7 @@ type testRoom struct {
 	newDocument func() ([]byte, error) // returns the PDF to present
 }
 
-// The meeting's only item and its documents. The first document is presented.
+// These constants describe the meeting's only item and its documents. The first document is presented.
 const (
 	itemID          = "i-1"
 	documentID      = "d-1"

@@ -29,7 +29,7 @@ func startProxy(t *testing.T, targetAddr string) *tcpProxy {
 		t.Fatal(err)
 	}
 	c := &tcpProxy{listener: l}
-	t.Cleanup(c.cut)
+	t.Cleanup(c.closeAllConnections)
 	go func() {
 		for {
 			from, err := l.Accept()
@@ -52,8 +52,8 @@ func startProxy(t *testing.T, targetAddr string) *tcpProxy {
 	return c
 }
 
-// cut closes all connections and the listener.
-func (c *tcpProxy) cut() {
+// closeAllConnections closes all connections and the listener.
+func (c *tcpProxy) closeAllConnections() {
 	_ = c.listener.Close()
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -94,8 +94,8 @@ func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
 	if err := h.connectAll(ctx); err != nil {
 		t.Fatal(err)
 	}
-	stopWriters := h.startWriters(ctx)
-	proxy.cut()
+	stopWriters := h.startAnnotators(ctx)
+	proxy.closeAllConnections()
 	for range pageCount + 2 { // more turns than the document has pages
 		if _, err := h.turnPage(ctx, time.Now()); err != nil {
 			t.Fatal(err)
@@ -104,17 +104,17 @@ func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
 	if err := stopWriters(); err != nil {
 		t.Fatal(err)
 	}
-	if n, err := h.countBadStrokes(ctx); n != 0 || err != nil || len(h.strokeLatencies()) < len(h.writers) {
+	if n, err := h.countMissingOrDuplicateStrokes(ctx); n != 0 || err != nil || len(h.strokeLatencies()) < len(h.annotators) {
 		t.Errorf("%d of %d strokes are lost or duplicated: %v", n, len(h.strokeLatencies()), err)
 	}
-	h.writers[0].ackLatencies = append(h.writers[0].ackLatencies, 0)
-	if n, err := h.countBadStrokes(ctx); n != 1 || err != nil {
+	h.annotators[0].ackLatencies = append(h.annotators[0].ackLatencies, 0)
+	if n, err := h.countMissingOrDuplicateStrokes(ctx); n != 1 || err != nil {
 		t.Errorf("one missing stroke: counted %d, %v", n, err)
 	}
 }
 
 func TestTurnTracker(t *testing.T) {
-	b := pageTurnTracker{lastSeen: make([]int, 2)}
+	b := pageTurnTracker{lastSeenTurnByDevice: make([]int, 2)}
 	turn, all := b.beginTurn()
 	b.recordPage(0, showPage(turn).PageRef.Page)
 	b.recordPage(0, showPage(turn).PageRef.Page) // again, as after a reconnection

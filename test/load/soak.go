@@ -49,7 +49,7 @@ func runSoakTest(ctx context.Context, c *testRoom, o *options) error {
 		return err
 	}
 	logf("soak.csv and soak.svg are in %s", folder)
-	text, passed := checkGrowth(all)
+	text, passed := checkResourceGrowth(all)
 	fmt.Println(text)
 	if !passed {
 		return errors.New("the server's resource use grows")
@@ -129,17 +129,17 @@ func (l *backgroundLoad) tick(ctx context.Context, i int) error {
 		}
 	}
 	if i%120 == 0 && l.voteCount < meeting.MaxVotes {
-		return l.vote(ctx)
+		return l.runVote(ctx)
 	}
 	return nil
 }
 
-// vote runs one vote in which everybody casts a ballot.
-func (l *backgroundLoad) vote(ctx context.Context) error {
+// runVote runs one vote in which everybody casts a ballot.
+func (l *backgroundLoad) runVote(ctx context.Context) error {
 	l.voteCount++
 	vote := meeting.VoteID(fmt.Sprint("v-", l.voteCount))
 	c := l.run.room
-	if err := c.doAsChair(ctx, l.meetingID, meeting.PrepareVote{Item: itemID, Vote: vote, Plan: openVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: vote}); err != nil {
+	if err := c.doAsChair(ctx, l.meetingID, meeting.PrepareVote{Item: itemID, Vote: vote, Plan: newNonSecretVotePlan(false)}, meeting.OpenVote{Item: itemID, Vote: vote}); err != nil {
 		return err
 	}
 	err := forEachParallel(len(c.people), func(i int) error {
@@ -164,13 +164,13 @@ func writeCSV(name string, samples []Sample) error {
 	}
 	w := csv.NewWriter(f)
 	var names []string
-	for _, c := range columns {
+	for _, c := range metricColumns {
 		names = append(names, c.name)
 	}
 	err = w.Write(names)
 	for _, s := range samples {
 		var line []string
-		for _, c := range columns {
+		for _, c := range metricColumns {
 			line = append(line, strconv.FormatFloat(c.value(s), 'f', 1, 64))
 		}
 		err = errors.Join(err, w.Write(line))

@@ -16,8 +16,8 @@ type Sample struct {
 	Median, P99  float64 // page turn latency since the previous sample, in ms
 }
 
-// column describes one metric of a Sample.
-type column struct {
+// metricColumn describes one metric of a Sample.
+type metricColumn struct {
 	name, title, unit string
 	value             func(Sample) float64
 	// tolerance is the absolute growth that is always allowed. 0 means that the metric is only reported: latencies
@@ -25,7 +25,7 @@ type column struct {
 	tolerance float64
 }
 
-var columns = []column{
+var metricColumns = []metricColumn{
 	{"seconds", "", "", func(s Sample) float64 { return s.Elapsed.Seconds() }, 0},
 	{"memory_mb", "Memory", "MB", func(s Sample) float64 { return s.Memory }, 20},
 	{"heap_mb", "Go heap in use", "MB", func(s Sample) float64 { return s.Heap }, 10},
@@ -35,21 +35,22 @@ var columns = []column{
 	{"turn_99_ms", "Page turn, p99", "ms", func(s Sample) float64 { return s.P99 }, 0},
 }
 
-// relativeTolerance is the relative growth that is always allowed.
-const relativeTolerance = 0.1
+// allowedRelativeGrowth is the relative growth that is always allowed.
+const allowedRelativeGrowth = 0.1
 
-// minSamples is the number of samples that checkGrowth needs.
-const minSamples = 12
+// minSamplesForGrowthCheck is the number of samples that checkResourceGrowth needs.
+const minSamplesForGrowthCheck = 12
 
-// checkGrowth reports for each metric whether it grows. It compares the last quarter of the samples with the second
-// (after warm-up), and uses lower quartiles to ignore garbage collection cycles.
-func checkGrowth(samples []Sample) (text string, passed bool) {
-	if len(samples) < minSamples {
+// checkResourceGrowth reports for each metric whether it grows over time. It compares the last quarter of the samples
+// with the second quarter; the first quarter is the warm-up. It compares lower quartiles, so that peaks before garbage
+// collection do not matter.
+func checkResourceGrowth(samples []Sample) (text string, passed bool) {
+	if len(samples) < minSamplesForGrowthCheck {
 		return fmt.Sprintf("%d samples are too few to detect growth", len(samples)), true
 	}
 	var b strings.Builder
 	passed = true
-	for _, c := range columns[1:] {
+	for _, c := range metricColumns[1:] {
 		values := make([]float64, len(samples))
 		for i, s := range samples {
 			values[i] = c.value(s)
@@ -59,7 +60,7 @@ func checkGrowth(samples []Sample) (text string, passed bool) {
 		word := "not checked"
 		if c.tolerance > 0 {
 			word = "steady"
-			if to-from > max(c.tolerance, from*relativeTolerance) {
+			if to-from > max(c.tolerance, from*allowedRelativeGrowth) {
 				word, passed = "GROWS", false
 			}
 		}
@@ -82,8 +83,8 @@ const (
 func drawChart(samples []Sample) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %v %v" font-family="sans-serif" font-size="12">`+"\n<rect width=\"100%%\" height=\"100%%\" fill=\"white\"/>\n",
-		chartWidth, chartHeight*float64(len(columns)-1))
-	for i, c := range columns[1:] {
+		chartWidth, chartHeight*float64(len(metricColumns)-1))
+	for i, c := range metricColumns[1:] {
 		high := 1.0
 		for _, s := range samples {
 			high = max(high, c.value(s))
@@ -100,7 +101,7 @@ func drawChart(samples []Sample) string {
 		b.WriteString("\"/>\n")
 	}
 	if len(samples) > 0 {
-		fmt.Fprintf(&b, `<text x="%v" y="%v" text-anchor="end">%v</text>`+"\n", chartWidth-10, chartHeight*float64(len(columns)-1)-4, samples[len(samples)-1].Elapsed.Round(time.Second))
+		fmt.Fprintf(&b, `<text x="%v" y="%v" text-anchor="end">%v</text>`+"\n", chartWidth-10, chartHeight*float64(len(metricColumns)-1)-4, samples[len(samples)-1].Elapsed.Round(time.Second))
 	}
 	b.WriteString("</svg>\n")
 	return b.String()

@@ -21,7 +21,7 @@ type clusterStorage struct {
 	testEnv         *harness.Env
 	postgresBinDir  string   // directory of the PostgreSQL binaries
 	postgresDataDir string   // PostgreSQL's data and socket
-	runAsPrefix     []string // command prefix that switches user when running as root
+	runAsUserArgs   []string // command prefix that switches user when running as root
 	database        *harness.Process
 	env             []string // environment variables that point the servers to PostgreSQL and S3
 	versions        map[string]string
@@ -47,11 +47,11 @@ func startStorage(ctx context.Context, env *harness.Env, rooms int) (*clusterSto
 		return e, fmt.Errorf("PostgreSQL: %w", err)
 	}
 	e.env = append(os.Environ(), "PHONGHOP_DATABASE=postgres:///city?user=phonghop&host="+e.postgresDataDir, "PHONGHOP_FILES="+files,
-		"AWS_ACCESS_KEY_ID="+accessKey, "AWS_SECRET_ACCESS_KEY="+testPIN)
+		"AWS_ACCESS_KEY_ID="+s3AccessKey, "AWS_SECRET_ACCESS_KEY="+testPIN)
 	return e, nil
 }
 
-const accessKey = "load"
+const s3AccessKey = "load"
 
 // installS3 installs versitygw unless it is in PATH, and returns its path.
 func (e *clusterStorage) installS3(ctx context.Context) (string, error) {
@@ -79,7 +79,7 @@ func (e *clusterStorage) startS3(ctx context.Context, program string) (documents
 		return "", err
 	}
 	address := net.JoinHostPort("127.0.0.1", strconv.Itoa(port[0]))
-	if _, err := e.testEnv.Start("versitygw", program, []string{"--access", accessKey, "--secret", testPIN, "--port", address, "posix", folder}, os.Environ()); err != nil {
+	if _, err := e.testEnv.Start("versitygw", program, []string{"--access", s3AccessKey, "--secret", testPIN, "--port", address, "posix", folder}, os.Environ()); err != nil {
 		return "", err
 	}
 	return "s3://rooms/city?endpoint=http://" + address, e.testEnv.WaitFor(ctx, "the S3 store is ready", func(ctx context.Context) (bool, error) {
@@ -106,16 +106,16 @@ func (e *clusterStorage) startDatabase(ctx context.Context, rooms int) (err erro
 	if e.postgresDataDir, err = os.MkdirTemp("", "pg"); err != nil { // socket paths must be short
 		return err
 	}
-	if err := e.chooseUser(); err != nil {
+	if err := e.choosePostgresUser(); err != nil {
 		return err
 	}
 	data := filepath.Join(e.postgresDataDir, "data")
-	init := e.command("initdb", "--pgdata", data, "--username", "postgres", "--auth", "trust", "--encoding", "UTF8", "--locale", "C")
+	init := e.postgresCommandLine("initdb", "--pgdata", data, "--username", "postgres", "--auth", "trust", "--encoding", "UTF8", "--locale", "C")
 	if out, err := exec.CommandContext(ctx, init[0], init[1:]...).CombinedOutput(); err != nil { //nolint:gosec // PostgreSQL's own program
 		return fmt.Errorf("initdb: %w: %s", err, lastLine(out))
 	}
 	const each, others = 6, 50 // connections per room (also while it moves to another server), and extra ones
-	run := e.command("postgres", "-D", data, "-k", e.postgresDataDir, "-c", "listen_addresses=", "-c", fmt.Sprint("max_connections=", each*rooms+others))
+	run := e.postgresCommandLine("postgres", "-D", data, "-k", e.postgresDataDir, "-c", "listen_addresses=", "-c", fmt.Sprint("max_connections=", each*rooms+others))
 	if e.database, err = e.testEnv.Start("postgresql", run[0], run[1:], os.Environ()); err != nil {
 		return err
 	}
@@ -132,9 +132,9 @@ func (e *clusterStorage) startDatabase(ctx context.Context, rooms int) (err erro
 	return err
 }
 
-// chooseUser selects the user that runs PostgreSQL, which refuses to run as root.
-func (e *clusterStorage) chooseUser() error {
-	e.runAsPrefix = []string{"env", "-C", e.postgresDataDir}
+// choosePostgresUser selects the user that runs PostgreSQL, which refuses to run as root.
+func (e *clusterStorage) choosePostgresUser() error {
+	e.runAsUserArgs = []string{"env", "-C", e.postgresDataDir}
 	if os.Getuid() != 0 {
 		return nil
 	}
@@ -143,7 +143,7 @@ func (e *clusterStorage) chooseUser() error {
 		if err != nil {
 			continue
 		}
-		e.runAsPrefix = append(e.runAsPrefix, "setpriv", "--reuid="+u.Uid, "--regid="+u.Gid, "--clear-groups")
+		e.runAsUserArgs = append(e.runAsUserArgs, "setpriv", "--reuid="+u.Uid, "--regid="+u.Gid, "--clear-groups")
 		uid, err := strconv.Atoi(u.Uid)
 		gid, wrong := strconv.Atoi(u.Gid)
 		return errors.Join(err, wrong, os.Chown(e.postgresDataDir, uid, gid))
@@ -151,8 +151,8 @@ func (e *clusterStorage) chooseUser() error {
 	return errors.New("no unprivileged user to run it as")
 }
 
-func (e *clusterStorage) command(program string, args ...string) []string {
-	return slices.Concat(e.runAsPrefix, []string{filepath.Join(e.postgresBinDir, program)}, args)
+func (e *clusterStorage) postgresCommandLine(program string, args ...string) []string {
+	return slices.Concat(e.runAsUserArgs, []string{filepath.Join(e.postgresBinDir, program)}, args)
 }
 
 // query runs a statement as the superuser and returns its output, one row per line.

@@ -2,9 +2,9 @@
 //
 // The environment variable PHONGHOP_TEST_TIER selects the behaviour:
 //
-//	quick   (make test)      tests that call FullTier are skipped
-//	unset   (go test)        a test is skipped only if its prerequisite is missing
-//	all     (make test-all)  a missing prerequisite fails the test
+// quick (make test) tests that call SkipInQuickTier are skipped
+// unset (go test) a test is skipped only if its prerequisite is missing
+// all (make test-all) a missing prerequisite fails the test
 package prereq
 
 import (
@@ -13,12 +13,13 @@ import (
 	"testing"
 )
 
-const tierEnv = "PHONGHOP_TEST_TIER"
+const testTierEnvVar = "PHONGHOP_TEST_TIER"
 
-// FullTier skips the test in the quick tier. prerequisite names the reason: "root", or a server such as "PostgreSQL".
-func FullTier(t testing.TB, prerequisite string) {
+// SkipInQuickTier skips the test in the quick tier. prerequisite names the reason: "root", or a server such as
+// "PostgreSQL".
+func SkipInQuickTier(t testing.TB, prerequisite string) {
 	t.Helper()
-	if os.Getenv(tierEnv) == "quick" {
+	if os.Getenv(testTierEnvVar) == "quick" {
 		t.Skipf("needs %s; make test-all runs it", prerequisite)
 	}
 }
@@ -26,15 +27,15 @@ func FullTier(t testing.TB, prerequisite string) {
 // Check ends the test if err reports a missing prerequisite. It fails the test in the tier "all", and skips it otherwise.
 func Check(t testing.TB, err error) {
 	t.Helper()
-	if err != nil && os.Getenv(tierEnv) == "all" {
+	if err != nil && os.Getenv(testTierEnvVar) == "all" {
 		t.Fatal("missing prerequisite:", err)
 	} else if err != nil {
 		t.Skip("missing prerequisite:", err)
 	}
 }
 
-// Programs calls Check for each program that is not installed. packaging/debian-packages.sh installs them.
-func Programs(t testing.TB, names ...string) {
+// RequirePrograms calls Check for each program that is not installed. packaging/debian-packages.sh installs them.
+func RequirePrograms(t testing.TB, names ...string) {
 	t.Helper()
 	for _, name := range names {
 		_, err := exec.LookPath(name)

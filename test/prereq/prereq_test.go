@@ -2,15 +2,15 @@ package prereq
 
 import "testing"
 
-// recorder records how a test would have ended.
-type recorder struct {
+// testOutcomeRecorder records how a test would have ended.
+type testOutcomeRecorder struct {
 	testing.TB
 	result string
 }
 
-func (r *recorder) Skip(...any)          { r.result = "skip" }
-func (r *recorder) Skipf(string, ...any) { r.result = "skip" }
-func (r *recorder) Fatal(...any)         { r.result = "fail" }
+func (r *testOutcomeRecorder) Skip(...any)          { r.result = "skip" }
+func (r *testOutcomeRecorder) Skipf(string, ...any) { r.result = "skip" }
+func (r *testOutcomeRecorder) Fatal(...any)         { r.result = "fail" }
 
 func TestTiers(t *testing.T) {
 	for tier, want := range map[string][3]string{
@@ -18,10 +18,10 @@ func TestTiers(t *testing.T) {
 		"":      {"run", "skip", "run"},
 		"all":   {"run", "fail", "run"},
 	} {
-		t.Setenv(tierEnv, tier)
-		slow, missing, present := &recorder{t, "run"}, &recorder{t, "run"}, &recorder{t, "run"}
-		FullTier(slow, "root")
-		Programs(missing, "no-such-program")
+		t.Setenv(testTierEnvVar, tier)
+		slow, missing, present := &testOutcomeRecorder{t, "run"}, &testOutcomeRecorder{t, "run"}, &testOutcomeRecorder{t, "run"}
+		SkipInQuickTier(slow, "root")
+		RequirePrograms(missing, "no-such-program")
 		Check(present, nil)
 		if got := [3]string{slow.result, missing.result, present.result}; got != want {
 			t.Errorf("tier %q: got %v, want %v", tier, got, want)

@@ -11,16 +11,16 @@ import (
 	"phonghop/test/prereq"
 )
 
-// TestWordUploadSurvivesServerKill has a secretary add an unconverted Word file while the server is killed. A delegate
-// then reads it.
+// In this test, a secretary adds a Word file and the server is killed during the upload. A delegate must then be able
+// to read the document.
 func TestWordUploadSurvivesServerKill(t *testing.T) {
-	prereq.Programs(t, "soffice")
+	prereq.RequirePrograms(t, "soffice")
 	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}
 	home := filepath.Join(c.Dir, "home")
 	if err := os.MkdirAll(filepath.Join(home, "Downloads"), 0o750); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.WriteFile(filepath.Join(home, "Downloads", "1. To trinh bo sung.docx"), wordFile(t), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(home, "Downloads", "1. To trinh bo sung.docx"), newWordFile(t), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	t.Setenv("HOME", home) // the file dialog starts there
@@ -30,15 +30,15 @@ func TestWordUploadSurvivesServerKill(t *testing.T) {
 		step{"the secretary opens the meeting editor", w.open},
 		step{"the server is killed during the conversion", func() error {
 			return runAll(
-				w.activate(w.label("desk.add_folder"), send),
-				w.activate(send, w.label("desk.files_sort")),
-				w.waitForButtonGuard,
-				w.activate(send, w.label("desk.reading_file")),
+				w.tabToAndPressEnter(w.label("desk.add_folder"), send),
+				w.tabToAndPressEnter(send, w.label("desk.files_sort")),
+				w.waitUntilButtonAcceptsInput,
+				w.tabToAndPressEnter(send, w.label("desk.reading_file")),
 				func() error { c.Server.Kill(); return nil },
 				func() error { return c.RestartServer(c.ctx) },
 				w.waitForText(w.window, "To trinh bo sung"),
-				w.waitGone(w.window, w.label("desk.reading_file")),
-				w.waitGone(w.window, w.label("desk.upload_waits")),
+				w.waitUntilTextGone(w.window, w.label("desk.reading_file")),
+				w.waitUntilTextGone(w.window, w.label("desk.upload_waits")),
 			)
 		}},
 		step{"a delegate reads it", func() (err error) {
@@ -55,8 +55,8 @@ func TestWordUploadSurvivesServerKill(t *testing.T) {
 	)
 }
 
-// wordFile returns a DOCX file with three lines.
-func wordFile(t *testing.T) []byte {
+// newWordFile returns a DOCX file with three lines.
+func newWordFile(t *testing.T) []byte {
 	t.Helper()
 	const header, main = `<?xml version="1.0" encoding="UTF-8"?>`, `application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml`
 	var text string

@@ -48,7 +48,7 @@ func (c *scenario) openMeeting() (err error) {
 	)
 }
 
-// followPresenter follows the presenter, reads alone, and follows again.
+// followPresenter makes a delegate follow the presenter, turn pages independently, and then follow the presenter again.
 func (c *scenario) followPresenter() error {
 	d, w := c.delegate, c.chair
 	back := c.label("reader.back_to_presenter", "3")
@@ -64,14 +64,14 @@ func (c *scenario) followPresenter() error {
 		c.waitForText(d, c.label("state.reading_alone")),
 		c.tap(d, back),
 		c.waitForText(d, "3/14"),
-		c.waitGone(d, back),
+		c.waitUntilTextGone(d, back),
 	)
 }
 
 // Two separate lines that the tests draw on the page.
 var (
-	firstLine  = []image.Point{{250, 300}, {450, 320}, {600, 290}}
-	secondLine = []image.Point{{250, 420}, {450, 440}, {600, 410}}
+	firstDrawnLine  = []image.Point{{250, 300}, {450, 320}, {600, 290}}
+	secondDrawnLine = []image.Point{{250, 420}, {450, 440}, {600, 410}}
 )
 
 // countInkPixels counts the blue pixels around a line.
@@ -107,29 +107,29 @@ func (c *scenario) annotate() error {
 		c.tap(d, c.label("ink.write")),
 		c.waitForText(d, c.label("ink.private_note")),
 		func() (err error) {
-			if d.LastScreenshot, err = d.Screenshot(c.ctx); err == nil && countInkPixels(d.LastScreenshot, firstLine) > 50 {
+			if d.LastScreenshot, err = d.Screenshot(c.ctx); err == nil && countInkPixels(d.LastScreenshot, firstDrawnLine) > 50 {
 				err = errors.New("the page has ink before the first stroke")
 			}
 			return err
 		},
-		func() error { return d.Drag(c.ctx, firstLine...) },
-		c.waitForLine(d, firstLine),
+		func() error { return d.Drag(c.ctx, firstDrawnLine...) },
+		c.waitForLine(d, firstDrawnLine),
 		c.tap(d, c.label("ink.undo")),
 		func() error {
 			return c.WaitFor(c.ctx, "the line is gone", func(ctx context.Context) (gone bool, err error) {
 				if d.LastScreenshot, err = d.Screenshot(ctx); err != nil {
 					return false, err
 				}
-				return countInkPixels(d.LastScreenshot, firstLine) < 50, nil
+				return countInkPixels(d.LastScreenshot, firstDrawnLine) < 50, nil
 			})
 		},
-		func() error { return d.Drag(c.ctx, firstLine...) },
-		c.waitForLine(d, firstLine),
+		func() error { return d.Drag(c.ctx, firstDrawnLine...) },
+		c.waitForLine(d, firstDrawnLine),
 	)
 }
 
-// addTextNote places a text note with one click and types at once; no key may trigger a reader shortcut. A click
-// outside ends it.
+// addTextNote places a text note with one click and types immediately. No typed key may trigger a shortcut of the
+// reader. A click outside the note ends the editing.
 func (c *scenario) addTextNote() error {
 	d, text := c.delegate, "p? ghi chu"
 	return runAll(
@@ -139,7 +139,7 @@ func (c *scenario) addTextNote() error {
 		c.typeText(d, text),
 		c.waitForText(d, text),
 		func() error { return d.Click(c.ctx, image.Pt(60, 400)) },
-		c.waitGone(d, c.label("ink.note_text")),
+		c.waitUntilTextGone(d, c.label("ink.note_text")),
 		c.tap(d, c.label("ink.undo")),
 		c.tap(d, c.label("reader.pen")),
 	)
@@ -158,11 +158,11 @@ func (c *scenario) killServerWhileDrawing() error {
 	var other *harness.Window
 	return runAll(
 		func() error { c.Server.Kill(); return nil },
-		func() error { return d.Drag(c.ctx, secondLine...) },
-		c.waitForLine(d, secondLine),
+		func() error { return d.Drag(c.ctx, secondDrawnLine...) },
+		c.waitForLine(d, secondDrawnLine),
 		c.waitForText(d, c.label("state.offline_short")),
 		func() error { return c.RestartServer(c.ctx) },
-		c.waitGone(d, c.label("state.offline_short")),
+		c.waitUntilTextGone(d, c.label("state.offline_short")),
 		func() (err error) {
 			at := c.API.Address.URL()
 			other, err = c.OpenWindow(c.ctx, spec, "--server", at, "--as", who.ID, "--pin", who.PIN, "--data", filepath.Join(c.Dir, spec.Name))
@@ -171,8 +171,8 @@ func (c *scenario) killServerWhileDrawing() error {
 		func() error { return c.tap(other, c.meetingTitle)() },
 		func() error { return c.tap(other, c.label("agenda.enter_presented"))() },
 		func() error { return c.tap(other, c.label("ink.write"))() },
-		func() error { return c.waitForLine(other, firstLine)() },
-		func() error { return c.waitForLine(other, secondLine)() },
+		func() error { return c.waitForLine(other, firstDrawnLine)() },
+		func() error { return c.waitForLine(other, secondDrawnLine)() },
 	)
 }
 
@@ -184,6 +184,6 @@ func (c *scenario) closeMeeting() error {
 		c.tap(w, c.label("chair.close_meeting")),
 		c.waitForText(w, c.label("chair.close_ask")),
 		c.tapUntilGone(w, c.label("chair.close_meeting")),
-		c.waitGone(w, c.label("chair.close_ask")),
+		c.waitUntilTextGone(w, c.label("chair.close_ask")),
 	)
 }

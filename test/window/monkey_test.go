@@ -20,19 +20,19 @@ var (
 	monkeySeed     = flag.Uint64("monkey-seed", 1, "random seed of the first window")
 )
 
-// monkey sends random input to a window.
-type monkey struct {
+// randomInputSender sends random input to a window.
+type randomInputSender struct {
 	*harness.Window
 	rand        *rand.Rand
 	cancelLabel string   // label of the button that closes a dialog
 	history     []string // recent actions, for debugging a failure
 }
 
-// TestMonkey has three users click, draw and type at random in one meeting. Nothing may crash or hang.
+// In this test, three users click, draw and type at random in one meeting. Nothing may crash or hang.
 func TestMonkey(t *testing.T) {
 	t.Parallel()
 	h := startServerWithAllDocuments(t)
-	var monkeys []*monkey
+	var monkeys []*randomInputSender
 	for i, s := range []harness.WindowSpec{
 		{Name: "chair", Role: "chair", Width: 1280, Height: 800},
 		{Name: "delegate", Role: "delegate", Width: 800, Height: 1180},
@@ -43,14 +43,14 @@ func TestMonkey(t *testing.T) {
 			t.Fatal(err)
 		}
 		seed := *monkeySeed + uint64(i) //nolint:gosec // i is small
-		monkeys = append(monkeys, &monkey{Window: w, rand: rand.New(rand.NewPCG(seed, seed)), cancelLabel: labelLookup(t)("toolkit.Cancel")})
+		monkeys = append(monkeys, &randomInputSender{Window: w, rand: rand.New(rand.NewPCG(seed, seed)), cancelLabel: labelLookup(t)("toolkit.Cancel")})
 	}
 	until := time.Now().Add(*monkeyDuration)
 	var wg sync.WaitGroup
 	for _, m := range monkeys {
 		wg.Go(func() {
 			for time.Now().Before(until) {
-				if err := m.act(t.Context()); err != nil {
+				if err := m.performRandomAction(t.Context()); err != nil {
 					t.Errorf("%s: %v; last actions:\n  %s\n%s", m.Spec.Name, err, strings.Join(m.history, "\n  "), m.Client.LogTail())
 					return
 				}
@@ -58,7 +58,7 @@ func TestMonkey(t *testing.T) {
 		})
 	}
 	wg.Wait()
-	if p := h.FirstExited(); p != nil {
+	if p := h.FirstExitedProcess(); p != nil {
 		t.Errorf("%s exited: %v\n%s", p.Name, p.Err, p.LogTail())
 	}
 	for _, m := range monkeys {
@@ -68,8 +68,8 @@ func TestMonkey(t *testing.T) {
 	}
 }
 
-// act performs one random action. It fails if the window does not report its elements in time.
-func (m *monkey) act(ctx context.Context) error {
+// performRandomAction performs one random action. It fails if the window does not report its elements in time.
+func (m *randomInputSender) performRandomAction(ctx context.Context) error {
 	elements, err := m.Elements(ctx)
 	if err != nil {
 		return fmt.Errorf("the window does not respond: %w", err)

@@ -7,8 +7,8 @@ import (
 	"phonghop/test/harness"
 )
 
-// TestRequestAndMinutesSurviveServerKill has a delegate make a request and a secretary handle it and take notes, while
-// the server is killed during both.
+// In this test, a delegate makes a service request, and a secretary handles it and takes notes. The server is killed
+// during both steps.
 func TestRequestAndMinutesSurviveServerKill(t *testing.T) {
 	t.Parallel()
 	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t)}

@@ -35,8 +35,8 @@ func TestTypicalMeeting(t *testing.T) {
 		documentTitle: "Báo cáo · 14 trang",
 	}
 	c.run(
-		step{"a delegate joins with a PIN", c.join},
-		step{"a delegate reads", c.read},
+		step{"a delegate joins with a PIN", c.joinAsNewDevice},
+		step{"a delegate reads", c.readDocument},
 		step{"a delegate searches without accents", c.search},
 		step{"a secretary adds an item", c.addItem},
 		step{"the chair opens the meeting and starts an item", c.openMeeting},
@@ -109,7 +109,7 @@ func (c *scenario) tapUntilGone(w *harness.Window, text string) func() error {
 				return false, err
 			}
 			for range 10 {
-				if !w.Shows(ctx, text) {
+				if !w.ShowsText(ctx, text) {
 					return true, nil
 				}
 				time.Sleep(100 * time.Millisecond)
@@ -124,8 +124,8 @@ func (c *scenario) waitForText(w *harness.Window, text string) func() error {
 	return func() error { _, err := w.Find(c.ctx, text); return err }
 }
 
-func (c *scenario) waitGone(w *harness.Window, text string) func() error {
-	return func() error { return w.WaitGone(c.ctx, text) }
+func (c *scenario) waitUntilTextGone(w *harness.Window, text string) func() error {
+	return func() error { return w.WaitUntilTextGone(c.ctx, text) }
 }
 
 func (c *scenario) pressKeys(w *harness.Window, names ...string) func() error {
@@ -136,8 +136,8 @@ func (c *scenario) typeText(w *harness.Window, text string) func() error {
 	return func() error { return w.Type(c.ctx, text) }
 }
 
-// join starts a client that knows only the server's address, like a new tablet.
-func (c *scenario) join() (err error) {
+// joinAsNewDevice starts a client that knows only the server's address, like a new tablet.
+func (c *scenario) joinAsNewDevice() (err error) {
 	spec := harness.WindowSpec{Name: "delegate", Role: "delegate", Width: 1180, Height: 820}
 	who, err := c.PersonFor(spec)
 	if err != nil {
@@ -165,7 +165,7 @@ func (c *scenario) join() (err error) {
 	)
 }
 
-func (c *scenario) read() error {
+func (c *scenario) readDocument() error {
 	d := c.delegate
 	return runAll(
 		c.tap(d, c.meetingTitle),
@@ -189,13 +189,13 @@ func (c *scenario) read() error {
 func (c *scenario) swipe(w *harness.Window, from, to string) func() error {
 	return func() error {
 		return c.WaitFor(c.ctx, w.Spec.Name+" turns to "+to, func(ctx context.Context) (bool, error) {
-			if w.Shows(ctx, from) {
+			if w.ShowsText(ctx, from) {
 				if err := w.Drag(ctx, image.Pt(800, 400), image.Pt(300, 410)); err != nil {
 					return false, err
 				}
 			}
 			for range 100 {
-				if w.Shows(ctx, to) {
+				if w.ShowsText(ctx, to) {
 					return true, nil
 				}
 				time.Sleep(100 * time.Millisecond)
@@ -216,6 +216,6 @@ func (c *scenario) search() error {
 		c.waitForText(d, "6/14"),
 		c.tap(d, c.label("search.end")),
 		c.tap(d, c.label("common.close")),
-		c.waitGone(d, c.label("search.title")),
+		c.waitUntilTextGone(d, c.label("search.title")),
 	)
 }

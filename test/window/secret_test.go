@@ -40,11 +40,11 @@ func TestSecretVote(t *testing.T) {
 		step{"the vote is prepared", s.prepare},
 		step{"three voters open their windows", s.openWindows},
 		step{"the chair poses the question and opens the vote", s.showQuestion},
-		step{"the server is killed between credential and ballot, and the others vote offline", s.vote},
-		step{"the ballots are sent automatically after the restart", s.restartAndWaitCounted},
-		step{"the chair closes, sees the result first and announces it", s.announce},
+		step{"the server is killed between credential and ballot, and the others vote offline", s.castBallotsDuringCrash},
+		step{"the ballots are sent automatically after the restart", s.restartServerAndWaitForBallots},
+		step{"the chair closes, sees the result first and announces it", s.announceResult},
 		step{"every device finds its ballot in the list", s.checkOwnBallots},
-		step{"verify-vote recounts the ballot list", s.verify},
+		step{"verify-vote recounts the ballot list", s.recountBallotList},
 	)
 }
 
@@ -55,7 +55,7 @@ func (s *secretVote) maybeSaveScreenshots(step string) {
 	}
 }
 
-// prepare has the chair start an item with a vote.
+// prepare makes the chair start an item that has a vote.
 func (s *secretVote) prepare() (err error) {
 	if s.chairPerson, err = s.PersonFor(harness.WindowSpec{Role: "chair"}); err != nil {
 		return err
@@ -76,7 +76,7 @@ func (s *secretVote) prepare() (err error) {
 		return errors.New("no template for personnel")
 	}
 	plan.Question = secretQuestion
-	if plan.Poll.Rule, ok = poll.BuiltinRule(poll.SetPresent); !ok { // the other members have no device here
+	if plan.Poll.Rule, ok = poll.BuiltinRule(poll.RuleSetMajorityOfPresent); !ok { // the other members have no device here
 		return errors.New("no rule for those present")
 	}
 	return s.API.DoAll(s.ctx, s.meetingID,
@@ -104,7 +104,7 @@ func (s *secretVote) showQuestion() error {
 	return runAll(
 		s.tapUntilGone(s.chair, s.label("vote.chair.pose")),
 		s.waitForText(s.chair, s.label("vote.chair.open")),
-		s.captureBefore,
+		s.captureScreensBeforeVote,
 		func() error { s.maybeSaveScreenshots("posed"); return nil },
 		s.tapUntilGone(s.chair, s.label("vote.chair.open")),
 		s.waitForText(s.delegate, secretQuestion),
@@ -115,8 +115,8 @@ func (s *secretVote) showQuestion() error {
 	)
 }
 
-// captureBefore takes a screenshot of each window before the vote opens.
-func (s *secretVote) captureBefore() error {
+// captureScreensBeforeVote takes a screenshot of each window before the vote opens.
+func (s *secretVote) captureScreensBeforeVote() error {
 	for _, w := range []*harness.Window{s.chair, s.delegate, s.secondDelegate} {
 		img, err := w.Screenshot(s.ctx)
 		if err != nil {
@@ -137,26 +137,27 @@ func (s *secretVote) waitBallotDrawn(w *harness.Window) func() error {
 	}
 }
 
-// choose selects an option without sending the ballot.
-func (s *secretVote) choose(w *harness.Window, option string) func() error {
+// selectOption selects an option without sending the ballot.
+func (s *secretVote) selectOption(w *harness.Window, option string) func() error {
 	return func() error {
 		return runAll(s.tap(w, s.label(option)), s.waitForText(w, s.label("vote.send")))
 	}
 }
 
-// vote sends one ballot and kills the server once its credential is issued. The ballot itself is delayed, so that it
-// cannot be linked to the voter. The others vote while the server is down.
-func (s *secretVote) vote() error {
+// castBallotsDuringCrash starts to cast one ballot and kills the server as soon as it has signed that ballot's token.
+// The client sends the ballot itself after a delay, so that it cannot be linked to the voter. The other people vote
+// while the server is down.
+func (s *secretVote) castBallotsDuringCrash() error {
 	waits := s.label("vote.waiting")
 	return runAll(
-		s.choose(s.chair, "vote.option.approve"),
-		s.choose(s.delegate, "vote.option.approve"),
-		s.choose(s.secondDelegate, "vote.option.disapprove"),
+		s.selectOption(s.chair, "vote.option.approve"),
+		s.selectOption(s.delegate, "vote.option.approve"),
+		s.selectOption(s.secondDelegate, "vote.option.disapprove"),
 		func() error { s.maybeSaveScreenshots("confirm"); return nil },
 		s.tapUntilGone(s.chair, s.label("vote.send")),
 		func() error {
 			return s.WaitFor(s.ctx, "the chair has a credential", func(ctx context.Context) (bool, error) {
-				v, err := s.voting(ctx)
+				v, err := s.fetchVoteState(ctx)
 				return v.Voted.Len() > 0, err
 			})
 		},
@@ -169,14 +170,14 @@ func (s *secretVote) vote() error {
 	)
 }
 
-func (s *secretVote) voting(ctx context.Context) (meeting.Voting, error) {
+func (s *secretVote) fetchVoteState(ctx context.Context) (meeting.Voting, error) {
 	state, err := s.API.MeetingState(ctx, s.meetingID)
 	v, _ := state.Contents[s.itemID].FindVote(secretID)
 	return v, err
 }
 
-// restartAndWaitCounted restarts the server and waits until all ballots are counted, without user action.
-func (s *secretVote) restartAndWaitCounted() error {
+// restartServerAndWaitForBallots restarts the server and waits until all ballots are counted, without user action.
+func (s *secretVote) restartServerAndWaitForBallots() error {
 	return runAll(
 		func() error { return s.RestartServer(s.ctx) },
 		s.waitForText(s.delegate, s.label("vote.counted")),
@@ -189,7 +190,7 @@ func (s *secretVote) restartAndWaitCounted() error {
 	)
 }
 
-func (s *secretVote) announce() error {
+func (s *secretVote) announceResult() error {
 	closeLabel, announceLabel := s.label("vote.chair.close"), s.label("vote.chair.announce")
 	return runAll(
 		s.tap(s.chair, closeLabel),
@@ -198,7 +199,7 @@ func (s *secretVote) announce() error {
 		s.waitForText(s.chair, announceLabel),
 		func() error { s.maybeSaveScreenshots("closed"); return nil },
 		func() error {
-			if s.delegate.Shows(s.ctx, s.label("vote.result")) {
+			if s.delegate.ShowsText(s.ctx, s.label("vote.result")) {
 				return errors.New("a delegate sees a result before it was announced")
 			}
 			return nil
@@ -208,16 +209,17 @@ func (s *secretVote) announce() error {
 	)
 }
 
-// tapUntilShown taps a button, which ignores taps in its first second, until wantText appears.
+// tapUntilShown taps a button repeatedly until wantText appears. The button ignores taps during its first second on
+// screen.
 func (s *secretVote) tapUntilShown(w *harness.Window, text, wantText string) func() error {
 	return func() error {
 		return s.WaitFor(s.ctx, w.Spec.Name+" shows "+wantText, func(ctx context.Context) (bool, error) {
-			if w.Shows(ctx, wantText) {
+			if w.ShowsText(ctx, wantText) {
 				return true, nil
 			}
 			err := w.Tap(ctx, text, "widget.Button")
 			time.Sleep(300 * time.Millisecond)
-			return err == nil && w.Shows(ctx, wantText), err
+			return err == nil && w.ShowsText(ctx, wantText), err
 		})
 	}
 }
@@ -235,8 +237,8 @@ func (s *secretVote) checkOwnBallots() error {
 	return nil
 }
 
-// verify recounts the published ballot list.
-func (s *secretVote) verify() error {
+// recountBallotList recounts the published ballot list.
+func (s *secretVote) recountBallotList() error {
 	if err := s.API.SignIn(s.ctx, s.chairPerson); err != nil {
 		return err
 	}
@@ -244,7 +246,7 @@ func (s *secretVote) verify() error {
 	if err := s.API.Call(s.ctx, "GET", fmt.Sprintf("/v1/meetings/%s/items/%s/votes/%s/ballots", s.meetingID, s.itemID, secretID), nil, &list); err != nil {
 		return err
 	}
-	v, err := s.voting(s.ctx)
+	v, err := s.fetchVoteState(s.ctx)
 	if err != nil {
 		return err
 	}

@@ -79,10 +79,10 @@ func onePagePDF(n int) []byte {
 	return b.Bytes()
 }
 
-// activate tabs to an element, presses Enter, and waits for the expected text.
-func (w *keyboardSession) activate(text, want string) func() error {
+// tabToAndPressEnter tabs to an element, presses Enter, and waits for the expected text.
+func (w *keyboardSession) tabToAndPressEnter(text, want string) func() error {
 	return func() error {
-		n, err := w.window.TabTo(w.ctx, text)
+		n, err := w.window.PressTabUntilFocused(w.ctx, text)
 		if w.keyPressCount += n; err != nil {
 			return err
 		}
@@ -100,9 +100,9 @@ func (w *keyboardSession) pressAndWait(want, key string) error {
 	from := time.Now()
 	ctx, cancel := context.WithTimeout(w.ctx, stepTimeout)
 	defer cancel()
-	for !w.window.Shows(ctx, want) {
+	for !w.window.ShowsText(ctx, want) {
 		if ctx.Err() != nil {
-			return fmt.Errorf("after %s: no %q: %w", key, want, w.window.VisibleTextError(w.ctx))
+			return fmt.Errorf("after %s: no %q: %w", key, want, w.window.ErrorWithVisibleText(w.ctx))
 		}
 		time.Sleep(10 * time.Millisecond)
 	}
@@ -112,8 +112,9 @@ func (w *keyboardSession) pressAndWait(want, key string) error {
 	return nil
 }
 
-// waitForButtonGuard waits out the first second, in which an important button ignores presses.
-func (w *keyboardSession) waitForButtonGuard() error {
+// waitUntilButtonAcceptsInput waits until an important button accepts input. Such a button ignores presses during its
+// first second on screen.
+func (w *keyboardSession) waitUntilButtonAcceptsInput() error {
 	time.Sleep(1200 * time.Millisecond)
 	return nil
 }
@@ -125,26 +126,26 @@ func (w *keyboardSession) open() (err error) {
 	w.secretary = w.window
 	return runAll(
 		w.waitForText(w.window, w.meetingTitle),
-		w.activate(w.label("desk.title"), w.label("desk.copy_this")),
+		w.tabToAndPressEnter(w.label("desk.title"), w.label("desk.copy_this")),
 	)
 }
 
 func (w *keyboardSession) copyMeeting() error {
 	return runAll(
-		w.activate(w.label("desk.copy_this"), w.label("desk.create")),
-		w.activate(w.label("desk.create"), w.label("desk.publish")),
+		w.tabToAndPressEnter(w.label("desk.copy_this"), w.label("desk.create")),
+		w.tabToAndPressEnter(w.label("desk.create"), w.label("desk.publish")),
 	)
 }
 
 func (w *keyboardSession) importDocuments() error {
 	send := w.label("desk.files_send.other", fmt.Sprint(documentCount))
 	return runAll(
-		w.activate(w.label("desk.add_folder"), send),
-		w.activate(send, w.label("desk.files_sort")),
-		w.waitForButtonGuard,
-		w.activate(send, w.label("desk.did_documents.other", fmt.Sprint(documentCount))),
-		w.waitGone(w.window, w.label("desk.upload_waits")),
-		w.waitGone(w.window, w.label("desk.reading_file")),
+		w.tabToAndPressEnter(w.label("desk.add_folder"), send),
+		w.tabToAndPressEnter(send, w.label("desk.files_sort")),
+		w.waitUntilButtonAcceptsInput,
+		w.tabToAndPressEnter(send, w.label("desk.did_documents.other", fmt.Sprint(documentCount))),
+		w.waitUntilTextGone(w.window, w.label("desk.upload_waits")),
+		w.waitUntilTextGone(w.window, w.label("desk.reading_file")),
 	)
 }
 
@@ -152,7 +153,7 @@ func (w *keyboardSession) importDocuments() error {
 func (w *keyboardSession) editAndUndo() error {
 	did := w.label("desk.did_details")
 	return runAll(
-		w.activate(w.label("desk.edit_details"), w.label("desk.saves_itself")),
+		w.tabToAndPressEnter(w.label("desk.edit_details"), w.label("desk.saves_itself")),
 		w.typeText(w.window, "Moi "),
 		func() error { return w.pressAndWait(did, "Return") },
 		func() error { return w.pressAndWait(w.label("desk.undone", did), "ctrl+z") },
@@ -161,8 +162,8 @@ func (w *keyboardSession) editAndUndo() error {
 
 func (w *keyboardSession) publish() error {
 	return runAll(
-		w.activate(w.label("desk.publish"), w.label("desk.publish_ask")),
-		w.waitForButtonGuard,
-		w.activate(w.label("desk.publish"), w.label("desk.did_publish")),
+		w.tabToAndPressEnter(w.label("desk.publish"), w.label("desk.publish_ask")),
+		w.waitUntilButtonAcceptsInput,
+		w.tabToAndPressEnter(w.label("desk.publish"), w.label("desk.did_publish")),
 	)
 }

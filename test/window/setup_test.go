@@ -43,14 +43,14 @@ func startServerWith(t testing.TB, documents fixtures.DocumentSet) *harness.Env 
 		if err := sharedFixtures.SaveRenderedPages(documents, h.DataDir()); err != nil {
 			t.Error(err)
 		}
-		for _, p := range h.Crashed() {
+		for _, p := range h.CrashedProcesses() {
 			t.Errorf("%s crashed:\n%s", p.Name, p.LogTail())
 		}
 		if err := os.RemoveAll(dir); err != nil {
 			t.Error(err)
 		}
 	})
-	if h.People, err = sharedFixtures.CopySample(t.Context(), documents, h.DataDir()); err != nil {
+	if h.People, err = sharedFixtures.CopySampleData(t.Context(), documents, h.DataDir()); err != nil {
 		t.Fatal(err)
 	}
 	if err := h.StartServer(t.Context(), "127.0.0.1:0", false); err != nil {

@@ -26,7 +26,7 @@ func BenchmarkStart(b *testing.B) {
 	}
 	c := &scenario{Env: h, ctx: b.Context(), label: labelLookup(b), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}
 	c.isPersonalDevice = true // a shared device forgets its user
-	if err := c.join(); err != nil {
+	if err := c.joinAsNewDevice(); err != nil {
 		b.Fatal(err)
 	}
 	w, enter := c.delegate, c.label("agenda.enter_presented")
@@ -57,7 +57,7 @@ func BenchmarkStart(b *testing.B) {
 	b.ReportMetric(middle.Seconds()/maxStartupTime.Seconds(), "page/limit")
 }
 
-// openMeetingAndPresent has the chair open the sample meeting and present a page.
+// openMeetingAndPresent makes the chair open the sample meeting and present a page.
 func openMeetingAndPresent(ctx context.Context, h *harness.Env) error {
 	chair, err := h.PersonFor(harness.WindowSpec{Role: "chair"})
 	if err != nil {
@@ -78,7 +78,7 @@ func openMeetingAndPresent(ctx context.Context, h *harness.Env) error {
 	if !ok {
 		return errors.New("the sample's agenda has no document")
 	}
-	return h.API.StartPresenting(ctx, id, item, chair, meeting.PageRef{Document: d.ID, Version: d.Latest().Number, Page: 1})
+	return h.API.StartPresenting(ctx, id, item, chair, meeting.PageRef{Document: d.ID, Version: d.LatestVersion().Number, Page: 1})
 }
 
 func firstDocument(m meeting.State) (meeting.ItemID, meeting.Document, bool) {
@@ -90,14 +90,14 @@ func firstDocument(m meeting.State) (meeting.ItemID, meeting.Document, bool) {
 	return "", meeting.Document{}, false
 }
 
-// waitForFirstPage drives a starting window to the presented page and returns once it is drawn. agendaShownAt is when
-// the agenda appeared.
+// waitForFirstPage taps through a newly started client until the presented page is drawn. agendaShownAt is when the
+// agenda appeared.
 func waitForFirstPage(ctx context.Context, w *harness.Window, buttonLabel string) (agendaShownAt time.Time, err error) {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	for {
 		if ctx.Err() != nil {
-			return agendaShownAt, w.VisibleTextError(context.WithoutCancel(ctx))
+			return agendaShownAt, w.ErrorWithVisibleText(context.WithoutCancel(ctx))
 		}
 		elements, err := w.Elements(ctx)
 		if err != nil { // no window yet

@@ -13,11 +13,11 @@ func TestVietnameseInputMethods(t *testing.T) {
 	prereq.Check(t, harness.CheckInputMethodTools())
 	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}
 	for _, k := range []harness.InputMethod{harness.IBus, harness.Fcitx} {
-		c.run(step{string(k), func() error { return c.writeTitles(k) }})
+		c.run(step{string(k), func() error { return c.typeTitlesWithInputMethod(k) }})
 	}
 }
 
-func (c *scenario) writeTitles(k harness.InputMethod) (err error) {
+func (c *scenario) typeTitlesWithInputMethod(k harness.InputMethod) (err error) {
 	c.secretary, err = c.OpenWindow(c.ctx, harness.WindowSpec{Name: string(k), Role: "secretary", Width: 1440, Height: 900, InputMethod: k})
 	if err != nil {
 		return err

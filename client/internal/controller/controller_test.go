@@ -201,7 +201,7 @@ func TestKeyIsConfirmedOnlyOnFirstVisit(t *testing.T) {
 	d.mustSucceed(d.Device.EnterAddress(r.URL))
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
 	v := d.Device.SignIn()
-	if !v.IsFirstVisit || v.KeyCode != r.Fingerprint.Code() || v.RoomName != "Phòng họp số 1" || len(v.People) == 0 {
+	if !v.IsFirstVisit || v.KeyCode != r.Fingerprint.ShortCode() || v.RoomName != "Phòng họp số 1" || len(v.People) == 0 {
 		t.Fatalf("first visit: %+v", v)
 	}
 	d.Device.SignInAs(servertest.Delegate, servertest.PIN, false)

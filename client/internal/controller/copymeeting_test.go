@@ -54,7 +54,7 @@ func TestCopyMeeting(t *testing.T) {
 		}
 		roles := map[meeting.PersonID]bool{}
 		for _, p := range v.People {
-			roles[p.Person] = p.Has(meeting.Chair) || p.Has(meeting.Secretary) || p.Has(meeting.Projector) || p.Person == servertest.Delegate
+			roles[p.Person] = p.HasRole(meeting.Chair) || p.HasRole(meeting.Secretary) || p.HasRole(meeting.Projector) || p.Person == servertest.Delegate
 		}
 		if len(roles) != 4 || !roles[servertest.Chair] || !roles[servertest.Secretary] || !roles[servertest.Screen] || !roles[servertest.Delegate] {
 			t.Errorf("people: %+v", v.People)

@@ -114,13 +114,16 @@ func TestRotatePagesCreatesVersion(t *testing.T) {
 	secretary.mustSucceed(<-errs)
 	reader.signIn(r, servertest.Delegate, false)
 	reader.Device.OpenMeeting(m.id)
-	newest := func() meeting.Version { d, _ := reader.MeetingAdmin.DocumentOf(m.id, m.item, m.doc); return d.Latest() }
+	newest := func() meeting.Version {
+		d, _ := reader.MeetingAdmin.DocumentOf(m.id, m.item, m.doc)
+		return d.LatestVersion()
+	}
 	reader.waitFor("the turned one", func() bool {
 		v := newest()
-		return v.Number == 2 && v.Hash != before.Latest().Hash && v.Name == before.Latest().Name
+		return v.Number == 2 && v.Hash != before.LatestVersion().Hash && v.Name == before.LatestVersion().Name
 	})
-	secretary.mustSucceed(secretary.MeetingAdmin.UseVersion(m.id, m.item, m.doc, before.Latest()))
-	reader.waitFor("the old one again", func() bool { v := newest(); return v.Number == 3 && v.Hash == before.Latest().Hash })
+	secretary.mustSucceed(secretary.MeetingAdmin.UseVersion(m.id, m.item, m.doc, before.LatestVersion()))
+	reader.waitFor("the old one again", func() bool { v := newest(); return v.Number == 3 && v.Hash == before.LatestVersion().Hash })
 	reader.MeetingAdmin.RotatePages(m.id, m.item, m.doc, nil, 90, func(err error) { errs <- err })
 	if err := <-errs; device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("a delegate turns pages: %q", err)

@@ -293,7 +293,7 @@ func TestUndoRedoAndErase(t *testing.T) {
 	d.mustSucceed(d.Annotations.EraseStrokes(id, to, []annotations.EraseResult{{Stroke: one, Remainder: []ink.Stroke{piece}}, {Stroke: two}}))
 	has := func(want ...ink.Stroke) {
 		t.Helper()
-		page := d.Annotations.Ink(id).Private.Page(1)
+		page := d.Annotations.Ink(id).Private.StrokesOnPage(1)
 		got := map[string]bool{}
 		for _, s := range page {
 			got[s.ID] = true

@@ -19,13 +19,13 @@ func TestSuggestionListsReachEveryDevice(t *testing.T) {
 	reader.signIn(r, servertest.Delegate, false)
 	errs := make(chan error, 1)
 	done := func(err error) { errs <- err }
-	secretary.RoomAdmin.SetList(roster.ListPlaces, []string{"Hội trường Thống Nhất", "Phòng họp số 1"}, done)
+	secretary.RoomAdmin.SetList(roster.ListOfPlaces, []string{"Hội trường Thống Nhất", "Phòng họp số 1"}, done)
 	secretary.mustSucceed(<-errs)
 	has := func() bool {
-		return slices.Equal(reader.RoomAdmin.People().SuggestionLists[roster.ListPlaces], []string{"Hội trường Thống Nhất", "Phòng họp số 1"})
+		return slices.Equal(reader.RoomAdmin.People().SuggestionLists[roster.ListOfPlaces], []string{"Hội trường Thống Nhất", "Phòng họp số 1"})
 	}
 	reader.waitFor("the list", has)
-	reader.RoomAdmin.SetList(roster.ListPlaces, nil, done)
+	reader.RoomAdmin.SetList(roster.ListOfPlaces, nil, done)
 	if err := <-errs; device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("a delegate changes a list: %q", err)
 	}
@@ -37,9 +37,9 @@ func TestSuggestionListsReachEveryDevice(t *testing.T) {
 	r.Start()
 	again := startDevice(t, t.TempDir())
 	again.signIn(r, servertest.Delegate, false)
-	again.waitFor("the list after a restart", func() bool { return len(again.RoomAdmin.People().SuggestionLists[roster.ListPlaces]) == 2 })
+	again.waitFor("the list after a restart", func() bool { return len(again.RoomAdmin.People().SuggestionLists[roster.ListOfPlaces]) == 2 })
 	secretary.waitFor("back", func() bool { return secretary.Agenda.Meetings().Status.ConnState == "live" })
-	secretary.RoomAdmin.ResetList(roster.ListPlaces, done)
+	secretary.RoomAdmin.ResetList(roster.ListOfPlaces, done)
 	secretary.mustSucceed(<-errs)
-	again.waitFor("the way back", func() bool { _, own := again.RoomAdmin.People().SuggestionLists[roster.ListPlaces]; return !own })
+	again.waitFor("the way back", func() bool { _, own := again.RoomAdmin.People().SuggestionLists[roster.ListOfPlaces]; return !own })
 }

@@ -39,10 +39,10 @@ func TestLockedOutUserIsAdmittedAndNotifiedOfReset(t *testing.T) {
 		d.Device.SignInAs(servertest.Chair, pin, true)
 		d.waitFor(want, func() bool { v := d.Device.SignIn(); return !v.Busy && v.ErrorCode == want && v.WaitUntil.IsZero() })
 	}
-	enter("860214", protocol.Blocked)
+	enter("860214", protocol.SignInBlocked)
 	codes := make(chan string, 1)
 	secretary.RoomAdmin.Admit(servertest.Chair, func(a protocol.Admission, _ error) { codes <- a.Code })
-	enter(<-codes, protocol.CodeAdmitted)
+	enter(<-codes, protocol.CodeAdmissionAccepted)
 	d.Device.SignInAs(servertest.Chair, "860214", true)
 	d.waitFor("the sign-in", func() bool { return d.Device.Stage() == device.StageSignedIn })
 	if first, second := d.Device.TakePINResets(), d.Device.TakePINResets(); len(first) != 1 || first[0].Name != "Vân" || len(second) > 0 {

@@ -35,7 +35,7 @@ func TestManualTallyAndCorrection(t *testing.T) {
 	h.secretary.Votes.MarkAbsent(h.voteRef, servertest.Delegate, false)
 	h.secretary.mustSucceed(h.secretary.Votes.EnterManualTally(h.voteRef, poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}))
 	h.secretary.waitFor("the result", func() bool { return h.row().Result != nil && h.row().CanAnnounce })
-	if r := h.row(); r.Cause != meeting.ClosedByManualTally || r.Result.Reason != poll.ChairmanFor || !r.CanEnterTally || r.ResultIsPublic {
+	if r := h.row(); r.Cause != meeting.ClosedByManualTally || r.Result.Reason != poll.ChairmanVotedFor || !r.CanEnterTally || r.ResultIsPublic {
 		t.Errorf("entered: %+v", r)
 	}
 	if f, ok = h.secretary.Votes.ManualTally(h.voteRef); !ok || f.Current == nil || f.Current.Counts[1] != 1 || f.Current.Cast != 2 {

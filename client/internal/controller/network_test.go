@@ -194,7 +194,7 @@ func TestProjectorShowsRunningMeeting(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	screen.signIn(r, servertest.Screen, false)
 	v := screen.Chair.Projector()
-	if v.Meeting != "" || v.KeyCode != r.Fingerprint.Code() || v.JoinURL != r.URL ||
+	if v.Meeting != "" || v.KeyCode != r.Fingerprint.ShortCode() || v.JoinURL != r.URL ||
 		!strings.Contains(v.JoinLink, r.Fingerprint.String()) {
 		t.Errorf("before a meeting: %+v", v)
 	}

@@ -91,13 +91,13 @@ func TestAnnotationsAreReanchored(t *testing.T) {
 	d.mustSucceed(d.Reader.OpenDocument(id, b.meeting.item, b.meeting.doc, 3, 4))
 	d.mustSucceed(d.Reader.ToggleBookmark(id))
 	v := d.Annotations.Ink(id)
-	d.mustSucceed(d.Annotations.EraseStrokes(id, v.Target, []annotations.EraseResult{{Stroke: v.Private.Page(4)[0]}}))
+	d.mustSucceed(d.Annotations.EraseStrokes(id, v.Target, []annotations.EraseResult{{Stroke: v.Private.StrokesOnPage(4)[0]}}))
 	if v = d.Annotations.Ink(id); v.PrivateCount() != 0 || d.Reader.View(id).Bookmarked {
 		t.Errorf("%d strokes, marked %t", v.PrivateCount(), d.Reader.View(id).Bookmarked)
 	}
 	d.mustSucceed(d.Annotations.UndoInk(id))
-	if v = d.Annotations.Ink(id); v.PrivateCount() != 1 || v.Private.Page(4)[0].Version != 3 {
-		t.Errorf("back again: %+v", v.Private.Page(4))
+	if v = d.Annotations.Ink(id); v.PrivateCount() != 1 || v.Private.StrokesOnPage(4)[0].Version != 3 {
+		t.Errorf("back again: %+v", v.Private.StrokesOnPage(4))
 	}
 	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommands == 0 })
 	if got := describeAnnotations(d, b, 2, 3); got != "1! 1! 0" {

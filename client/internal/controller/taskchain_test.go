@@ -29,7 +29,7 @@ type taskScenario struct {
 // ("" if none).
 func (c *taskScenario) advanceToMorning(day int) func(who string) string {
 	c.Helper()
-	c.room.AdvanceClock(time.Date(2040, 2, day, 8, 0, 0, 0, workday.Zone).Sub(c.room.Now()))
+	c.room.AdvanceClock(time.Date(2040, 2, day, 8, 0, 0, 0, workday.VietnamTimeZone).Sub(c.room.Now()))
 	letters := c.room.SendReminders()
 	return func(who string) string { return letters[who] }
 }
@@ -45,7 +45,7 @@ func (c *taskScenario) assertEmail(email, want string) {
 // New Year holidays.
 func TestTaskLifecycle(t *testing.T) {
 	r := servertest.NewDurable(t)
-	r.AdvanceClock(time.Date(2040, 1, 30, 9, 0, 0, 0, workday.Zone).Sub(r.Now())) // a Monday
+	r.AdvanceClock(time.Date(2040, 1, 30, 9, 0, 0, 0, workday.VietnamTimeZone).Sub(r.Now())) // a Monday
 	holidays := workday.Schedule{Source: "Thông báo số 12/TB-BNV", Off: []string{"2040-02-10", "2040-02-13", "2040-02-14", "2040-02-15", "2040-02-16"}}
 	if err := r.Services().Registry.Roster().Do(context.Background(), roster.Actor{IsOwner: true}, roster.SetDaysOff{Year: 2040, Notice: holidays}); err != nil {
 		t.Fatal(err)
@@ -139,7 +139,7 @@ func (c *taskScenario) reviewAtNextMeeting() {
 		c.secretary.mustSucceed(<-said)
 		c.secretary.waitFor("the list is there", func() bool {
 			v := c.secretary.MeetingAdmin.MeetingEditor(next)
-			return len(v.Items) == 2 && v.Items[0].Title == task.ReviewTitle && len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.PendingCommands == 0
+			return len(v.Items) == 2 && v.Items[0].Title == task.TaskReviewItemTitle && len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.PendingCommands == 0
 		})
 	}
 	list := make(chan []byte, 1)

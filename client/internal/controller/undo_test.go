@@ -52,7 +52,7 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	secretary.waitFor("back, with who waited", waits(secretary))
 	other.waitFor("the guest who presented", func() bool {
 		s := other.Device.SessionView().Meetings[m.id]
-		return s.Contents[m.item].Presenter == reporter && s.Items[m.item].Guests.Latest(reporter).As == attendance.Present
+		return s.Contents[m.item].Presenter == reporter && s.Items[m.item].Guests.LatestEntry(reporter).As == attendance.Present
 	})
 	other.waitFor("back on the other device", func() bool { return other.Agenda.Meeting(m.id).CurrentItem == m.item })
 	if next := secretary.Chair.Console(m.id).NextStep; next.Kind != chair.StepNext {

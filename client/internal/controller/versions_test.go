@@ -29,9 +29,9 @@ func TestEarlierVersionsStayReadable(t *testing.T) {
 			t.Errorf("version %d: %v", v.Number, err)
 		}
 		at := agenda.Position{Item: b.meeting.item, Place: meeting.PageRef{Document: b.meeting.doc, Version: v.Number, Page: 1}}
-		d.waitFor("where the places of the first are", func() bool { return d.Annotations.InkAt(id, at).Private.Count(1) > 0 }) // the page looks the same
-		if got := d.Annotations.InkAt(id, at); got.Private.Count(1) != 1 || got.Target.Version != v.Number || got.MayShare {
-			t.Errorf("ink on version %d: %d strokes, %+v", v.Number, got.Private.Count(1), got.Target)
+		d.waitFor("where the places of the first are", func() bool { return d.Annotations.InkAt(id, at).Private.CountOnPage(1) > 0 }) // the page looks the same
+		if got := d.Annotations.InkAt(id, at); got.Private.CountOnPage(1) != 1 || got.Target.Version != v.Number || got.MayShare {
+			t.Errorf("ink on version %d: %d strokes, %+v", v.Number, got.Private.CountOnPage(1), got.Target)
 		}
 	}
 	if _, none := d.Reader.Versions(id, b.meeting.item, "none"); none != nil {

@@ -17,9 +17,9 @@ import (
 func TestVoteSettingsRoundTrip(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	for name, c := range map[string]votes.VoteSettings{
-		"opinion": {AnswerSet: poll.AnswersOpinion, Electors: meeting.Everybody, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true},
-		"council": {AnswerSet: poll.AnswersCouncil, Electors: meeting.Members, AllowLateVoters: true, AutoClose: true},
-		"named":   {AnswerSet: poll.AnswersLaw, Electors: meeting.Named, NamedVoters: []meeting.PersonID{servertest.Delegate}},
+		"opinion": {AnswerSet: poll.AnswerSetOpinion, Electors: meeting.Everybody, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true},
+		"council": {AnswerSet: poll.AnswerSetCouncil, Electors: meeting.Members, AllowLateVoters: true, AutoClose: true},
+		"named":   {AnswerSet: poll.AnswerSetLaw, Electors: meeting.Named, NamedVoters: []meeting.PersonID{servertest.Delegate}},
 	} {
 		at := agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: meeting.VoteID(name)}
 		f := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult, TimeLimitSeconds: 90, Document: h.doc, Page: 1, Settings: &c}
@@ -32,7 +32,7 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 	for _, template := range votes.Templates() {
 		for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret} {
 			f := votes.VoteForm{Question: "?", Template: template, Mode: mode, Options: []string{"A", "B"}, Seats: 1}
-			c := votes.VoteSettings{AnswerSet: poll.AnswersOpinion, Electors: meeting.Members, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true}
+			c := votes.VoteSettings{AnswerSet: poll.AnswerSetOpinion, Electors: meeting.Members, AllowChanges: true, AllowRemarks: true, WaitForDisconnected: true}
 			f.Settings = &c
 			if err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f); (err != nil) != (template.IsWrittenOpinion() && mode == poll.Secret) {
 				t.Errorf("%s %s: %q", template, mode, err)
@@ -69,7 +69,7 @@ func TestEligibleVotersAreItemAudience(t *testing.T) {
 
 // Only named voters are asked, the vote closes after the last one, and ballots cannot be changed.
 func TestNamedElectorsAndAutoClose(t *testing.T) {
-	choices := votes.VoteSettings{AnswerSet: poll.AnswersCouncil, Electors: meeting.Named, NamedVoters: []meeting.PersonID{servertest.Delegate}, AutoClose: true}
+	choices := votes.VoteSettings{AnswerSet: poll.AnswerSetCouncil, Electors: meeting.Named, NamedVoters: []meeting.PersonID{servertest.Delegate}, AutoClose: true}
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Settings: &choices})
 	h.secretary.waitFor("he is there", func() bool {
 		h.secretary.Votes.RefreshVoteStatus(h.voteRef)

@@ -187,7 +187,7 @@ func (d *sessionScenario) checkInAndOpenSitting() {
 	d.room.AdvanceClock(30 * time.Minute)
 	d.chair.waitFor("enough to open", func() bool {
 		q := d.chair.Chair.Console(d.meetingID).Quorum
-		return q.Members == 19 && q.Present == 14 && q.Needed == 13 && q.Met()
+		return q.Members == 19 && q.Present == 14 && q.Needed == 13 && q.IsMet()
 	})
 	d.performStep(chair.StepOpen)
 	d.ledger.presidingChairs = append(d.ledger.presidingChairs, memberID(1))
@@ -277,7 +277,7 @@ func (d *sessionScenario) callInGuest() {
 	d.mustSucceed(d.secretary.RollCall.SetGuestPresence(d.meetingID, now, attendance.Present))
 	d.chair.waitFor("the guest", func() bool {
 		for p := range d.chair.Device.SessionView().Meetings[d.meetingID].Items[now].Guests {
-			return d.chair.Device.SessionView().Meetings[d.meetingID].Items[now].Guests.Latest(p).As == attendance.Present
+			return d.chair.Device.SessionView().Meetings[d.meetingID].Items[now].Guests.LatestEntry(p).As == attendance.Present
 		}
 		return false
 	})
@@ -399,7 +399,7 @@ func (d *sessionScenario) runItemsAfterBreak() {
 	d.requestAndSpeak(memberID(19), floor.NewPoint, 3)
 	d.recordPresence(memberID(13), attendance.Left)
 	d.chair.waitFor("one who went", func() bool {
-		return d.chair.Device.SessionView().Meetings[d.meetingID].Attendance.Latest(memberID(13)).As == attendance.Left
+		return d.chair.Device.SessionView().Meetings[d.meetingID].Attendance.LatestEntry(memberID(13)).As == attendance.Left
 	})
 	d.devices[memberID(13)].Device.Close()
 	delete(d.devices, memberID(13))

@@ -22,8 +22,8 @@ var (
 )
 
 var (
-	mu    sync.RWMutex
-	texts = map[string]string{} // by key; the latest addition wins
+	mu               sync.RWMutex
+	translationByKey = map[string]string{} // by key; the latest addition wins
 )
 
 // Localize returns the translation of an English text, or the text itself if there is none. Template data is ignored.
@@ -33,7 +33,7 @@ func Localize(in string, _ ...any) string { return LocalizeKey(in, in) }
 func LocalizeKey(key, fallback string, _ ...any) string {
 	mu.RLock()
 	defer mu.RUnlock()
-	if text, ok := texts[key]; ok {
+	if text, ok := translationByKey[key]; ok {
 		return text
 	}
 	return fallback
@@ -49,7 +49,7 @@ func AddTranslationsForLocale(data []byte, _ fyne.Locale) error {
 	mu.Lock()
 	defer mu.Unlock()
 	for key, text := range more {
-		texts[key] = text
+		translationByKey[key] = text
 	}
 	return nil
 }

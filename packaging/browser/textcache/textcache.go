@@ -21,12 +21,13 @@ import (
 	"golang.org/x/image/vector"
 )
 
-// Cache limits. maxGlyphs and maxMaskBytes apply separately to each of the two generations of a generationCache.
+// Cache limits. maxCachedGlyphs and maxCachedMaskBytes apply separately to each of the two generations of a
+// generationCache.
 const (
-	maxGlyphs        = 20_000  // in shaped runs; about 100 bytes each
-	maxMaskBytes     = 1 << 20 // of rasterised glyphs
-	maxFaces         = 16      // font faces whose parsed tables the shaper caches
-	maxCachedTextLen = 1000    // runes in a run and its context; longer texts are not cached
+	maxCachedGlyphs    = 20_000  // in shaped runs; about 100 bytes each
+	maxCachedMaskBytes = 1 << 20 // of rasterised glyphs
+	maxCachedFontFaces = 16      // font faces whose parsed tables the shaper caches
+	maxCachedTextLen   = 1000    // runes in a run and its context; longer texts are not cached
 
 	// subpixelSteps is the number of glyph positions within a pixel, on each axis.
 	subpixelSteps = 4
@@ -34,17 +35,17 @@ const (
 
 // Renderer shapes and draws text runs. It is not safe for concurrent use.
 type Renderer struct {
-	shaper     shaping.HarfbuzzShaper
-	runs       generationCache[runKey, shaping.Output]
-	masks      generationCache[glyphKey, *image.Alpha]
-	rasterizer vector.Rasterizer
+	shaper         shaping.HarfbuzzShaper
+	shapedRunCache generationCache[shapedRunKey, shaping.Output]
+	glyphMaskCache generationCache[glyphKey, *image.Alpha]
+	rasterizer     vector.Rasterizer
 }
 
 // NewRenderer returns a Renderer with empty caches. It never releases a font that it has used, so parse each font only
 // once.
 func NewRenderer() *Renderer {
-	s := &Renderer{runs: generationCache[runKey, shaping.Output]{maxWeight: maxGlyphs}, masks: generationCache[glyphKey, *image.Alpha]{maxWeight: maxMaskBytes}}
-	s.shaper.SetFontCacheSize(maxFaces)
+	s := &Renderer{shapedRunCache: generationCache[shapedRunKey, shaping.Output]{maxWeight: maxCachedGlyphs}, glyphMaskCache: generationCache[glyphKey, *image.Alpha]{maxWeight: maxCachedMaskBytes}}
+	s.shaper.SetFontCacheSize(maxCachedFontFaces)
 	return s
 }
 
@@ -73,8 +74,8 @@ func isLatin(r rune) bool {
 	return r >= ' ' && r <= '~' || r >= 0xa0 && r <= 0x24f || r >= 0x1e00 && r <= 0x1eff || r >= 0x2010 && r <= 0x2027
 }
 
-// runKey holds everything that the shape of a run depends on.
-type runKey struct {
+// shapedRunKey holds all inputs that affect the shaping of a text run.
+type shapedRunKey struct {
 	text      string // including the context around the run
 	from, to  int
 	face      *font.Face
@@ -89,11 +90,11 @@ func (s *Renderer) Shape(in shaping.Input) shaping.Output {
 	if len(in.FontFeatures) > 0 || len(in.Text) > maxCachedTextLen {
 		return s.shaper.Shape(in)
 	}
-	key := runKey{string(in.Text), in.RunStart, in.RunEnd, in.Face, in.Size, in.Script, in.Language, in.Direction}
-	out, ok := s.runs.get(key, func(o shaping.Output) int { return 1 + len(o.Glyphs) })
+	key := shapedRunKey{string(in.Text), in.RunStart, in.RunEnd, in.Face, in.Size, in.Script, in.Language, in.Direction}
+	out, ok := s.shapedRunCache.get(key, func(o shaping.Output) int { return 1 + len(o.Glyphs) })
 	if !ok {
 		out = s.shaper.Shape(in)
-		s.runs.put(key, out, 1+len(out.Glyphs))
+		s.shapedRunCache.put(key, out, 1+len(out.Glyphs))
 	}
 	return out
 }
@@ -133,7 +134,7 @@ func splitSubpixel(coordinate float32) (pixel, step int) {
 
 // glyphMask returns a glyph's alpha mask, relative to the pixel of its origin.
 func (s *Renderer) glyphMask(glyph glyphKey) *image.Alpha {
-	out, ok := s.masks.get(glyph, maskCost)
+	out, ok := s.glyphMaskCache.get(glyph, maskCacheCost)
 	if ok {
 		return out
 	}
@@ -141,11 +142,11 @@ func (s *Renderer) glyphMask(glyph glyphKey) *image.Alpha {
 	if outline, ok := glyph.face.GlyphData(glyph.id).(font.GlyphOutline); ok {
 		out = s.rasterize(outline.Segments, glyph.size/float32(glyph.face.Upem()), float32(glyph.x)/subpixelSteps, float32(glyph.y)/subpixelSteps)
 	}
-	s.masks.put(glyph, out, maskCost(out))
+	s.glyphMaskCache.put(glyph, out, maskCacheCost(out))
 	return out
 }
 
-func maskCost(mask *image.Alpha) int { return 128 + len(mask.Pix) }
+func maskCacheCost(mask *image.Alpha) int { return 128 + len(mask.Pix) }
 
 // rasterize fills an outline after scaling and translating it.
 func (s *Renderer) rasterize(outline []opentype.Segment, scale, x, y float32) *image.Alpha {

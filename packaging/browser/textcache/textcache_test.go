@@ -88,8 +88,8 @@ func TestLongTextsAreNotCached(t *testing.T) {
 	f, s := loadTestFace(t), NewRenderer()
 	in := newShapingInput(f, strings.Repeat("Phượng ", 1000), 15)
 	var fresh shaping.HarfbuzzShaper
-	if got, want := s.Shape(in), fresh.Shape(in); !reflect.DeepEqual(got, want) || len(s.runs.young) != 0 {
-		t.Errorf("%d glyphs, want %d; %d cached", len(got.Glyphs), len(want.Glyphs), len(s.runs.young))
+	if got, want := s.Shape(in), fresh.Shape(in); !reflect.DeepEqual(got, want) || len(s.shapedRunCache.young) != 0 {
+		t.Errorf("%d glyphs, want %d; %d cached", len(got.Glyphs), len(want.Glyphs), len(s.shapedRunCache.young))
 	}
 }
 

@@ -186,7 +186,7 @@ func TestPersonInTwoRooms(t *testing.T) {
 	a.expectResponse(http.StatusCreated, "", a.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: testPIN, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}}, nil)
 	b.expectResponse(http.StatusConflict, "exists", b.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: lam, PIN: "730591"}, nil)
 	token := a.signIn("p-lam")
-	b.expectResponse(http.StatusUnauthorized, protocol.CodeSignIn, token, "GET", "/v1/me", nil, nil)
+	b.expectResponse(http.StatusUnauthorized, protocol.CodeSignInRequired, token, "GET", "/v1/me", nil, nil)
 
 	var found protocol.Directory
 	b.expectResponse(http.StatusOK, "", b.adminToken, "GET", "/v1/directory?q=l%C3%A2m", nil, &found)

@@ -118,8 +118,8 @@ const testVoteName = "m/i/v"
 // obtainSignedBallot obtains a signed ballot, as a client does.
 func obtainSignedBallot(t *testing.T, dataDir *app.DataDir, person string, seed byte) ballotbox.Ballot {
 	t.Helper()
-	rule, _ := poll.BuiltinRule(poll.SetCommittee)
-	question := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+	question := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 	key, err := dataDir.Ballots.Key(t.Context(), testVoteName)
 	if err != nil {
 		t.Fatal(err)
@@ -128,14 +128,14 @@ func obtainSignedBallot(t *testing.T, dataDir *app.DataDir, person string, seed 
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := dataDir.Ballots.Claim(t.Context(), testVoteName, question, 5, person, r.Blinded()); err != nil {
+	if err := dataDir.Ballots.Claim(t.Context(), testVoteName, question, 5, person, r.BlindedToken()); err != nil {
 		t.Fatal(err)
 	}
-	answer, err := dataDir.Ballots.Sign(t.Context(), testVoteName, person, r.Blinded())
+	answer, err := dataDir.Ballots.Sign(t.Context(), testVoteName, person, r.BlindedToken())
 	if err != nil {
 		t.Fatal(err)
 	}
-	signature, err := r.Finish(answer)
+	signature, err := r.UnblindSignature(answer)
 	if err != nil {
 		t.Fatal(err)
 	}

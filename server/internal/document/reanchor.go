@@ -67,13 +67,13 @@ func (s *Service) ReanchorMap(ctx context.Context, oldHash, newHash string) (rea
 	if err != nil {
 		return reanchor.Map{}, err
 	}
-	m := reanchor.Identity(from)
+	m := reanchor.IdentityMap(from)
 	if oldHash != newHash {
 		to, err := s.pageLayouts(ctx, newHash)
 		if err != nil {
 			return reanchor.Map{}, err
 		}
-		m = reanchor.Between(from, to)
+		m = reanchor.MapBetweenVersions(from, to)
 	}
 	s.pageMaps.put(key, m)
 	return m, nil

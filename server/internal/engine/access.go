@@ -100,7 +100,7 @@ func (reg *Registry) MayReadFile(ctx context.Context, person, id, item, hash str
 		return "", false, err
 	}
 	who, itemID := meeting.PersonID(person), meeting.ItemID(item)
-	if s.MaySee(who, itemID) {
+	if s.MaySeeItem(who, itemID) {
 		if v := findDocumentVersionByHash(s.Contents[itemID], hash); v.Hash != "" {
 			return v.Name, true, nil
 		}
@@ -137,7 +137,7 @@ type ReadableFile struct {
 func (reg *Registry) ReadableFiles(ctx context.Context, person, id, item, hash string) (files []ReadableFile, ok bool, err error) {
 	s, err := reg.committedStateOf(ctx, id)
 	who := meeting.PersonID(person)
-	if err != nil || !s.MaySeeMeeting(who) || item != "" && !s.MaySee(who, meeting.ItemID(item)) {
+	if err != nil || !s.MaySeeMeeting(who) || item != "" && !s.MaySeeItem(who, meeting.ItemID(item)) {
 		return nil, false, err
 	}
 	files = readableFiles(s, who, meeting.ItemID(item), hash)
@@ -153,12 +153,12 @@ func readableFiles(s meeting.State, person meeting.PersonID, item meeting.ItemID
 		}
 	}
 	for _, i := range s.Agenda {
-		if item != "" && i != item || !s.MaySee(person, i) {
+		if item != "" && i != item || !s.MaySeeItem(person, i) {
 			continue
 		}
 		for _, d := range s.Contents[i].Documents {
 			if hash == "" {
-				add(i, d.ID, d.Latest())
+				add(i, d.ID, d.LatestVersion())
 				continue
 			}
 			for _, v := range d.Versions {

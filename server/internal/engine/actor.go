@@ -69,7 +69,7 @@ func startActor(ctx context.Context, id string, epoch *Epoch, options Options) (
 		return nil, err
 	}
 	actor.encodedSummary, actor.isSummaryStale = options.storedSummary(id), true
-	if len(actor.state.UnmigratedReasons()) > 0 {
+	if len(actor.state.PeopleWithUnmigratedReasons()) > 0 {
 		actor.issueServerCommand(fmt.Sprintf("reasons-%d", actor.eventTime().UnixMilli()), meeting.Actor{IsServer: true}, meeting.MigrateReasons{})
 		actor.commit() // if it fails, it is tried again at the next load
 	}

@@ -15,7 +15,7 @@ func (reg *Registry) PageBounds(ctx context.Context, person, id, item, document 
 	sizes := map[int][][2]float64{}
 	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
 		canSeeMeeting = actor.state.MaySeeMeeting(meeting.PersonID(person))
-		if !actor.state.MaySee(meeting.PersonID(person), meeting.ItemID(item)) {
+		if !actor.state.MaySeeItem(meeting.PersonID(person), meeting.ItemID(item)) {
 			return
 		}
 		doc, _ := actor.state.Contents[meeting.ItemID(item)].Document(meeting.DocumentID(document))
@@ -60,7 +60,7 @@ type SharedAnnotations struct {
 func (reg *Registry) SharedAnnotations(ctx context.Context, person, id, item, hash string) (out SharedAnnotations, ok bool, err error) {
 	s, err := reg.committedStateOf(ctx, id)
 	who := meeting.PersonID(person)
-	if err != nil || !s.MaySee(who, meeting.ItemID(item)) {
+	if err != nil || !s.MaySeeItem(who, meeting.ItemID(item)) {
 		return SharedAnnotations{}, false, err
 	}
 	out = SharedAnnotations{VersionByDocument: map[meeting.DocumentID]int{}, HashesByVersion: map[meeting.DocumentID]map[int]string{}, StrokesByDocument: map[meeting.DocumentID][]ink.Stroke{}, ParticipantNames: map[string]string{}}
@@ -78,7 +78,7 @@ func (reg *Registry) SharedAnnotations(ctx context.Context, person, id, item, ha
 		out.Documents, out.HashesByVersion[d.ID] = append(out.Documents, d.ID), files
 		layer := s.Layers[meeting.LayerID{Item: meeting.ItemID(item), Document: d.ID}]
 		if !layer.Hidden || s.MayChair(who) {
-			out.StrokesByDocument[d.ID] = layer.Page(0)
+			out.StrokesByDocument[d.ID] = layer.StrokesOnPage(0)
 		}
 	}
 	for id, p := range s.People {

@@ -122,7 +122,7 @@ func (a *MeetingActor) broadcast(g eventGroup, onlyPeople map[string]bool) {
 	name, _ := protocol.ParseStream(g.feed.name)
 	var batchedFrames, singleFrames []*Frame
 	for sub := range g.feed.subscribers.all() {
-		isOldClient := sub.Revision() < protocol.RevisionEvents
+		isOldClient := sub.Revision() < protocol.RevisionWithEventBatches
 		if onlyPeople != nil && !onlyPeople[sub.Person()] && !isOldClient {
 			continue
 		}

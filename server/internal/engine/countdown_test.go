@@ -134,9 +134,9 @@ func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				fx.createDraft()
 				fx.mustSubmit("desk", "m1", meeting.Publish{})
-				rule, _ := poll.BuiltinRule(poll.SetCommittee)
+				rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 				plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members, InAdvance: true, Until: time.Now().Add(day),
-					Poll: poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
+					Poll: poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
 				fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
 				fx.mustSubmit("desk", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 				synctest.Wait()

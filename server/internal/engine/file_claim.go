@@ -24,11 +24,11 @@ func (c *fileAccessProof) isValid(s meeting.State, person meeting.PersonID) bool
 		return true
 	}
 	for _, i := range s.Agenda {
-		if s.MaySee(person, i) && findDocumentVersionByHash(s.Contents[i], c.hash).Hash != "" {
+		if s.MaySeeItem(person, i) && findDocumentVersionByHash(s.Contents[i], c.hash).Hash != "" {
 			return true
 		}
 	}
-	return s.People[person].Has(meeting.Secretary) && slices.ContainsFunc(c.itemsWithFile, func(i meeting.ItemID) bool { return s.MaySee(person, i) })
+	return s.People[person].HasRole(meeting.Secretary) && slices.ContainsFunc(c.itemsWithFile, func(i meeting.ItemID) bool { return s.MaySeeItem(person, i) })
 }
 
 // collectFileAccessProof collects the evidence for a command that names a file. Access within the command's own

@@ -81,7 +81,7 @@ func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFe
 
 // isValidLiveStroke validates a segment as if it were a complete stroke.
 func isValidLiveStroke(s protocol.LiveStroke) bool {
-	if s.From < 0 || s.From > ink.MaxPoints || ink.Tool(s.Tool) == ink.Note || len(s.Ink) > 16*protocol.MaxLivePoints {
+	if s.From < 0 || s.From > ink.MaxStrokePoints || ink.Tool(s.Tool) == ink.Note || len(s.Ink) > 16*protocol.MaxLivePoints {
 		return false
 	}
 	_, err := ink.Stroke{ID: s.ID, Page: s.Page, Version: s.Version, Tool: ink.Tool(s.Tool), Colour: s.Colour, Width: s.Width, Ink: s.Ink}.Normalize()
@@ -131,7 +131,7 @@ func (a *MeetingActor) checkStrokeBounds(person meeting.PersonID, c meeting.Comm
 		return nil
 	}
 	doc, ok := a.batch.state.Contents[layer.Item].Document(layer.Document)
-	if !ok || len(strokes) > ink.MaxBatch || !a.batch.state.MaySee(person, layer.Item) {
+	if !ok || len(strokes) > ink.MaxStrokesPerCommand || !a.batch.state.MaySeeItem(person, layer.Item) {
 		return nil // Decide refuses these
 	}
 	for _, s := range strokes {
@@ -139,7 +139,7 @@ func (a *MeetingActor) checkStrokeBounds(person meeting.PersonID, c meeting.Comm
 		if !ok || s.Page < 1 || s.Page > v.Pages {
 			continue
 		}
-		if sizes := a.pageSizes(v.Hash); s.Page <= len(sizes) && !s.OnPage(sizes[s.Page-1][0], sizes[s.Page-1][1]) {
+		if sizes := a.pageSizes(v.Hash); s.Page <= len(sizes) && !s.IsOnPage(sizes[s.Page-1][0], sizes[s.Page-1][1]) {
 			return &meeting.Refusal{Code: meeting.Invalid, What: "place of a point"}
 		}
 	}

@@ -56,8 +56,8 @@ func TestStrokesUseOnlyLayerStream(t *testing.T) {
 			}
 		}
 		late := fx.newSubscriberTo("guest", layerStream)
-		if l := decodeLayer(t, late.takeMessages(t)[0]); l.Len() != 1 || l.Page(3)[0].Author != "head" || l.Page(3)[0].At == 0 {
-			t.Errorf("a late reader has %v", l.Page(0))
+		if l := decodeLayer(t, late.takeMessages(t)[0]); l.Len() != 1 || l.StrokesOnPage(3)[0].Author != "head" || l.StrokesOnPage(3)[0].At == 0 {
+			t.Errorf("a late reader has %v", l.StrokesOnPage(0))
 		}
 	})
 }

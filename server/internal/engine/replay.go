@@ -36,7 +36,7 @@ func NewReplay(owner string) Replay {
 	case owner == rosterLogOwner:
 		return &rosterReplay{}
 	case strings.HasPrefix(owner, rootTaskStreamPrefix):
-		return &TasksReplay{list: task.List{}.Unbounded(), isRootTaskStream: true}
+		return &TasksReplay{list: task.List{}.WithoutSizeLimit(), isRootTaskStream: true}
 	case ok && name.IsTasks():
 		return &TasksReplay{}
 	case ok && owner == logOwnerOf(name.Meeting):

@@ -217,8 +217,8 @@ func generateRandomCommand(t *rapid.T) issuedCommand {
 
 // namedVotePlan returns the plan of a named vote in which voters may change their ballots.
 func namedVotePlan(live, closes bool) meeting.VotePlan {
-	rule, _ := poll.BuiltinRule(poll.SetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule, AllowChanges: true}
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule, AllowChanges: true}
 	if live {
 		p.Mode = poll.NamedLive
 	}

@@ -126,13 +126,13 @@ func (s *testClient) receive(n int) (received int) {
 
 func (s *testClient) applyEffects(e replica.Effects) {
 	if s.conn != nil {
-		s.handleClientMessages(e.Send...)
+		s.handleClientMessages(e.MessagesToSend...)
 	}
-	s.needsRetry = s.needsRetry || e.RetryCode != ""
-	for _, id := range e.Done {
+	s.needsRetry = s.needsRetry || e.TransientRefusalCode != ""
+	for _, id := range e.DoneCommandIDs {
 		s.recordResult(id, "done")
 	}
-	for _, r := range e.Refused {
+	for _, r := range e.RefusedCommands {
 		s.recordResult(r.ID, r.Code)
 	}
 }
@@ -276,7 +276,7 @@ func (s *testClient) checkReplicaMatchesServer(id string) {
 	if err != nil && !errors.As(err, new(*meeting.Refusal)) {
 		s.fixture.t.Fatal(err)
 	}
-	confirmed, _ := s.replica.Confirmed(id)
+	confirmed, _ := s.replica.ConfirmedMeeting(id)
 	predicted, _ := s.replica.Meeting(id)
 	snapshot := len(confirmed.Contents) + len(confirmed.Secretariat) + len(confirmed.Inboxes)
 	if confirmed.Exists() {

@@ -256,7 +256,7 @@ func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 		fx.openSitting()
 		fx.mustSubmit("head", "m1", addStrokeCommand(t, "first"))
 		var points []ink.Point
-		for i := range ink.MaxPoints {
+		for i := range ink.MaxStrokePoints {
 			points = append(points, ink.Point{X: 100 + float64(i*7919%397), Y: 100 + float64(i*7907%397), Millis: i * 100})
 		}
 		long := packPoints(t, points...)

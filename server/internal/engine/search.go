@@ -71,7 +71,7 @@ func (m SearchableMeeting) Documents() []ReadableFile {
 // PageHit returns the search hit for a page of a document.
 func (m SearchableMeeting) PageHit(d ReadableFile, page int) protocol.MeetingHit {
 	doc, _ := m.entry.state.Contents[d.Item].Document(d.Document)
-	return protocol.MeetingHit{In: protocol.InPage, Item: string(d.Item), Number: m.entry.state.Number(d.Item), Title: doc.Title,
+	return protocol.MeetingHit{In: protocol.HitInPage, Item: string(d.Item), Number: m.entry.state.ItemNumber(d.Item), Title: doc.Title,
 		Document: string(d.Document), Version: d.Version, Page: page}
 }
 

@@ -116,7 +116,7 @@ func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
 		}
 		q := query("chu truong")
 		_ = fx.registry.Search(context.Background(), "member", engine.MeetingFilter{}, func(m engine.SearchableMeeting) bool {
-			assertEqual(t, "the place", m.FindText(q, 9), []protocol.MeetingHit{{In: protocol.InConclusion, Item: "i1", Number: "1", Title: "Một",
+			assertEqual(t, "the place", m.FindText(q, 9), []protocol.MeetingHit{{In: protocol.HitInConclusion, Item: "i1", Number: "1", Title: "Một",
 				Before: "Thống nhất", Match: "chủ trương.", After: "Giao Sở Xây dựng hoàn thiện."}})
 			return false
 		})

@@ -87,7 +87,7 @@ func (a *MeetingActor) snapshotsToSave(divisor int64) (out []pendingSnapshot) {
 		if f.seq == f.storedSnapshot.seq || f.storedSnapshot.seq > 0 && f.storedSnapshot.eventBytesSinceSnapshot*divisor < f.snapshotBytes.Load() && divisor > 0 {
 			continue
 		}
-		if name == protocol.MeetingStream(a.id) && len(a.state.UnmigratedReasons()) > 0 {
+		if name == protocol.MeetingStream(a.id) && len(a.state.PeopleWithUnmigratedReasons()) > 0 {
 			continue // the snapshot has no reasons, so the next load must replay them
 		}
 		out = append(out, pendingSnapshot{name, f.seq, f.cachedSnapshot(a.snapshotEncoder(name))})
@@ -133,7 +133,7 @@ func snapshotOf(s meeting.State, stream string) ([]byte, error) {
 	name, sealed, _ := parseLogStream(stream)
 	switch {
 	case sealed:
-		return s.SealedSnapshot(meeting.ItemID(name.Item))
+		return s.SealedStreamSnapshot(meeting.ItemID(name.Item))
 	case name.Person != "":
 		return s.InboxSnapshot(meeting.PersonID(name.Person))
 	case name.Absence:
@@ -156,9 +156,9 @@ func restoreSnapshot(s meeting.State, name protocol.StreamName, sealed bool, sna
 	case name.Absence:
 		return s.RestoreAbsences(snapshot)
 	case name.Secretariat:
-		return s.RestoreSecretariat(meeting.ItemID(name.Item), snapshot)
+		return s.RestoreSecretariatStream(meeting.ItemID(name.Item), snapshot)
 	case sealed:
-		return s.RestoreSealed(meeting.ItemID(name.Item), snapshot)
+		return s.RestoreSealedStream(meeting.ItemID(name.Item), snapshot)
 	case name.Document != "":
 		return s.RestoreLayer(layerIDOf(name), snapshot)
 	case name.Item == "":

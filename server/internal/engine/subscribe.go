@@ -68,13 +68,13 @@ func mayRead(s meeting.State, person meeting.PersonID, name protocol.StreamName)
 	case name.Absence:
 		return s.MaySeeAbsences(person)
 	case name.Secretariat:
-		return s.MaySeeSecretariat(person, meeting.ItemID(name.Item))
+		return s.MaySeeSecretariatStream(person, meeting.ItemID(name.Item))
 	case name.Item == "":
 		return s.MaySeeMeeting(person)
 	case name.Document != "" && !s.HasLayerDocument(layerIDOf(name)):
 		return false
 	}
-	return s.MaySee(person, meeting.ItemID(name.Item))
+	return s.MaySeeItem(person, meeting.ItemID(name.Item))
 }
 
 // readableStreams lists the streams of a meeting that person may read, except annotation layers.

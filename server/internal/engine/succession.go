@@ -37,7 +37,7 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 		for sub := range f.subscribers.all() {
 			who := meeting.PersonID(sub.Person())
 			chairConnected = chairConnected || s.MayChair(who)
-			substituteConnected = substituteConnected || s.People[who].Has(meeting.Secretary) || s.People[who].Has(meeting.Chair)
+			substituteConnected = substituteConnected || s.People[who].HasRole(meeting.Secretary) || s.People[who].HasRole(meeting.Chair)
 		}
 	}
 	reportedAway := !s.ChairAwaySince.IsZero()
@@ -101,7 +101,7 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, successor ros
 // reassignOrphanedMeetingsAtStart finishes reassignments that a shutdown interrupted, with the first administrator as
 // successor. Closed meetings are handled only if they have no secretary.
 func (reg *Registry) reassignOrphanedMeetingsAtStart(ctx context.Context) {
-	for _, p := range reg.rosterActor.State().Sorted() {
+	for _, p := range reg.rosterActor.State().SortedPeople() {
 		if !p.Admin {
 			continue
 		}

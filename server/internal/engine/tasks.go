@@ -178,7 +178,7 @@ func (t *Tasks) rootTaskStreamOf(ctx context.Context, c task.Command) (*taskStre
 			return t.loadStream(ctx, rootTaskStreamPrefix+rows[0].RootTaskID)
 		}
 	}
-	return &taskStream{feed: newFeed(rootTaskStreamPrefix+string(c.TaskID()), t.registry.epoch, 0), list: task.List{}.Unbounded()}, nil // a new family is cached after its first commit
+	return &taskStream{feed: newFeed(rootTaskStreamPrefix+string(c.TaskID()), t.registry.epoch, 0), list: task.List{}.WithoutSizeLimit()}, nil // a new family is cached after its first commit
 }
 
 // loadStream returns a task stream from the cache or the log.
@@ -198,7 +198,7 @@ func (t *Tasks) loadStream(ctx context.Context, name string) (*taskStream, error
 		f.feed.seq = s.Seq
 	}
 	if strings.HasPrefix(name, rootTaskStreamPrefix) {
-		f.list = f.list.Unbounded()
+		f.list = f.list.WithoutSizeLimit()
 	}
 	events := make([]task.Event, 0, len(saved.Entries))
 	for _, e := range saved.Entries {

@@ -59,7 +59,7 @@ func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command str
 		if err := plan.add(family.feed.name, command, e, after, loadFamily); err != nil {
 			return plan, err
 		}
-		for _, c := range task.FanOut(before, after, e) {
+		for _, c := range task.DeliveriesForEvent(before, after, e) {
 			if err := plan.add(protocol.TasksStream(string(c.To)), command, c.Event, after, loadStream); err != nil {
 				return plan, err
 			}
@@ -90,7 +90,7 @@ func taskRowOf(t task.Task) (TaskRow, error) {
 	if row.RootTaskID == "" {
 		row.RootTaskID = row.TaskID
 	}
-	for _, who := range t.People() {
+	for _, who := range t.InvolvedPeople() {
 		row.People = append(row.People, string(who))
 	}
 	var err error

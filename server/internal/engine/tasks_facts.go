@@ -118,7 +118,7 @@ func (reg *Registry) checkTaskSourceVisible(ctx context.Context, person roster.P
 		return nil
 	}
 	s, err := reg.committedStateOf(ctx, source.Meeting)
-	visible := s.MaySeeMeeting(person) && (source.Item == "" || s.MaySee(person, source.Item))
+	visible := s.MaySeeMeeting(person) && (source.Item == "" || s.MaySeeItem(person, source.Item))
 	if err == nil && !visible {
 		err = &meeting.Refusal{Code: meeting.NotFound, What: "source"}
 	}

@@ -30,7 +30,7 @@ func (reg *Registry) VoteReport(ctx context.Context, person, id, item, vote stri
 		if !found {
 			return
 		}
-		record := actor.state.RecordOf(itemID, out.Voting)
+		record := actor.state.BuildVoteRecord(itemID, out.Voting)
 		if sealedRecord := actor.state.Sealed[itemID].Votes[out.Voting.ID].Record; sealedRecord.Title != "" && out.Voting.HasResult() {
 			record = sealedRecord
 		}

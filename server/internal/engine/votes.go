@@ -303,15 +303,15 @@ func (reg *Registry) Vote(ctx context.Context, person, id, item, vote string) (s
 }
 
 func voteViewFor(s meeting.State, person meeting.PersonID, item meeting.ItemID, vote meeting.VoteID) (out VoteView, ok bool) {
-	if !s.MaySee(person, item) {
+	if !s.MaySeeItem(person, item) {
 		return out, false
 	}
 	if out.Voting, ok = s.Contents[item].FindVote(vote); !ok {
 		return out, false
 	}
 	out.MayVote = s.MayVote(person, item, out.Voting)
-	out.CanManage = s.MayChair(person) || out.Voting.Plan.InAdvance && s.People[person].Has(meeting.Secretary)
-	if b, voted := s.Choice(item, vote, person); voted {
+	out.CanManage = s.MayChair(person) || out.Voting.Plan.InAdvance && s.People[person].HasRole(meeting.Secretary)
+	if b, voted := s.BallotOf(item, vote, person); voted {
 		out.OwnBallot = &b
 	}
 	sealed := s.Sealed[item].Votes[vote]

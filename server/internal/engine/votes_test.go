@@ -83,9 +83,9 @@ func listedBallot(token byte, mark int) poll.ListedBallot {
 // openVote prepares and opens vote v1 of item i1. The voters are head, deputy and member.
 func (fx *fixture) openVote(mode poll.Mode, change func(*meeting.VotePlan)) {
 	fx.t.Helper()
-	rule, _ := poll.BuiltinRule(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
-		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
+		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
 	if change != nil {
 		change(&plan)
 	}
@@ -271,7 +271,7 @@ func TestSecretVoteIsCounted(t *testing.T) {
 		if s.Voting.State != meeting.Tallied || s.Result.Cast != 2 || s.Result.NotVoted != 1 || s.Result.Reason != poll.TiedSecret {
 			t.Fatalf("%s %+v", s.Voting.State, s.Result)
 		}
-		if want := poll.Digest("m1/i1/v1", []poll.ListedBallot{listedBallot(3, 1), listedBallot(7, 0)}); s.Digest != want {
+		if want := poll.BallotListDigest("m1/i1/v1", []poll.ListedBallot{listedBallot(3, 1), listedBallot(7, 0)}); s.Digest != want {
 			t.Errorf("digest %s, want %s", s.Digest, want)
 		}
 		for stream, v := range fx.view("head", "m1") {
@@ -290,9 +290,9 @@ func TestSecretVoteIsCounted(t *testing.T) {
 func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
-		rule, _ := poll.BuiltinRule(poll.SetCommittee)
+		rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 		plan := meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Members,
-			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
+			Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
 		for _, at := range []struct {
 			item meeting.ItemID
 			vote meeting.VoteID

@@ -29,7 +29,7 @@ func lastPage(t testing.TB, s *privatenotes.Service, document string) int {
 	if err != nil {
 		t.Fatal(err)
 	}
-	at, _ := all.Position(meeting.LayerID{Item: "i", Document: meeting.DocumentID(document)})
+	at, _ := all.ReadingPosition(meeting.LayerID{Item: "i", Document: meeting.DocumentID(document)})
 	return at.Page
 }
 

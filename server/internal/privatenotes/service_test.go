@@ -144,7 +144,7 @@ func TestResume(t *testing.T) {
 func TestMissedNotesFitIntoAMessage(t *testing.T) {
 	s := newService(memstore.NewNotes())
 	var points []ink.Point
-	for i := range ink.MaxPoints {
+	for i := range ink.MaxStrokePoints {
 		points = append(points, ink.Point{X: float64(i * 7919 % 397), Y: float64(i * 7907 % 397), Millis: i * 100})
 	}
 	long, err := ink.Pack(points, false)

@@ -89,7 +89,7 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 	delegate.expectError("GET", path("open", closed, "?layer=mine"), nil, http.StatusNotFound, protocol.CodeNotFound)
 	delegate.expectError("GET", path("open", open, ""), nil, http.StatusBadRequest, protocol.CodeInvalid)
 	delegate.expectError("GET", path("open", open, "?layer=chair"), nil, http.StatusBadRequest, protocol.CodeInvalid)
-	newSignedInDevice(t, r, "").expectError("GET", path("open", open, "?layer=shared"), nil, http.StatusUnauthorized, protocol.CodeSignIn)
+	newSignedInDevice(t, r, "").expectError("GET", path("open", open, "?layer=shared"), nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 }
 
 // Strokes move with their text to a new version, and a note lists those that cannot be placed.
@@ -154,5 +154,5 @@ func TestExportRechecksAccess(t *testing.T) {
 			t.Errorf("the guest's PIN: %d", status)
 		}
 	}
-	guest.expectError("GET", path, nil, http.StatusUnauthorized, protocol.CodeSignIn)
+	guest.expectError("GET", path, nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 }

@@ -76,7 +76,7 @@ func TestAppleProfile(t *testing.T) {
 	block, _ := pem.Decode(fetch("/authority.pem"))
 	for key, want := range map[string]string{
 		"PayloadType": "Configuration", "PayloadVersion": "1", "PayloadDisplayName": "Phòng họp số 1", "root PayloadType": "com.apple.security.root",
-		"root PayloadVersion": "1", "root PayloadDisplayName": "phonghop " + r.Fingerprint.Code(), "root PayloadContent": base64.StdEncoding.EncodeToString(block.Bytes),
+		"root PayloadVersion": "1", "root PayloadDisplayName": "phonghop " + r.Fingerprint.ShortCode(), "root PayloadContent": base64.StdEncoding.EncodeToString(block.Bytes),
 	} {
 		if first[key] != want {
 			t.Errorf("%s is %q, want %q", key, first[key], want)

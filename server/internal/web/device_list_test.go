@@ -70,7 +70,7 @@ func TestRemoteSignOut(t *testing.T) { // [H37]
 		t.Fatal(status)
 	}
 	admin.expectError("DELETE", path, nil, http.StatusNotFound, protocol.CodeNotFound)
-	if code := socket.waitForClose(); code != protocol.CloseSignIn {
+	if code := socket.waitForClose(); code != protocol.CloseSignInRequired {
 		t.Errorf("its socket was closed with %d", code)
 	}
 	chair.expectEraseDataOrder("")

@@ -21,7 +21,7 @@ func (d *testDevice) devicesOf(person string) []protocol.SignedInDevice {
 func (d *testDevice) expectEraseDataOrder(want string) {
 	d.t.Helper()
 	var p protocol.Problem
-	if status := d.callJSON("GET", "/v1/meetings", nil, &p); status != http.StatusUnauthorized || p.Code != protocol.CodeSignIn || p.Wipe != want {
+	if status := d.callJSON("GET", "/v1/meetings", nil, &p); status != http.StatusUnauthorized || p.Code != protocol.CodeSignInRequired || p.Wipe != want {
 		d.t.Errorf("%d %+v, want to wipe %q", status, p, want)
 	}
 }
@@ -42,7 +42,7 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 			t.Fatal(status)
 		}
 	}
-	if code := socket.waitForClose(); code != protocol.CloseSignIn {
+	if code := socket.waitForClose(); code != protocol.CloseSignInRequired {
 		t.Errorf("its socket was closed with %d", code)
 	}
 	lost.expectEraseDataOrder(protocol.WipeAll)

@@ -37,7 +37,7 @@ func TestPublicRoutes(t *testing.T) {
 	resp := d.do("GET", "/", nil, map[string]string{"Accept-Language": "en"})
 	defer func() { _ = resp.Body.Close() }()
 	page, _ := io.ReadAll(resp.Body)
-	if resp.StatusCode != 200 || !strings.Contains(string(page), r.Fingerprint.Code()) || !strings.Contains(string(page), `lang="en"`) {
+	if resp.StatusCode != 200 || !strings.Contains(string(page), r.Fingerprint.ShortCode()) || !strings.Contains(string(page), `lang="en"`) {
 		t.Errorf("join page: %d %s", resp.StatusCode, page)
 	}
 }
@@ -51,7 +51,7 @@ func TestRoutesRequireSession(t *testing.T) {
 			"POST /v1/socket-ticket", "DELETE /v1/sessions/current", "PUT /v1/room", "POST /v1/people", "PUT /v1/people/chair/pin",
 			"GET /v1/meetings/m1/items/open/documents/aa", "GET /v1/meetings/m1/items/open/documents/aa/pages/1"} {
 			method, path, _ := strings.Cut(path, " ")
-			d.expectError(method, path, struct{}{}, http.StatusUnauthorized, protocol.CodeSignIn)
+			d.expectError(method, path, struct{}{}, http.StatusUnauthorized, protocol.CodeSignInRequired)
 		}
 	}
 }
@@ -72,12 +72,12 @@ func TestSignInAndOut(t *testing.T) {
 	if got := d.callJSON("DELETE", "/v1/sessions/current", nil, nil); got != http.StatusNoContent {
 		t.Fatalf("sign out: %d", got)
 	}
-	if code := s.waitForClose(); code != protocol.CloseSignIn {
+	if code := s.waitForClose(); code != protocol.CloseSignInRequired {
 		t.Errorf("socket of an ended session: %d", code)
 	}
 	d.token = old // a token that is replayed
-	d.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignIn)
-	if code := d.dial().waitForClose(); code != protocol.CloseSignIn {
+	d.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
+	if code := d.dial().waitForClose(); code != protocol.CloseSignInRequired {
 		t.Errorf("new socket of an ended session: %d", code)
 	}
 }
@@ -171,7 +171,7 @@ func TestPeople(t *testing.T) {
 	if admin.callJSON("PUT", "/v1/people/chair/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
 		t.Error("administrator cannot set the PIN")
 	}
-	if code := s.waitForClose(); code != protocol.CloseSignIn {
+	if code := s.waitForClose(); code != protocol.CloseSignInRequired {
 		t.Errorf("close code after a PIN reset = %d, want CloseSignIn", code)
 	}
 }
@@ -185,10 +185,10 @@ func TestRemovedPersonLosesAccessImmediately(t *testing.T) { // [G5]
 	s.readUntil(protocol.TypeStream)
 	r.AccountStore().FailNext(engine.ErrStorageFull)
 	admin.expectError("DELETE", "/v1/people/"+servertest.Delegate, nil, http.StatusInsufficientStorage, protocol.CodeStorageFull)
-	if code := s.waitForClose(); code != protocol.CloseSignIn {
+	if code := s.waitForClose(); code != protocol.CloseSignInRequired {
 		t.Errorf("the socket was closed with %d", code)
 	}
-	delegate.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignIn)
+	delegate.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 	if admin.callJSON("DELETE", "/v1/people/"+servertest.Delegate, nil, nil) != http.StatusNoContent {
 		t.Error("repeated removal failed")
 	}

@@ -87,7 +87,7 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 			t.Fatalf("the address outlives a PIN set by %s", by)
 		}
 		// This room has not noticed yet that the session has ended.
-		owner.expectError("POST", "/v1/task-calendar", nil, http.StatusUnauthorized, protocol.CodeSignIn)
+		owner.expectError("POST", "/v1/task-calendar", nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 
 		var session protocol.Session
 		reader.callJSON("POST", "/v1/sessions", protocol.SignInRequest{Person: servertest.Delegate, PIN: "860214", Device: protocol.Device{ID: "d"}}, &session)

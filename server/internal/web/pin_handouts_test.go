@@ -29,6 +29,6 @@ func TestPINHandouts(t *testing.T) { // [H26]
 		d.expectError("POST", "/v1/slips", odd, http.StatusBadRequest, protocol.CodeInvalid)
 	}
 	long := one
-	long.Handouts = []protocol.PINHandout{{Person: servertest.Chair, PIN: strings.Repeat("1", protocol.MaxPIN+1)}}
+	long.Handouts = []protocol.PINHandout{{Person: servertest.Chair, PIN: strings.Repeat("1", protocol.MaxPINBytes+1)}}
 	d.expectError("POST", "/v1/slips", long, http.StatusBadRequest, protocol.CodeInvalid)
 }

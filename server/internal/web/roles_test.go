@@ -44,7 +44,7 @@ func allowEveryone(string, meeting.Phase) string { return "" }
 func denyAsFeatureDisabled(string, meeting.Phase) string { return protocol.CodeNotFound }
 
 // denyAsUnknownName is the rule for a sign-in with an unknown name [G4].
-func denyAsUnknownName(string, meeting.Phase) string { return protocol.CodeSignIn }
+func denyAsUnknownName(string, meeting.Phase) string { return protocol.CodeSignInRequired }
 
 // denyAsNotFound is the rule for resources that do not exist.
 func denyAsNotFound(string, meeting.Phase) string { return protocol.CodeNotFound }
@@ -52,7 +52,7 @@ func denyAsNotFound(string, meeting.Phase) string { return protocol.CodeNotFound
 // allowAnySignedIn allows every signed-in role. [G5] [H1]
 func allowAnySignedIn(role string, _ meeting.Phase) string {
 	if role == removedPerson || role == anonymousRole {
-		return protocol.CodeSignIn
+		return protocol.CodeSignInRequired
 	}
 	return ""
 }
@@ -253,7 +253,7 @@ var routeCases = []routeCase{
 // htmlPageAccessRule adapts a rule for HTML pages, which ask anonymous users to sign in [H6].
 func htmlPageAccessRule(allowed accessRule) accessRule {
 	return func(role string, phase meeting.Phase) string {
-		if code := allowed(role, phase); code != protocol.CodeSignIn {
+		if code := allowed(role, phase); code != protocol.CodeSignInRequired {
 			return code
 		}
 		return ""
@@ -360,7 +360,7 @@ func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) st
 	p.room.Handler().ServeHTTP(resp, r)
 	switch resp.Code {
 	case http.StatusUnauthorized:
-		return protocol.CodeSignIn
+		return protocol.CodeSignInRequired
 	case http.StatusForbidden:
 		return protocol.CodeNotAllowed
 	case http.StatusNotFound:

@@ -14,7 +14,7 @@ func TestVotingRules(t *testing.T) { // [T5]
 	r := servertest.New(t)
 	admin, member := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)
 	rule := roster.Rule{Name: " Quy chế làm việc ", Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers,
-		Need: roster.Share{Num: 1, Den: 2, More: true}, Tie: roster.TieChairman, StandIns: true}
+		Need: roster.Share{Num: 1, Den: 2, More: true}, Tie: roster.TieChairmanDecides, StandIns: true}
 	const at = "/v1/rules/r-1"
 	member.expectError("PUT", at, rule, 403, protocol.CodeNotAllowed)
 	var first, again roster.Rule
@@ -28,7 +28,7 @@ func TestVotingRules(t *testing.T) { // [T5]
 	bad.Need.Num = 7
 	admin.expectError("PUT", at, bad, 400, protocol.CodeInvalid)
 	bad = rule
-	bad.Tie = roster.TieLost
+	bad.Tie = roster.TieFails
 	admin.expectError("PUT", at, bad, 409, "exists")
 	s := member.connect(protocol.Position{Stream: protocol.RoomStream})
 	s.readUntil(protocol.TypeStream)

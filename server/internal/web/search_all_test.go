@@ -73,13 +73,13 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 			t.Errorf("%s: %q, want %q", c.query, got, c.want)
 		}
 	}
-	if got := delegate.searchAll("q=report+7").Meetings[0].Hits[0]; got != (protocol.MeetingHit{In: protocol.InPage, Item: "open", Number: "1", Title: "Báo cáo", Document: "d1", Version: 1, Page: 7, Match: "report 7"}) {
+	if got := delegate.searchAll("q=report+7").Meetings[0].Hits[0]; got != (protocol.MeetingHit{In: protocol.HitInPage, Item: "open", Number: "1", Title: "Báo cáo", Document: "d1", Version: 1, Page: 7, Match: "report 7"}) {
 		t.Errorf("the place: %+v", got)
 	}
 	for _, bad := range []string{"", "?q=", "?q=%20-%20", "?q=" + strings.Repeat("a", 201), "?q=a&from=-1", "?q=a&after=2026", "?q=a&before=x", "?q=a&unit=-", "?from=3"} {
 		delegate.expectError("GET", "/v1/search"+bad, nil, 400, protocol.CodeInvalid)
 	}
-	newSignedInDevice(t, r, "").expectError("GET", "/v1/search?q=a", nil, 401, protocol.CodeSignIn)
+	newSignedInDevice(t, r, "").expectError("GET", "/v1/search?q=a", nil, 401, protocol.CodeSignInRequired)
 	secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
 	if got := formatMeetings(delegate.searchAll("q=report")); got != "" {
 		t.Errorf("found %s in an item that is now restricted", got)

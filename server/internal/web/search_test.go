@@ -66,7 +66,7 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 	for _, bad := range []string{"", "?q=", "?q=%20-%20", "?q=%ff", "?q=" + strings.Repeat("a", 201), "?q=a&from=-1", "?q=a&from=x", "?q=a&from=99999999999999999999"} {
 		delegate.expectError("GET", "/v1/meetings/m1/search"+bad, nil, 400, protocol.CodeInvalid)
 	}
-	newSignedInDevice(t, r, "").expectError("GET", "/v1/meetings/m1/search?q=a", nil, 401, protocol.CodeSignIn)
+	newSignedInDevice(t, r, "").expectError("GET", "/v1/meetings/m1/search?q=a", nil, 401, protocol.CodeSignInRequired)
 
 	// An item that becomes restricted is no longer searched for users outside its audience.
 	secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})

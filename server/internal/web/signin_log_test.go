@@ -53,7 +53,7 @@ func TestSignInAuditLog(t *testing.T) {
 	if len(counts) != 5 {
 		t.Errorf("%v", counts)
 	}
-	if got := admin.listSignIns("person=chair&refused=1"); len(got) != 2 || got[0].Device.Name != "=Máy 12" || got[0].From != protocol.FromServer || got[0].Code != protocol.CodeWrongPIN {
+	if got := admin.listSignIns("person=chair&refused=1"); len(got) != 2 || got[0].Device.Name != "=Máy 12" || got[0].From != protocol.SignInFromServer || got[0].Code != protocol.CodeWrongPIN {
 		t.Errorf("%+v", got)
 	}
 	if got := admin.listSignIns("to=2020-01-01"); len(got) != 0 {

@@ -87,7 +87,7 @@ func TestSocketsCloseOnEpochChange(t *testing.T) { // [R1]
 	ahead := d.connect() // otherwise the close could overtake a queued welcome
 	ahead.send(protocol.Message{Type: protocol.TypeSubscribe, Streams: []protocol.Position{at}})
 	for _, s := range []*socket{other, ahead} {
-		if code := s.waitForClose(); code != protocol.CloseRestart {
+		if code := s.waitForClose(); code != protocol.CloseServerRestart {
 			t.Errorf("closed with %d", code)
 		}
 	}
@@ -100,7 +100,7 @@ func TestSocketsCloseOnEpochChange(t *testing.T) { // [R1]
 			m = protocol.Message{}
 			err = s.ws.ReadJSON(&m)
 		}
-		if websocket.IsCloseError(err, protocol.CloseRestart) {
+		if websocket.IsCloseError(err, protocol.CloseServerRestart) {
 			continue
 		}
 		if err != nil || m.Snapshot == nil || m.Epoch == first.Epoch {
@@ -144,19 +144,19 @@ func TestSocketClosesOnInvalidMessage(t *testing.T) {
 		send func(s *socket)
 		code int
 	}{
-		"not JSON":         {func(s *socket) { _ = s.ws.WriteMessage(websocket.TextMessage, []byte("{")) }, protocol.CloseInvalid},
-		"binary":           {func(s *socket) { _ = s.ws.WriteMessage(websocket.BinaryMessage, []byte("{}")) }, protocol.CloseInvalid},
-		"10 MB":            {func(s *socket) { _ = s.ws.WriteMessage(websocket.TextMessage, make([]byte, 10<<20)) }, protocol.CloseInvalid},
-		"no hello":         {func(s *socket) { s.send(protocol.Message{Type: protocol.TypeSubscribe}) }, protocol.CloseInvalid},
-		"another version":  {func(s *socket) { h := hello; h.Version = 99; s.send(h) }, protocol.CloseVersion},
-		"client is no id":  {func(s *socket) { h := hello; h.Client = "a b"; s.send(h) }, protocol.CloseInvalid},
-		"unknown kind":     {func(s *socket) { s.send(hello); s.send(protocol.Message{Type: "surprise"}) }, protocol.CloseInvalid},
-		"hello twice":      {func(s *socket) { s.send(hello); s.send(hello) }, protocol.CloseInvalid},
-		"command is no id": {func(s *socket) { s.send(hello); s.send(protocol.Message{Type: protocol.TypeCommand, Command: "a/b"}) }, protocol.CloseInvalid},
+		"not JSON":         {func(s *socket) { _ = s.ws.WriteMessage(websocket.TextMessage, []byte("{")) }, protocol.CloseInvalidMessage},
+		"binary":           {func(s *socket) { _ = s.ws.WriteMessage(websocket.BinaryMessage, []byte("{}")) }, protocol.CloseInvalidMessage},
+		"10 MB":            {func(s *socket) { _ = s.ws.WriteMessage(websocket.TextMessage, make([]byte, 10<<20)) }, protocol.CloseInvalidMessage},
+		"no hello":         {func(s *socket) { s.send(protocol.Message{Type: protocol.TypeSubscribe}) }, protocol.CloseInvalidMessage},
+		"another version":  {func(s *socket) { h := hello; h.Version = 99; s.send(h) }, protocol.CloseVersionMismatch},
+		"client is no id":  {func(s *socket) { h := hello; h.Client = "a b"; s.send(h) }, protocol.CloseInvalidMessage},
+		"unknown kind":     {func(s *socket) { s.send(hello); s.send(protocol.Message{Type: "surprise"}) }, protocol.CloseInvalidMessage},
+		"hello twice":      {func(s *socket) { s.send(hello); s.send(hello) }, protocol.CloseInvalidMessage},
+		"command is no id": {func(s *socket) { s.send(hello); s.send(protocol.Message{Type: protocol.TypeCommand, Command: "a/b"}) }, protocol.CloseInvalidMessage},
 		"presence": {func(s *socket) {
 			s.send(hello)
 			s.send(protocol.Message{Type: protocol.TypePresence, Body: []byte("3")})
-		}, protocol.CloseInvalid},
+		}, protocol.CloseInvalidMessage},
 	} {
 		s := d.dial()
 		c.send(s)
@@ -249,7 +249,7 @@ func TestRestart(t *testing.T) {
 	s := d.connect(protocol.Position{Stream: "meeting/m1"})
 	at := s.readUntil(protocol.TypeStream)
 	r.Stop()
-	if code := s.waitForClose(); code != protocol.CloseRestart {
+	if code := s.waitForClose(); code != protocol.CloseServerRestart {
 		t.Errorf("closed with %d", code)
 	}
 	r.Start()

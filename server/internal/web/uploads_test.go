@@ -59,13 +59,13 @@ func TestUploadResumes(t *testing.T) { // [H17a]
 	if part := other.uploadProgress("u1"); part.Bytes != 0 {
 		t.Errorf("another user sees %d uploaded bytes, want 0", part.Bytes)
 	}
-	if status, code, _ := other.uploadChunk(all(half), file[half:]); status != http.StatusConflict || code != protocol.CodeOffset {
+	if status, code, _ := other.uploadChunk(all(half), file[half:]); status != http.StatusConflict || code != protocol.CodeWrongUploadOffset {
 		t.Errorf("another user resumes: got %d %s, want 409", status, code)
 	}
 	if got := other.callJSON("DELETE", "/v1/uploads/u1", nil, nil); got != http.StatusNoContent {
 		t.Errorf("another user cancels: status = %d, want 204", got)
 	}
-	if status, code, _ := d.uploadChunk(all(half-1), file[half-1:]); status != http.StatusConflict || code != protocol.CodeOffset {
+	if status, code, _ := d.uploadChunk(all(half-1), file[half-1:]); status != http.StatusConflict || code != protocol.CodeWrongUploadOffset {
 		t.Errorf("from before its end: %d %s", status, code)
 	}
 	if status, _, created := d.uploadChunk(all(half), file[half:]); status != http.StatusCreated || created.Pages != 3 || created.Bytes != int64(len(file)) {

@@ -63,9 +63,9 @@ func (h *voteFixture) signedInDevice(person string) *testDevice {
 // openVote opens a vote of the members.
 func (h *voteFixture) openVote(id meeting.VoteID, mode poll.Mode) {
 	h.t.Helper()
-	rule, _ := poll.BuiltinRule(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	plan := meeting.VotePlan{Question: "Thông qua phương án nhân sự?", Electors: meeting.Members,
-		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}}
+		Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}}
 	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
 	h.chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: id})
 }
@@ -120,10 +120,10 @@ func (h *voteFixture) obtainSignedBallot(d *testDevice, id meeting.VoteID, key [
 	h.t.Helper()
 	r := h.newBallotRequest(id, key, seed)
 	var a protocol.CredentialResponse
-	if status := d.callJSON("POST", votesPath+string(id)+"/credential", protocol.CredentialRequest{Blinded: r.Blinded()}, &a); status != 200 {
+	if status := d.callJSON("POST", votesPath+string(id)+"/credential", protocol.CredentialRequest{Blinded: r.BlindedToken()}, &a); status != 200 {
 		h.t.Fatalf("credential: %d", status)
 	}
-	signature, err := r.Finish(a.Signature)
+	signature, err := r.UnblindSignature(a.Signature)
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -169,7 +169,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		t.Error("the same request was signed differently")
 	}
 	second := h.newBallotRequest("v1", key, 99)
-	h.signedInDevice("voter-00").expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: second.Blinded()}, 409, string(meeting.Exists))
+	h.signedInDevice("voter-00").expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: second.BlindedToken()}, 409, string(meeting.Exists))
 	h.castBallot(withMarks(first, 0), false)
 	h.castBallot(withMarks(first, 0), true)
 
@@ -191,7 +191,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	h.closeVote("v1")
 	h.waitUntilTallied("v1")
 	late := h.newBallotRequest("v1", key, 3)
-	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
+	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.BlindedToken()}, 409, string(meeting.BadState))
 	h.castBallot(withMarks(mine, 1), true) // a voter who lost the response still learns that the ballot counts
 
 	if h.members[0].callJSON("GET", votesPath+"v1", nil, &seen); seen.Result != nil {
@@ -215,7 +215,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		t.Error("the list is not that of the vote")
 	}
 	var token ballot.Token
-	if raw, err := hex.DecodeString(mine.Token); err != nil || copy(token[:], raw) != len(token) || !ballot.Contains(list, token, []int{1}) {
+	if raw, err := hex.DecodeString(mine.Token); err != nil || copy(token[:], raw) != len(token) || !ballot.ListContainsBallot(list, token, []int{1}) {
 		t.Error("voter's ballot is missing from the list")
 	}
 }
@@ -236,7 +236,7 @@ func TestInFlightBallotsAreCounted(t *testing.T) { // [Q8] [Q9]
 		t.Errorf("the chair sees %+v", seen)
 	}
 	late := h.newBallotRequest("v1", key, 3)
-	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.Blinded()}, 409, string(meeting.BadState))
+	h.members[2].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: late.BlindedToken()}, 409, string(meeting.BadState))
 	h.castBallot(withMarks(h.obtainSignedBallot(h.members[1], "v1", key, 2), 1), false)
 	h.waitUntilTallied("v1")
 	if h.chair.callJSON("GET", votesPath+"v1", nil, &seen); seen.Result == nil || seen.Result.Cast != 2 {
@@ -282,7 +282,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 	h.secretary.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 403, protocol.CodeNotAllowed)
 	h.chair.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: []byte("short")}, 400, protocol.CodeInvalid)
 	h.chair.expectError("POST", votesPath+"v9/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
-	h.anonymousDevice().expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 401, protocol.CodeSignIn)
+	h.anonymousDevice().expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 401, protocol.CodeSignInRequired)
 	outsider := h.signedInDevice(servertest.Guest)
 	outsider.expectError("GET", votesPath+"v1", nil, 404, protocol.CodeNotFound) // not invited to this item
 

@@ -34,15 +34,15 @@ func (p Presence) ValidForSitting() bool {
 type Entry struct {
 	As Presence  `json:"as"`
 	At time.Time `json:"at"`
-	// By is who recorded it: the person or a secretary.
+	// By is the person who recorded the entry: the attendee or a secretary.
 	By roster.PersonID `json:"by"`
 }
 
 // Register holds each person's entries for one sitting, oldest first. It is immutable: With returns a copy.
 type Register map[roster.PersonID][]Entry
 
-// With returns a copy with the entry appended for each of the people.
-func (s Register) With(entry Entry, people ...roster.PersonID) Register {
+// WithEntry returns a copy with the entry appended for each of the people.
+func (s Register) WithEntry(entry Entry, people ...roster.PersonID) Register {
 	if len(people) == 0 {
 		return s
 	}
@@ -56,11 +56,11 @@ func (s Register) With(entry Entry, people ...roster.PersonID) Register {
 	return out
 }
 
-// Since returns a copy without the people whose latest entry is older than from.
-func (s Register) Since(from time.Time) Register {
+// WithoutEntriesBefore returns a copy without the people whose latest entry is older than from.
+func (s Register) WithoutEntriesBefore(from time.Time) Register {
 	var out Register
 	for who, marks := range s {
-		if s.Latest(who).At.Before(from) {
+		if s.LatestEntry(who).At.Before(from) {
 			continue
 		}
 		if out == nil {
@@ -71,8 +71,8 @@ func (s Register) Since(from time.Time) Register {
 	return out
 }
 
-// Latest returns the person's latest entry, or the zero Entry.
-func (s Register) Latest(who roster.PersonID) Entry {
+// LatestEntry returns the person's latest entry, or the zero Entry.
+func (s Register) LatestEntry(who roster.PersonID) Entry {
 	marks := s[who]
 	if len(marks) == 0 {
 		return Entry{}
@@ -80,8 +80,8 @@ func (s Register) Latest(who roster.PersonID) Entry {
 	return marks[len(marks)-1]
 }
 
-// Arrived returns when the person was first present, or zero if never.
-func (s Register) Arrived(who roster.PersonID) time.Time {
+// ArrivalTime returns when the person was first present, or zero if never.
+func (s Register) ArrivalTime(who roster.PersonID) time.Time {
 	for _, m := range s[who] {
 		if m.As == Present {
 			return m.At
@@ -98,7 +98,7 @@ func IsLate(arrived, due time.Time) bool {
 
 // IsLate reports whether the person first checked in after the due time.
 func (s Register) IsLate(who roster.PersonID, due time.Time) bool {
-	return IsLate(s.Arrived(who), due)
+	return IsLate(s.ArrivalTime(who), due)
 }
 
 // Quorum compares the members present with the number required.
@@ -108,5 +108,5 @@ type Quorum struct {
 	Needed  int `json:"needed"`  // 0 if the rule requires no quorum
 }
 
-// Met reports whether enough members are present.
-func (q Quorum) Met() bool { return q.Present >= q.Needed }
+// IsMet reports whether enough members are present.
+func (q Quorum) IsMet() bool { return q.Present >= q.Needed }

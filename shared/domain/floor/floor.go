@@ -14,10 +14,10 @@ import (
 
 // Limits on the speakers' list of one agenda item.
 const (
-	MaxRequests     = 500             // people waiting to speak
-	MaxPastSpeeches = 1000            // most recent speeches retained
-	MaxSeconds      = 4 * 60 * 60     // time limit of a speech
-	TimeWarning     = 1 * time.Minute // how long before the time limit the warning appears
+	MaxRequestsToSpeak   = 500             // people waiting to speak
+	MaxPastSpeeches      = 1000            // most recent speeches retained
+	MaxSeconds           = 4 * 60 * 60     // time limit of a speech
+	SpeechEndWarningTime = 1 * time.Minute // how long before the time limit the warning appears
 )
 
 // PersonID identifies a person on the roster.
@@ -65,17 +65,18 @@ type Speech struct {
 	Seconds int `json:"seconds,omitempty"`
 }
 
-// Remaining returns the time left at now, which is negative after the limit. limited is false if there is no limit.
-func (s Speech) Remaining(now time.Time) (left time.Duration, limited bool) {
+// RemainingTime returns the time left at now, which is negative after the limit. limited is false if there is no
+// limit.
+func (s Speech) RemainingTime(now time.Time) (left time.Duration, limited bool) {
 	if s.Person == "" || s.Seconds == 0 {
 		return 0, false
 	}
 	return time.Duration(s.Seconds)*time.Second - max(0, now.Sub(s.Since)), true
 }
 
-// ExtendedLimit returns the time limit that leaves the speech the given seconds from now, capped at MaxSeconds. For 0
-// seconds it returns 0, meaning no limit.
-func (s Speech) ExtendedLimit(now time.Time, seconds int) int {
+// ExtendedLimitSeconds returns a new time limit with which the speech ends the given number of seconds after now. The
+// limit is at most MaxSeconds. If seconds is 0, it returns 0, which means no limit.
+func (s Speech) ExtendedLimitSeconds(now time.Time, seconds int) int {
 	if seconds == 0 {
 		return 0
 	}
@@ -107,8 +108,8 @@ type Floor struct {
 	Questions []Question `json:"questions,omitempty"`
 }
 
-// Idle reports whether nobody is speaking or waiting, and the list is open.
-func (f Floor) Idle() bool { return len(f.Requests) == 0 && f.Speech.Person == "" && !f.Closed }
+// IsIdle reports whether nobody is speaking or waiting, and the list is open.
+func (f Floor) IsIdle() bool { return len(f.Requests) == 0 && f.Speech.Person == "" && !f.Closed }
 
 // QueuePosition returns the person's 1-based position in the queue, or 0 if they are not waiting.
 func (f Floor) QueuePosition(who PersonID) int { return f.requestIndex(who) + 1 }
@@ -117,9 +118,10 @@ func (f Floor) requestIndex(who PersonID) int {
 	return slices.IndexFunc(f.Requests, func(w Request) bool { return w.Person == who })
 }
 
-// InsertBefore returns the person before whom a new request belongs, or "" for the end. ranksBefore reports whether the
-// requester ranks before another person; nil means order of arrival.
-func (f Floor) InsertBefore(kind Kind, ranksBefore func(of PersonID) bool) PersonID {
+// FindInsertPosition finds the queue position for a new request to speak. It returns the person who will be next after
+// the requester, or "" for the end of the queue. ranksBefore reports whether the requester ranks before another
+// person; nil means order of arrival.
+func (f Floor) FindInsertPosition(kind Kind, ranksBefore func(of PersonID) bool) PersonID {
 	at := len(f.Requests)
 	for ; at > 0; at-- {
 		last := f.Requests[at-1]
@@ -136,9 +138,9 @@ func (f Floor) InsertBefore(kind Kind, ranksBefore func(of PersonID) bool) Perso
 	return f.Requests[at].Person
 }
 
-// SortedPeople returns the waiting people sorted by compare, with points of order first. People who compare equal stay
-// in order of arrival.
-func (f Floor) SortedPeople(compare func(a, b PersonID) int) []PersonID {
+// SortedWaitingPeople returns the waiting people sorted by compare, with points of order first. People who compare
+// equal stay in order of arrival.
+func (f Floor) SortedWaitingPeople(compare func(a, b PersonID) int) []PersonID {
 	requests := slices.Clone(f.Requests)
 	slices.SortStableFunc(requests, func(a, b Request) int {
 		if (a.Kind == PointOfOrder) != (b.Kind == PointOfOrder) {
@@ -181,8 +183,8 @@ func (f Floor) RemoveRequest(who PersonID) Floor {
 	return f
 }
 
-// Move moves the person's request before another person's, or to the end.
-func (f Floor) Move(who, before PersonID) Floor {
+// MoveRequest moves the person's request before another person's, or to the end.
+func (f Floor) MoveRequest(who, before PersonID) Floor {
 	at := f.requestIndex(who)
 	if at < 0 || who == before {
 		return f
@@ -190,8 +192,9 @@ func (f Floor) Move(who, before PersonID) Floor {
 	return f.AddRequest(f.Requests[at], before)
 }
 
-// Sort sets the order for future requests and arranges the current ones as in people. Those not listed come last.
-func (f Floor) Sort(by Sorting, people []PersonID) Floor {
+// SortRequests sets the sort order for future requests and puts the waiting requests in the order of people.
+// Requesters who are not in people come last.
+func (f Floor) SortRequests(by Sorting, people []PersonID) Floor {
 	f.Sorted = by
 	rank := make(map[PersonID]int, len(people))
 	for i, who := range slices.Backward(people) {
@@ -202,26 +205,26 @@ func (f Floor) Sort(by Sorting, people []PersonID) Floor {
 	return f
 }
 
-// Give starts a speech and ends the previous one.
-func (f Floor) Give(s Speech) Floor {
+// StartSpeech starts a speech and ends the previous one.
+func (f Floor) StartSpeech(s Speech) Floor {
 	if s.Person == "" {
 		return f
 	}
-	f = f.End(s.Since).RemoveRequest(s.Person)
+	f = f.EndSpeech(s.Since).RemoveRequest(s.Person)
 	f.Speech = s
 	return f
 }
 
-// Limit sets the time limit of the current speech, counted from its start.
-func (f Floor) Limit(seconds int) Floor {
+// SetSpeechTimeLimit sets the time limit of the current speech, counted from its start.
+func (f Floor) SetSpeechTimeLimit(seconds int) Floor {
 	if f.Speech.Person != "" {
 		f.Speech.Seconds = seconds
 	}
 	return f
 }
 
-// End ends the current speech, if any, and appends it to History.
-func (f Floor) End(at time.Time) Floor {
+// EndSpeech ends the current speech, if any, and appends it to History.
+func (f Floor) EndSpeech(at time.Time) Floor {
 	if f.Speech.Person == "" {
 		return f
 	}
@@ -236,9 +239,9 @@ func (f Floor) End(at time.Time) Floor {
 	return f
 }
 
-// Clear ends the speech, empties the queue and reopens the list.
-func (f Floor) Clear(at time.Time) Floor {
-	f = f.End(at)
+// ClearSpeechAndQueue ends the speech, empties the queue and reopens the list.
+func (f Floor) ClearSpeechAndQueue(at time.Time) Floor {
+	f = f.EndSpeech(at)
 	f.Requests, f.Closed = nil, false
 	return f
 }
@@ -256,8 +259,8 @@ type SpeakingStats struct {
 	Total time.Duration
 }
 
-// AddStats adds to stats the speeches that finished on the same day as now, in Vietnam time.
-func (f Floor) AddStats(now time.Time, stats map[PersonID]SpeakingStats) {
+// AddSpeakingStats adds to stats the speeches that finished on the same day as now, in Vietnam time.
+func (f Floor) AddSpeakingStats(now time.Time, stats map[PersonID]SpeakingStats) {
 	for _, s := range f.History {
 		if !sameDay(s.From, now) {
 			continue
@@ -270,8 +273,8 @@ func (f Floor) AddStats(now time.Time, stats map[PersonID]SpeakingStats) {
 }
 
 func sameDay(a, b time.Time) bool {
-	ay, am, ad := a.In(workday.Zone).Date()
-	by, bm, bd := b.In(workday.Zone).Date()
+	ay, am, ad := a.In(workday.VietnamTimeZone).Date()
+	by, bm, bd := b.In(workday.VietnamTimeZone).Date()
 	return ay == by && am == bm && ad == bd
 }
 

@@ -15,7 +15,7 @@ import (
 
 var noon = time.Date(2026, 11, 24, 5, 0, 0, 0, time.UTC) // in Hanoi
 
-var people = []floor.PersonID{"an", "binh", "chi", "dung", "giang"}
+var testPeople = []floor.PersonID{"an", "binh", "chi", "dung", "giang"}
 
 func encode(t rapid.TB, f floor.Floor) string {
 	data, err := json.Marshal(f)
@@ -27,7 +27,7 @@ func encode(t rapid.TB, f floor.Floor) string {
 
 // applyRandomOperation applies a random operation to the floor.
 func applyRandomOperation(t *rapid.T, f floor.Floor, at time.Time) floor.Floor {
-	who, other := rapid.SampledFrom(people).Draw(t, "who"), rapid.SampledFrom(append(people, "")).Draw(t, "other")
+	who, other := rapid.SampledFrom(testPeople).Draw(t, "who"), rapid.SampledFrom(append(testPeople, "")).Draw(t, "other")
 	kind := rapid.SampledFrom([]floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder}).Draw(t, "kind")
 	switch rapid.IntRange(0, 8).Draw(t, "step") {
 	case 0, 1, 2:
@@ -35,15 +35,15 @@ func applyRandomOperation(t *rapid.T, f floor.Floor, at time.Time) floor.Floor {
 	case 3:
 		return f.RemoveRequest(who)
 	case 4:
-		return f.Move(who, other)
+		return f.MoveRequest(who, other)
 	case 5:
-		return f.Sort(floor.ByPrecedence, f.SortedPeople(func(a, b floor.PersonID) int { return cmp.Compare(a, b) }))
+		return f.SortRequests(floor.ByPrecedence, f.SortedWaitingPeople(func(a, b floor.PersonID) int { return cmp.Compare(a, b) }))
 	case 6:
-		return f.Give(floor.Speech{Person: who, Kind: kind, Since: at})
+		return f.StartSpeech(floor.Speech{Person: who, Kind: kind, Since: at})
 	case 7:
-		return f.End(at)
+		return f.EndSpeech(at)
 	}
-	return f.Clear(at)
+	return f.ClearSpeechAndQueue(at)
 }
 
 func TestFloorInvariants(t *testing.T) {
@@ -85,16 +85,16 @@ func TestRequestsAreInsertedInOrder(t *testing.T) {
 		name := rapid.SampledFrom([]string{"turn", "precedence"}).Draw(rt, "order")
 		compare := compares[name]
 		var f floor.Floor
-		for n, who := range rapid.Permutation(people).Draw(rt, "ask") {
+		for n, who := range rapid.Permutation(testPeople).Draw(rt, "ask") {
 			kind := rapid.SampledFrom([]floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder}).Draw(rt, "kind")
-			before := f.InsertBefore(kind, func(of floor.PersonID) bool { return compare(who, of) < 0 })
+			before := f.FindInsertPosition(kind, func(of floor.PersonID) bool { return compare(who, of) < 0 })
 			f = f.AddRequest(floor.Request{Person: who, Kind: kind, Since: noon.Add(time.Duration(n) * time.Second)}, before)
 		}
 		got := make([]floor.PersonID, len(f.Requests))
 		for i, w := range f.Requests {
 			got[i] = w.Person
 		}
-		if want := f.SortedPeople(compare); !slices.Equal(got, want) {
+		if want := f.SortedWaitingPeople(compare); !slices.Equal(got, want) {
 			rt.Fatalf("by %s %v, want %v", name, got, want)
 		}
 	})
@@ -106,12 +106,12 @@ func TestSpeechRemainingTime(t *testing.T) {
 		0: 5 * time.Minute, 4 * time.Minute: time.Minute, 6 * time.Minute: -time.Minute,
 		-time.Hour: 5 * time.Minute, // a clock that was set back
 	} {
-		if left, limited := s.Remaining(noon.Add(after)); left != want || !limited {
+		if left, limited := s.RemainingTime(noon.Add(after)); left != want || !limited {
 			t.Errorf("after %v: %v left, want %v", after, left, want)
 		}
 	}
 	s.Seconds = 0
-	if _, limited := s.Remaining(noon); limited {
+	if _, limited := s.RemainingTime(noon); limited {
 		t.Error("a speech without limit has one")
 	}
 }
@@ -119,15 +119,15 @@ func TestSpeechRemainingTime(t *testing.T) {
 func TestStatsCountTodaysSpeeches(t *testing.T) {
 	var f floor.Floor
 	speak := func(who floor.PersonID, at time.Time, long time.Duration) {
-		f = f.Give(floor.Speech{Person: who, Since: at}).End(at.Add(long))
+		f = f.StartSpeech(floor.Speech{Person: who, Since: at}).EndSpeech(at.Add(long))
 	}
 	speak("an", noon.Add(-24*time.Hour), time.Minute)
 	speak("an", noon.Add(-4*time.Hour), 3*time.Minute) // 8 in the morning in Hanoi
 	speak("an", noon, 2*time.Minute)
 	speak("binh", noon.Add(time.Hour), -time.Minute) // the clock was set back
-	f = f.Give(floor.Speech{Person: "an", Since: noon.Add(2 * time.Hour)})
+	f = f.StartSpeech(floor.Speech{Person: "an", Since: noon.Add(2 * time.Hour)})
 	got := map[floor.PersonID]floor.SpeakingStats{}
-	f.AddStats(noon.Add(3*time.Hour), got)
+	f.AddSpeakingStats(noon.Add(3*time.Hour), got)
 	want := map[floor.PersonID]floor.SpeakingStats{"an": {Times: 2, Total: 5 * time.Minute}, "binh": {Times: 1}}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("counted %v, want %v", got, want)
@@ -138,7 +138,7 @@ func TestHistoryKeepsNewestSpeeches(t *testing.T) {
 	var f floor.Floor
 	for n := range floor.MaxPastSpeeches + 5 {
 		at := noon.Add(time.Duration(n) * time.Second)
-		f = f.Give(floor.Speech{Person: "an", Since: at}).End(at)
+		f = f.StartSpeech(floor.Speech{Person: "an", Since: at}).EndSpeech(at)
 	}
 	if len(f.History) != floor.MaxPastSpeeches || !f.History[0].From.Equal(noon.Add(5*time.Second)) {
 		t.Errorf("%d speeches from %v on", len(f.History), f.History[0].From)

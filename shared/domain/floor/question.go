@@ -36,8 +36,8 @@ type Question struct {
 	State QuestionState `json:"state,omitempty"`
 }
 
-// Open reports whether the question still awaits an answer.
-func (q Question) Open() bool { return q.State == Asked || q.State == Called }
+// IsOpen reports whether the question still awaits an answer.
+func (q Question) IsOpen() bool { return q.State == Asked || q.State == Called }
 
 // Question returns the question with the given ID.
 func (f Floor) Question(id QuestionID) (Question, bool) {
@@ -47,16 +47,16 @@ func (f Floor) Question(id QuestionID) (Question, bool) {
 	return Question{}, false
 }
 
-// AskedBy returns how many questions the person has asked, in any state.
-func (f Floor) AskedBy(who PersonID) int {
+// CountQuestionsBy returns how many questions the person has asked, in any state.
+func (f Floor) CountQuestionsBy(who PersonID) int {
 	return f.countQuestions(func(q Question) bool { return q.Asker == who })
 }
 
-// Unanswered returns the number of open questions.
-func (f Floor) Unanswered() int { return f.countQuestions(Question.Open) }
+// CountOpenQuestions returns the number of open questions.
+func (f Floor) CountOpenQuestions() int { return f.countQuestions(Question.IsOpen) }
 
-// AnswersAnother reports whether the question's addressee was also called to answer another question.
-func (f Floor) AnswersAnother(question Question) bool {
+// IsAddresseeAnsweringAnother reports whether the question's addressee was also called to answer another question.
+func (f Floor) IsAddresseeAnsweringAnother(question Question) bool {
 	return f.countQuestions(func(q Question) bool { return q.ID != question.ID && q.To == question.To && q.State == Called }) > 0
 }
 

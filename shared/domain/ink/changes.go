@@ -2,10 +2,10 @@ package ink
 
 import "slices"
 
-// Changes returns the strokes added to and removed from a page since old, oldest first. Its cost is proportional to
-// the change, not to the layer's size. A stroke whose only change is its author or time is in neither list. addedOnTop
-// is true if all added strokes lie above all remaining ones.
-func (l Layer) Changes(old Layer, page int) (added, removed []Stroke, addedOnTop bool) {
+// ChangesSince returns the strokes added to and removed from a page since old, oldest first. Its cost is proportional
+// to the change, not to the layer's size. A stroke whose only change is its author or time is in neither list.
+// addedOnTop is true if all added strokes lie above all remaining ones.
+func (l Layer) ChangesSince(old Layer, page int) (added, removed []Stroke, addedOnTop bool) {
 	var none [bucketCount][]*strokeEntry
 	now, was := l.buckets, old.buckets
 	if now == nil {

@@ -39,7 +39,7 @@ func (s PageBounds) check(stroke Stroke) (Stroke, error) {
 		}
 	}
 	if s.Size != nil {
-		if w, h := s.Size(stroke.Version, stroke.Page); w > 0 && h > 0 && !stroke.OnPage(w, h) {
+		if w, h := s.Size(stroke.Version, stroke.Page); w > 0 && h > 0 && !stroke.IsOnPage(w, h) {
 			return stroke, &Refusal{codeInvalid, "place of a point"}
 		}
 	}
@@ -83,7 +83,7 @@ func (l Layer) Remove(ids []string, author string, anyAuthor bool) (Body, error)
 }
 
 func (l Layer) erasableIDs(ids []string, author string, anyAuthor bool) ([]string, error) {
-	if len(ids) == 0 || len(ids) > MaxBatch {
+	if len(ids) == 0 || len(ids) > MaxStrokesPerCommand {
 		return nil, &Refusal{codeInvalid, "ids"}
 	}
 	var there []string
@@ -105,7 +105,7 @@ func (l Layer) erasableIDs(ids []string, author string, anyAuthor bool) ([]strin
 // Replace returns the event that replaces some of the author's strokes with new ones. If an old stroke has been erased
 // in the meantime, the whole command is refused, so that an erased stroke never returns in pieces.
 func (l Layer) Replace(bounds PageBounds, ids []string, strokes []Stroke, author string) (Body, error) {
-	if len(strokes) > MaxBatch {
+	if len(strokes) > MaxStrokesPerCommand {
 		return nil, &Refusal{codeInvalid, "strokes"}
 	}
 	there, err := l.erasableIDs(ids, author, false)
@@ -145,7 +145,7 @@ func (l Layer) Replace(bounds PageBounds, ids []string, strokes []Stroke, author
 
 // Clear returns the event that erases all strokes of a page, or of all pages if page is 0.
 func (l Layer) Clear(page int) (Body, error) {
-	if page < 0 || page > MaxPage {
+	if page < 0 || page > MaxPageNumber {
 		return nil, &Refusal{codeInvalid, "page"}
 	}
 	if l.strokeCount == 0 || page > 0 && l.countByPage[page] == 0 {

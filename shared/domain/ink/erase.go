@@ -29,18 +29,19 @@ func (s Stroke) Erase(fromX, fromY, toX, toY, radius float64, newPieceID func(i 
 	away := func(p Point) float64 {
 		return distanceToSegment(p, Point{X: fromX, Y: fromY}, Point{X: toX, Y: toY}) - reach
 	}
-	for _, run := range splitOutside(densify(flatten(points, DrawTolerance), tip, reach), away) {
+	for _, run := range partsOutsideEraser(addPointsNearEraser(flatten(points, DrawTolerance), tip, reach), away) {
 		piece := s
 		piece.ID = newPieceID(len(pieces))
-		if piece.Ink, err = Pack(simplifyPiece(run), pressure); err == nil {
+		if piece.Ink, err = Pack(simplifyRemainingPiece(run), pressure); err == nil {
 			pieces = append(pieces, piece)
 		}
 	}
 	return pieces, true
 }
 
-// densify adds points to the segments near the eraser, so that it cannot slip between two points.
-func densify(line []Point, toolPath Path, reach float64) []Point {
+// addPointsNearEraser adds points to the line segments near the eraser, so that the eraser cannot pass undetected
+// between two points.
+func addPointsNearEraser(line []Point, toolPath Path, reach float64) []Point {
 	step := max(reach/4, 0.05)
 	out := line[:1:1]
 	for i := 1; i < len(line); i++ {
@@ -57,21 +58,21 @@ func densify(line []Point, toolPath Path, reach float64) []Point {
 	return out
 }
 
-// simplifyPiece simplifies a piece and rebases its times to zero.
-func simplifyPiece(points []Point) []Point {
+// simplifyRemainingPiece simplifies a piece of a partly erased stroke and shifts its timestamps to start at zero.
+func simplifyRemainingPiece(points []Point) []Point {
 	out := append([]Point{}, Simplify(points, SimplifyTolerance/2)...)
 	for i := len(out) - 1; i >= 0; i-- {
 		out[i].Millis -= out[0].Millis
 	}
-	if len(out) > MaxPoints {
-		out = out[:MaxPoints]
+	if len(out) > MaxStrokePoints {
+		out = out[:MaxStrokePoints]
 	}
 	return out
 }
 
-// splitOutside returns the parts of a polyline outside the eraser (distanceToEraser > 0), each extended to the eraser's
-// edge.
-func splitOutside(line []Point, distanceToEraser func(Point) float64) [][]Point {
+// partsOutsideEraser returns the parts of a polyline outside the eraser (distanceToEraser > 0), each extended to the
+// eraser's edge.
+func partsOutsideEraser(line []Point, distanceToEraser func(Point) float64) [][]Point {
 	var out [][]Point
 	var run []Point
 	end := func() {
@@ -87,10 +88,10 @@ func splitOutside(line []Point, distanceToEraser func(Point) float64) [][]Point 
 			was := distanceToEraser(q) > 0
 			switch {
 			case was && !in:
-				run = append(run, findCrossing(q, p, distanceToEraser))
+				run = append(run, findEraserEdgeCrossing(q, p, distanceToEraser))
 				end()
 			case !was && in:
-				run = append(run, findCrossing(p, q, distanceToEraser))
+				run = append(run, findEraserEdgeCrossing(p, q, distanceToEraser))
 			}
 		}
 		if in {
@@ -108,8 +109,9 @@ func midpoint(a, b Point) Point {
 	return Point{(a.X + b.X) / 2, (a.Y + b.Y) / 2, (a.Millis + b.Millis) / 2, (a.Pressure + b.Pressure) / 2}
 }
 
-// findCrossing finds by bisection where the line crosses the eraser's edge between a point outside and one inside.
-func findCrossing(outside, inside Point, distanceToEraser func(Point) float64) Point {
+// findEraserEdgeCrossing finds by bisection where the line crosses the eraser's edge between a point outside and one
+// inside.
+func findEraserEdgeCrossing(outside, inside Point, distanceToEraser func(Point) float64) Point {
 	for range 24 {
 		m := midpoint(outside, inside)
 		if distanceToEraser(m) > 0 {

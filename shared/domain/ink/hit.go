@@ -5,19 +5,19 @@ import (
 	"slices"
 )
 
-// cellSizePoints is the side of a grid cell in points: about three lines of writing.
-const cellSizePoints = 36
+// gridCellSizePoints is the side of a grid cell in points: about three lines of writing.
+const gridCellSizePoints = 36
 
-// maxCells limits the cells that one segment occupies. Larger strokes, bigger than any real page, are checked in every
-// search.
-const maxCells = 4096
+// maxCellsPerSegment is the maximum number of grid cells that one segment may cover. A stroke that exceeds it is
+// bigger than any real page; it is not indexed, and every search checks it.
+const maxCellsPerSegment = 4096
 
 // Index is a spatial grid index of one page's strokes. It is not safe for concurrent use.
 type Index struct {
-	strokes   map[string]*indexEntry
-	cells     map[[2]int32][]*indexEntry
-	oversized []*indexEntry
-	sequence  uint64
+	strokes          map[string]*indexEntry
+	cells            map[[2]int32][]*indexEntry
+	oversizedStrokes []*indexEntry
+	sequence         uint64
 }
 
 type indexEntry struct {
@@ -60,7 +60,7 @@ func (x *Index) Add(s Stroke) {
 			e.bounds = Box{min(e.bounds.MinX, b.MinX), min(e.bounds.MinY, b.MinY), max(e.bounds.MaxX, b.MaxX), max(e.bounds.MaxY, b.MaxY)}
 		}
 		if !p.addCoveredCells(&cells) {
-			x.oversized = append(x.oversized, e)
+			x.oversizedStrokes = append(x.oversizedStrokes, e)
 			return
 		}
 	}
@@ -108,7 +108,7 @@ func (x *Index) Remove(id string) {
 	}
 	delete(x.strokes, id)
 	is := func(o *indexEntry) bool { return o == e }
-	x.oversized = slices.DeleteFunc(x.oversized, is)
+	x.oversizedStrokes = slices.DeleteFunc(x.oversizedStrokes, is)
 	for _, c := range e.cells {
 		if left := slices.DeleteFunc(x.cells[c], is); len(left) > 0 {
 			x.cells[c] = left
@@ -130,9 +130,10 @@ func (p Path) addCoveredCells(cells *cellSet) bool {
 		if i == 0 && p.Closed {
 			a = v[len(v)-1]
 		}
-		// Cover a long segment in parts; otherwise a diagonal would fill its whole bounding box.
-		n := max(1, int(math.Ceil(math.Hypot(c.X-a.X, c.Y-a.Y)/cellSizePoints)))
-		if n > maxCells {
+		// Split a long segment into parts. Otherwise a diagonal segment would be added to every cell of its bounding
+		// box.
+		n := max(1, int(math.Ceil(math.Hypot(c.X-a.X, c.Y-a.Y)/gridCellSizePoints)))
+		if n > maxCellsPerSegment {
 			return false
 		}
 		for k := range n {
@@ -160,7 +161,7 @@ func boundingBox(v []Vertex) Box {
 
 func (b Box) addCoveredCells(cells *cellSet) bool {
 	x0, y0, x1, y1 := cellCoord(b.MinX), cellCoord(b.MinY), cellCoord(b.MaxX), cellCoord(b.MaxY)
-	if (int64(x1-x0)+1)*(int64(y1-y0)+1) > maxCells {
+	if (int64(x1-x0)+1)*(int64(y1-y0)+1) > maxCellsPerSegment {
 		return false
 	}
 	for x := x0; x <= x1; x++ {
@@ -171,11 +172,11 @@ func (b Box) addCoveredCells(cells *cellSet) bool {
 	return true
 }
 
-func cellCoord(v float64) int32 { return int32(math.Floor(min(max(v/cellSizePoints, -1e6), 1e6))) }
+func cellCoord(v float64) int32 { return int32(math.Floor(min(max(v/gridCellSizePoints, -1e6), 1e6))) }
 
-// Hit returns the IDs of the strokes that a tool of the given radius touches while moving between two points, bottom
-// first.
-func (x *Index) Hit(fromX, fromY, toX, toY, radius float64) []string {
+// StrokesTouchedBy returns the IDs of the strokes that a tool of the given radius touches while moving between two
+// points, bottom first.
+func (x *Index) StrokesTouchedBy(fromX, fromY, toX, toY, radius float64) []string {
 	if !allFinite(fromX, fromY, toX, toY, radius) || radius < 0 {
 		return nil
 	}
@@ -183,9 +184,9 @@ func (x *Index) Hit(fromX, fromY, toX, toY, radius float64) []string {
 	return x.search(tip, func(e *indexEntry) bool { return touchesAnyPath(e.paths, tip) })
 }
 
-// Inside returns the IDs of the strokes that lie entirely inside the lasso, bottom first.
-func (x *Index) Inside(lasso [][2]float64) []string {
-	if len(lasso) < 3 || len(lasso) > MaxPoints {
+// StrokesInsideLasso returns the IDs of the strokes that lie entirely inside the lasso, bottom first.
+func (x *Index) StrokesInsideLasso(lasso [][2]float64) []string {
+	if len(lasso) < 3 || len(lasso) > MaxStrokePoints {
 		return nil
 	}
 	v := make([]Vertex, len(lasso))
@@ -235,7 +236,7 @@ func (x *Index) search(area Path, match func(*indexEntry) bool) []string {
 				look(e)
 			}
 		}
-		for _, e := range x.oversized {
+		for _, e := range x.oversizedStrokes {
 			look(e)
 		}
 	} else {

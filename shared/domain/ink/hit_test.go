@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/domain/ink"
 )
 
-// bruteForceHit is the reference implementation of Hit, without an index.
+// bruteForceHit is the reference implementation of StrokesTouchedBy, without an index.
 func bruteForceHit(s ink.Stroke, x0, y0, x1, y1, radius, margin float64) bool {
 	for _, p := range s.Paths(0.25) {
 		for i := range p.Vertices {
@@ -44,7 +44,7 @@ func TestHitMatchesBruteForce(t *testing.T) {
 		x0, y0 := at("x"), at("y")
 		x1, y1 := x0+rapid.Float64Range(-60, 60).Draw(t, "dx"), y0+rapid.Float64Range(-60, 60).Draw(t, "dy")
 		radius := rapid.Float64Range(0.5, 30).Draw(t, "r")
-		got := x.Hit(x0, y0, x1, y1, radius)
+		got := x.StrokesTouchedBy(x0, y0, x1, y1, radius)
 		for _, s := range all {
 			found := slices.Contains(got, s.ID)
 			switch {
@@ -86,14 +86,14 @@ func TestHitOnAreasNotesAndInvalidInput(t *testing.T) {
 		x, y float64
 		want []string
 	}{{200, 108, []string{"mark"}}, {150, 128, []string{"mark"}}, {250, 128, nil}, {110, 308, []string{"note"}}, {400, 400, nil}} {
-		if got := x.Hit(c.x, c.y, c.x, c.y, 1); !slices.Equal(got, c.want) && len(got)+len(c.want) > 0 {
+		if got := x.StrokesTouchedBy(c.x, c.y, c.x, c.y, 1); !slices.Equal(got, c.want) && len(got)+len(c.want) > 0 {
 			t.Errorf("at %v,%v: %v, want %v", c.x, c.y, got, c.want)
 		}
 	}
-	if got := x.Hit(math.NaN(), 1, 2, 3, 4); got != nil {
+	if got := x.StrokesTouchedBy(math.NaN(), 1, 2, 3, 4); got != nil {
 		t.Errorf("nowhere: %v", got)
 	}
-	if got := x.Hit(-1e6, -1e6, 1e6, 1e6, 1e6); len(got) != 2 {
+	if got := x.StrokesTouchedBy(-1e6, -1e6, 1e6, 1e6, 1e6); len(got) != 2 {
 		t.Errorf("everywhere: %v", got)
 	}
 	x.Add(note)
@@ -107,10 +107,10 @@ func TestLassoSelectsEnclosedStrokes(t *testing.T) {
 	in := newStroke("in", ink.Pen, pt(50, 50), pt(60, 60))
 	across := newStroke("across", ink.Pen, pt(60, 60), pt(200, 60))
 	x := ink.NewIndex([]ink.Stroke{in, across})
-	if got := x.Inside([][2]float64{{40, 40}, {100, 40}, {100, 100}, {40, 100}}); !slices.Equal(got, []string{"in"}) {
+	if got := x.StrokesInsideLasso([][2]float64{{40, 40}, {100, 40}, {100, 100}, {40, 100}}); !slices.Equal(got, []string{"in"}) {
 		t.Errorf("caught %v", got)
 	}
-	if got := x.Inside([][2]float64{{0, 0}, {1, 1}}); got != nil {
+	if got := x.StrokesInsideLasso([][2]float64{{0, 0}, {1, 1}}); got != nil {
 		t.Errorf("a line caught %v", got)
 	}
 }
@@ -125,7 +125,7 @@ func TestPartialErase(t *testing.T) {
 		over := whole[rapid.IntRange(0, len(whole)-1).Draw(t, "where")]
 		radius := rapid.Float64Range(0.5, 6).Draw(t, "radius")
 		to := pt(over.X+rapid.Float64Range(-8, 8).Draw(t, "dx"), over.Y+rapid.Float64Range(-8, 8).Draw(t, "dy"))
-		left, touched := s.Erase(over.X, over.Y, to.X, to.Y, radius, pieceID)
+		left, touched := s.Erase(over.X, over.Y, to.X, to.Y, radius, testPieceID)
 		if !touched {
 			t.Fatal("not touched")
 		}
@@ -152,14 +152,14 @@ func TestPartialErase(t *testing.T) {
 			}
 		}
 		for _, q := range whole {
-			if polylineDistance(q, way) > radius+s.Thickness()/2+0.3 && nearestTo(q, rest) > 1.5 {
+			if polylineDistance(q, way) > radius+s.Thickness()/2+0.3 && distanceToNearestPoint(q, rest) > 1.5 {
 				t.Fatalf("%v was not touched and is gone", q)
 			}
 		}
 	})
 }
 
-func nearestTo(p ink.Point, all []ink.Point) float64 {
+func distanceToNearestPoint(p ink.Point, all []ink.Point) float64 {
 	minDist := math.Inf(1)
 	for _, q := range all {
 		minDist = min(minDist, math.Hypot(p.X-q.X, p.Y-q.Y))
@@ -169,7 +169,7 @@ func nearestTo(p ink.Point, all []ink.Point) float64 {
 
 func TestEraseOneLongLineInTheMiddle(t *testing.T) {
 	s := newStroke("s", ink.Pen, pt(0, 100), pt(500, 100))
-	left, touched := s.Erase(130, 90, 130, 110, 2, pieceID)
+	left, touched := s.Erase(130, 90, 130, 110, 2, testPieceID)
 	if !touched || len(left) != 2 {
 		t.Fatalf("%d pieces", len(left))
 	}
@@ -178,16 +178,16 @@ func TestEraseOneLongLineInTheMiddle(t *testing.T) {
 	if gap := b[0].X - a[len(a)-1].X; math.Abs(gap-(4+s.Thickness())) > 0.2 {
 		t.Errorf("the gap is %.2f", gap)
 	}
-	if _, touched := s.Erase(130, 300, 200, 300, 2, pieceID); touched {
+	if _, touched := s.Erase(130, 300, 200, 300, 2, testPieceID); touched {
 		t.Error("touched from afar")
 	}
 	for _, tool := range []ink.Tool{ink.Line, ink.Rect, ink.Ellipse, ink.Arrow} {
-		if left, touched := newStroke("s", tool, pt(0, 0), pt(100, 100)).Erase(100, 100, 100, 100, 30, pieceID); tool != ink.Ellipse && (!touched || left != nil) {
+		if left, touched := newStroke("s", tool, pt(0, 0), pt(100, 100)).Erase(100, 100, 100, 100, 30, testPieceID); tool != ink.Ellipse && (!touched || left != nil) {
 			t.Errorf("%s: %v, %t", tool, left, touched)
 		}
 	}
 	dot := newStroke("s", ink.Pen, pt(5, 5))
-	if left, touched := dot.Erase(5, 5, 5, 5, 1, pieceID); !touched || len(left) != 0 {
+	if left, touched := dot.Erase(5, 5, 5, 5, 1, testPieceID); !touched || len(left) != 0 {
 		t.Errorf("a dot leaves %v", left)
 	}
 }
@@ -224,7 +224,7 @@ func BenchmarkHit10000(b *testing.B) {
 	b.ResetTimer()
 	for b.Loop() {
 		px, py := 60+500*r.Float64(), 60+700*r.Float64()
-		x.Hit(px, py, px+4, py+2, 6)
+		x.StrokesTouchedBy(px, py, px+4, py+2, 6)
 	}
 }
 
@@ -239,8 +239,8 @@ func BenchmarkErase10000(b *testing.B) {
 	b.ResetTimer()
 	for b.Loop() {
 		px, py := 60+500*r.Float64(), 60+700*r.Float64()
-		for _, id := range x.Hit(px, py, px+4, py+2, 6) {
-			byID[id].Erase(px, py, px+4, py+2, 6, pieceID)
+		for _, id := range x.StrokesTouchedBy(px, py, px+4, py+2, 6) {
+			byID[id].Erase(px, py, px+4, py+2, 6, testPieceID)
 		}
 	}
 }

@@ -19,7 +19,7 @@ type Tool string
 
 // Drawing tools.
 const (
-	Pen           Tool = "pen"         // 1 to MaxPoints points, drawn as a curve
+	Pen           Tool = "pen"         // 1 to MaxStrokePoints points, drawn as a curve
 	Highlighter   Tool = "highlighter" // like Pen, but wide and translucent
 	TextHighlight Tool = "mark"        // 2 points per line of text: top left and bottom right of its box
 	Line          Tool = "line"        // 2 points
@@ -29,15 +29,15 @@ const (
 	Note          Tool = "note"        // 1 point: the top left corner of its text
 )
 
-// Limits on ink. Exceeding one refuses the command and never loses existing strokes.
+// Limits on handwritten annotations. A command that exceeds a limit is refused; existing strokes are never dropped.
 const (
-	MaxPoints         = 4000        // per stroke
+	MaxStrokePoints   = 4000        // per stroke
 	MaxHighlightLines = 200         // lines of text per TextHighlight
 	MaxText           = 1000        // runes per note
-	MaxLines          = 40          // lines per note
-	MaxMillis         = 10 * 60_000 // maximum duration of a stroke
-	// MaxPage is the highest page number.
-	MaxPage = 5000
+	MaxNoteLines      = 40          // lines per note
+	MaxStrokeMillis   = 10 * 60_000 // maximum duration of a stroke
+	// MaxPageNumber is the highest page number.
+	MaxPageNumber = 5000
 	// EdgeMargin is how far a stroke may extend beyond the page's edge, in points, to tolerate a slip of the hand.
 	EdgeMargin = 72
 	// MaxCoordinate limits coordinates when the page size is unknown.
@@ -45,10 +45,10 @@ const (
 
 	MaxPageStrokes   = 10_000 // per page of a layer
 	MaxPersonStrokes = 10_000 // per person and layer
-	MaxStrokes       = 15_000 // per layer
-	MaxWeight        = 4 << 20
-	// MaxBatch is the maximum number of strokes that one command erases or adds.
-	MaxBatch = 500
+	MaxLayerStrokes  = 15_000 // per layer
+	MaxLayerBytes    = 4 << 20
+	// MaxStrokesPerCommand is the maximum number of strokes that one command erases or adds.
+	MaxStrokesPerCommand = 500
 )
 
 // The number of available colours and widths.
@@ -93,7 +93,7 @@ type Error struct{ What string }
 
 func (e *Error) Error() string { return "ink: " + e.What + " is out of its bounds" }
 
-func outOfBounds(field string) error { return &Error{field} }
+func newOutOfBoundsError(field string) error { return &Error{field} }
 
 // Normalize validates everything that does not depend on the page, normalizes the text, and clears Author and At. The
 // error is an *Error.
@@ -101,32 +101,32 @@ func (s Stroke) Normalize() (Stroke, error) {
 	s.Author, s.At = "", 0
 	switch {
 	case !text.ValidID(s.ID):
-		return s, outOfBounds("id")
-	case s.Page < 1 || s.Page > MaxPage:
-		return s, outOfBounds("page")
+		return s, newOutOfBoundsError("id")
+	case s.Page < 1 || s.Page > MaxPageNumber:
+		return s, newOutOfBoundsError("page")
 	case s.Version < 1 || s.Version > 1000:
-		return s, outOfBounds("version")
+		return s, newOutOfBoundsError("version")
 	case s.Colour < 0 || s.Colour >= ColourCount:
-		return s, outOfBounds("colour")
+		return s, newOutOfBoundsError("colour")
 	case s.Width < 0 || s.Width >= WidthCount:
-		return s, outOfBounds("width")
+		return s, newOutOfBoundsError("width")
 	}
 	points, err := Unpack(s.Ink)
 	if err != nil {
 		return s, err
 	}
 	if !s.Tool.acceptsPointCount(len(points)) {
-		return s, outOfBounds("tool or points")
+		return s, newOutOfBoundsError("tool or points")
 	}
 	if s.Tool != Note {
 		if s.Text != "" {
-			return s, outOfBounds("text")
+			return s, newOutOfBoundsError("text")
 		}
 		return s, nil
 	}
 	var ok bool
-	if s.Text, ok = text.CleanParagraphs(s.Text, 1, MaxText); !ok || countLines(s.Text) > MaxLines {
-		return s, outOfBounds("text")
+	if s.Text, ok = text.CleanParagraphs(s.Text, 1, MaxText); !ok || countLines(s.Text) > MaxNoteLines {
+		return s, newOutOfBoundsError("text")
 	}
 	return s, nil
 }
@@ -145,7 +145,7 @@ func countLines(s string) int {
 func (t Tool) acceptsPointCount(points int) bool {
 	switch t {
 	case Pen, Highlighter:
-		return points >= 1 && points <= MaxPoints
+		return points >= 1 && points <= MaxStrokePoints
 	case TextHighlight:
 		return points >= 2 && points%2 == 0 && points <= 2*MaxHighlightLines
 	case Line, Arrow, Rect, Ellipse:
@@ -156,8 +156,8 @@ func (t Tool) acceptsPointCount(points int) bool {
 	return false
 }
 
-// OnPage reports whether all points are within EdgeMargin of a page of the given size in points.
-func (s Stroke) OnPage(width, height float64) bool {
+// IsOnPage reports whether all points are within EdgeMargin of a page of the given size in points.
+func (s Stroke) IsOnPage(width, height float64) bool {
 	points, err := Unpack(s.Ink)
 	if err != nil {
 		return false

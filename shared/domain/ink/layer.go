@@ -22,7 +22,8 @@ type Layer struct {
 	countByAuthor map[string]int // stroke count per author
 }
 
-// bucketCount is the number of hash buckets. It keeps the copying per added stroke to a few kilobytes.
+// bucketCount is the number of hash buckets for strokes. Adding a stroke copies only one bucket and the bucket array,
+// which is a few kilobytes.
 const bucketCount = 128
 
 // strokeEntry is a stroke with its z-order. It is immutable.
@@ -73,8 +74,8 @@ func (LayerCleared) Kind() string    { return "layer.cleared" }
 func (LayerLocked) Kind() string     { return "layer.locked" }
 func (LayerHidden) Kind() string     { return "layer.hidden" }
 
-// Bodies returns a zero value of each event kind, for codecs.
-func Bodies() []Body {
+// EventBodies returns a zero value of each event kind, for codecs.
+func EventBodies() []Body {
 	return []Body{StrokeAdded{}, StrokesErased{}, StrokesReplaced{}, LayerCleared{}, LayerLocked{}, LayerHidden{}}
 }
 
@@ -136,7 +137,7 @@ func (l Layer) withStroke(s Stroke, author string, at time.Time) Layer {
 		return l
 	}
 	s.Author, s.At = author, at.UnixMilli()
-	return l.cloneForWrite().put(s)
+	return l.cloneForWrite().insertStroke(s)
 }
 
 // cloneForWrite copies the structures that a change modifies.
@@ -157,8 +158,8 @@ func (l Layer) cloneForWrite() Layer {
 	return l
 }
 
-// put adds a stroke to a layer returned by cloneForWrite.
-func (l Layer) put(s Stroke) Layer {
+// insertStroke adds a stroke to a layer returned by cloneForWrite.
+func (l Layer) insertStroke(s Stroke) Layer {
 	l.nextZOrder++
 	k := &strokeEntry{s, l.nextZOrder, estimateSize(s)}
 	b := bucketIndex(s.ID)
@@ -180,13 +181,13 @@ func (l Layer) withoutStrokes(ids []string) Layer {
 		if !owned {
 			l, owned = l.cloneForWrite(), true
 		}
-		l = l.remove(k)
+		l = l.removeEntry(k)
 	}
 	return l
 }
 
-// remove removes a stroke from a layer returned by cloneForWrite.
-func (l Layer) remove(k *strokeEntry) Layer {
+// removeEntry removes a stroke from a layer returned by cloneForWrite.
+func (l Layer) removeEntry(k *strokeEntry) Layer {
 	b := bucketIndex(k.ID)
 	l.buckets[b] = slices.DeleteFunc(slices.Clone(l.buckets[b]), func(o *strokeEntry) bool { return o == k })
 	l.strokeCount--
@@ -209,7 +210,7 @@ func (l Layer) withPageCleared(page int) Layer {
 	}
 	l = l.cloneForWrite()
 	for _, k := range l.sortedEntries(page) {
-		l = l.remove(k)
+		l = l.removeEntry(k)
 	}
 	return l
 }
@@ -237,8 +238,8 @@ func (l Layer) sortedEntries(page int) []*strokeEntry {
 
 func compareZOrder(a, b *strokeEntry) int { return cmp.Compare(a.zOrder, b.zOrder) }
 
-// Page returns the strokes of a page, or of all pages for 0, oldest first.
-func (l Layer) Page(page int) []Stroke {
+// StrokesOnPage returns the strokes of a page, or of all pages for 0, oldest first.
+func (l Layer) StrokesOnPage(page int) []Stroke {
 	return strokesOf(l.sortedEntries(page))
 }
 
@@ -250,8 +251,8 @@ func strokesOf(entries []*strokeEntry) []Stroke {
 	return out
 }
 
-// Pages returns the sorted numbers of the pages that have strokes.
-func (l Layer) Pages() []int {
+// PagesWithStrokes returns the sorted numbers of the pages that have strokes.
+func (l Layer) PagesWithStrokes() []int {
 	out := make([]int, 0, len(l.countByPage))
 	for p := range l.countByPage {
 		out = append(out, p)
@@ -260,8 +261,8 @@ func (l Layer) Pages() []int {
 	return out
 }
 
-// Count returns the number of strokes on a page.
-func (l Layer) Count(page int) int { return l.countByPage[page] }
+// CountOnPage returns the number of strokes on a page.
+func (l Layer) CountOnPage(page int) int { return l.countByPage[page] }
 
 // Len returns the number of strokes.
 func (l Layer) Len() int { return l.strokeCount }
@@ -282,11 +283,11 @@ func (l Layer) exceededLimit(newStrokes []Stroke, author string) string {
 		}
 	}
 	switch {
-	case l.strokeCount+len(newStrokes) > MaxStrokes:
+	case l.strokeCount+len(newStrokes) > MaxLayerStrokes:
 		return "strokes"
 	case l.countByAuthor[author]+len(newStrokes) > MaxPersonStrokes:
 		return "strokes of the person"
-	case weight > MaxWeight:
+	case weight > MaxLayerBytes:
 		return "ink"
 	}
 	return ""
@@ -301,7 +302,7 @@ type snapshot struct {
 
 // MarshalJSON implements json.Marshaler.
 func (l Layer) MarshalJSON() ([]byte, error) {
-	return json.Marshal(snapshot{l.Locked, l.Hidden, l.Page(0)})
+	return json.Marshal(snapshot{l.Locked, l.Hidden, l.StrokesOnPage(0)})
 }
 
 // UnmarshalJSON implements json.Unmarshaler. Of strokes with the same ID, the first is kept.
@@ -316,18 +317,18 @@ func (l *Layer) UnmarshalJSON(data []byte) error {
 	}
 	for _, stroke := range s.Strokes {
 		if out.find(stroke.ID) == nil {
-			out = out.put(stroke)
+			out = out.insertStroke(stroke)
 		}
 	}
 	*l = out
 	return nil
 }
 
-// Weight returns the approximate size of the strokes' ink and text in a snapshot, in bytes.
-func (l Layer) Weight() int { return l.sizeBytes }
+// SizeBytes returns the approximate size of the strokes' ink and text in a snapshot, in bytes.
+func (l Layer) SizeBytes() int { return l.sizeBytes }
 
-// Same reports in constant time whether one layer is a copy of the other. False does not imply that their content
+// IsCopyOf reports in constant time whether one layer is a copy of the other. False does not imply that their content
 // differs.
-func (l Layer) Same(o Layer) bool {
+func (l Layer) IsCopyOf(o Layer) bool {
 	return l.buckets == o.buckets && l.Locked == o.Locked && l.Hidden == o.Hidden
 }

@@ -115,7 +115,7 @@ func checkLayerMatchesModel(t *rapid.T, i int, l ink.Layer, m layerModel) {
 	if l.Locked != m.locked || l.Hidden != m.hidden || l.Len() != len(m.strokes) {
 		t.Fatalf("after %d: %t %t %d strokes, want %t %t %d", i, l.Locked, l.Hidden, l.Len(), m.locked, m.hidden, len(m.strokes))
 	}
-	if got := l.Page(0); len(m.strokes) > 0 && !reflect.DeepEqual(got, m.strokes) {
+	if got := l.StrokesOnPage(0); len(m.strokes) > 0 && !reflect.DeepEqual(got, m.strokes) {
 		t.Fatalf("after %d: %v, want %v", i, got, m.strokes)
 	}
 	var pages []int
@@ -126,8 +126,8 @@ func checkLayerMatchesModel(t *rapid.T, i int, l ink.Layer, m layerModel) {
 		pages = append(pages, s.Page)
 	}
 	slices.Sort(pages)
-	if !slices.Equal(l.Pages(), slices.Compact(pages)) {
-		t.Fatalf("after %d: pages %v", i, l.Pages())
+	if !slices.Equal(l.PagesWithStrokes(), slices.Compact(pages)) {
+		t.Fatalf("after %d: pages %v", i, l.PagesWithStrokes())
 	}
 }
 
@@ -150,11 +150,11 @@ func TestLayerChanges(t *testing.T) {
 		old := rapid.SampledFrom(history).Draw(t, "old")
 		now := rapid.SampledFrom(history).Draw(t, "now")
 		for page := 1; page <= 3; page++ {
-			added, removed, top := now.Changes(old, page)
-			if n := now.Count(page); n != len(now.Page(page)) {
-				t.Fatalf("page %d has %d strokes, not %d", page, len(now.Page(page)), n)
+			added, removed, top := now.ChangesSince(old, page)
+			if n := now.CountOnPage(page); n != len(now.StrokesOnPage(page)) {
+				t.Fatalf("page %d has %d strokes, not %d", page, len(now.StrokesOnPage(page)), n)
 			}
-			stayed := old.Page(page)
+			stayed := old.StrokesOnPage(page)
 			for _, s := range removed {
 				i := slices.IndexFunc(stayed, func(o ink.Stroke) bool { return reflect.DeepEqual(o, s) })
 				if i < 0 {
@@ -162,7 +162,7 @@ func TestLayerChanges(t *testing.T) {
 				}
 				stayed = slices.Delete(stayed, i, i+1)
 			}
-			got, want := append(stayed, added...), now.Page(page)
+			got, want := append(stayed, added...), now.StrokesOnPage(page)
 			for _, all := range [][]ink.Stroke{got, want} {
 				for i := range all {
 					all[i].Author = "" // author and time may change
@@ -218,7 +218,7 @@ func TestErasingOtherAuthorsStrokes(t *testing.T) {
 	if _, err := l.Remove(nil, "an", false); refusalCode(err) != "invalid" {
 		t.Errorf("nothing: %v", err)
 	}
-	if _, err := l.Remove(make([]string, ink.MaxBatch+1), "an", false); refusalCode(err) != "invalid" {
+	if _, err := l.Remove(make([]string, ink.MaxStrokesPerCommand+1), "an", false); refusalCode(err) != "invalid" {
 		t.Errorf("too many: %v", err)
 	}
 }
@@ -293,7 +293,7 @@ func TestLayerLimits(t *testing.T) {
 	if err := add(1, "p0"); refusalCode(err) != "too_many" {
 		t.Fatalf("one more on the page: %v", err)
 	}
-	for range ink.MaxStrokes - ink.MaxPageStrokes {
+	for range ink.MaxLayerStrokes - ink.MaxPageStrokes {
 		if err := add(2, "p0"); err != nil {
 			t.Fatal(err)
 		}
@@ -326,7 +326,7 @@ func TestLayerLimits(t *testing.T) {
 func TestFullLayerFitsIntoAMessage(t *testing.T) {
 	var l ink.Layer
 	s := newStroke("", ink.Pen, pt(1, 1), pt(2, 2))
-	for i := range ink.MaxStrokes {
+	for i := range ink.MaxLayerStrokes {
 		s.ID, s.Page = fmt.Sprintf("%064d", i), 1000+i%3
 		l = l.Apply(ink.StrokeAdded{Stroke: s}, fmt.Sprintf("%064d", i%2), testTime)
 	}
@@ -334,7 +334,7 @@ func TestFullLayerFitsIntoAMessage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if most := len(data) + ink.MaxWeight; most > 8<<20 {
+	if most := len(data) + ink.MaxLayerBytes; most > 8<<20 {
 		t.Errorf("%d bytes", most)
 	}
 }
@@ -366,24 +366,24 @@ func BenchmarkOpenPage10000(b *testing.B) {
 		if err := json.Unmarshal(data, &back); err != nil {
 			b.Fatal(err)
 		}
-		back.Page(1)
+		back.StrokesOnPage(1)
 	}
 }
 
-// Changes reports only the strokes that Relocate really moved.
+// ChangesSince reports only the strokes that MapStrokes really moved.
 func TestRelocateSharesUnchangedStrokes(t *testing.T) {
 	var l ink.Layer
 	for i := range 5 {
 		l = l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: fmt.Sprint(i), Page: 1, Version: i%2 + 1, Tool: ink.Pen}}, "", testTime)
 	}
 	up := func(s ink.Stroke) (ink.Stroke, bool) { s.Version, s.Page = 2, 3; return s, s.ID != "0" }
-	was := l.Relocate(up)
-	now := l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: "new", Page: 1, Version: 1, Tool: ink.Pen}}, "", testTime).Relocate(up)
-	added, removed, top := now.Changes(was, 3)
-	if len(added) != 1 || added[0].ID != "new" || len(removed) != 0 || !top || was.Count(3) != 4 || was.Len() != 4 {
-		t.Errorf("came %v, went %v, on top %t, %d strokes", added, removed, top, was.Count(3))
+	was := l.MapStrokes(up)
+	now := l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: "new", Page: 1, Version: 1, Tool: ink.Pen}}, "", testTime).MapStrokes(up)
+	added, removed, top := now.ChangesSince(was, 3)
+	if len(added) != 1 || added[0].ID != "new" || len(removed) != 0 || !top || was.CountOnPage(3) != 4 || was.Len() != 4 {
+		t.Errorf("came %v, went %v, on top %t, %d strokes", added, removed, top, was.CountOnPage(3))
 	}
-	if same := l.Relocate(func(s ink.Stroke) (ink.Stroke, bool) { return s, true }); !same.Same(l) {
+	if same := l.MapStrokes(func(s ink.Stroke) (ink.Stroke, bool) { return s, true }); !same.IsCopyOf(l) {
 		t.Error("a layer of which nothing moves is another one")
 	}
 }

@@ -2,10 +2,11 @@ package ink
 
 import "math"
 
-// DrawTolerance is the flattening tolerance for drawing, in points: a seventh of a pixel at four times paper size.
+// DrawTolerance is the maximum error, in points, when a curve is drawn as straight segments. It equals a seventh of a
+// pixel at 400 % zoom.
 const DrawTolerance = 0.03
 
-// Vertex is a point on a line with half the line's width there, in points.
+// Vertex is a point (X, Y) on a line. R is half the line's width at that point. The unit is 1/72 inch.
 type Vertex struct{ X, Y, R float64 }
 
 // Path is a polyline with round caps and joins, or a filled area. A path with one vertex is a dot.
@@ -157,8 +158,8 @@ func (p Path) Outline(tolerance float64) []Polygon {
 
 func directionAngle(a, b Vertex) float64 { return math.Atan2(b.Y-a.Y, b.X-a.X) }
 
-// appendLeftEdge traces the left edge of a polyline, with an arc at outer corners and through the vertex at inner
-// ones.
+// appendLeftEdge appends the left edge of a polyline to out. The edge has an arc at each outer corner, and passes
+// through the vertex at each inner corner.
 func appendLeftEdge(out Polygon, v []Vertex, tolerance float64) Polygon {
 	if len(v) < 2 {
 		return out

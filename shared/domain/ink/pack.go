@@ -22,17 +22,17 @@ import (
 // is written as 2n, or as -2n-1 if negative. An odd final nibble is padded with 0. The bytes are encoded as unpadded
 // base64.
 const (
-	packVersion     = 0x10
-	flagPressure    = 1
-	flagSecondOrder = 2
+	packVersion           = 0x10
+	flagPressure          = 1
+	flagSecondDifferences = 2
 
 	// UnitsPerPoint is the coordinate resolution per point (1/72 inch). 1/16 point is 0.02 mm.
 	UnitsPerPoint  = 16
-	tickMillis     = 4 // ms
+	timeUnitMillis = 4 // ms
 	pressureLevels = 15
 
-	// maxPackedBytes is the largest size that MaxPoints can need. Longer input is rejected.
-	maxPackedBytes = MaxPoints*11 + 8
+	// maxPackedBytes is the largest packed size of a stroke with MaxStrokePoints points. Longer input is rejected.
+	maxPackedBytes = MaxStrokePoints*11 + 8
 )
 
 var packEncoding = base64.RawStdEncoding
@@ -44,7 +44,7 @@ func Pack(points []Point, withPressure bool) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	one, two := encodePoints(q, withPressure, 0), encodePoints(q, withPressure, flagSecondOrder)
+	one, two := encodePoints(q, withPressure, 0), encodePoints(q, withPressure, flagSecondDifferences)
 	if len(two) < len(one) {
 		one = two
 	}
@@ -55,23 +55,23 @@ func Pack(points []Point, withPressure bool) (string, error) {
 type packedPoint struct{ x, y, t, p int }
 
 func quantise(points []Point) ([]packedPoint, error) {
-	if len(points) == 0 || len(points) > MaxPoints {
-		return nil, outOfBounds("number of points")
+	if len(points) == 0 || len(points) > MaxStrokePoints {
+		return nil, newOutOfBoundsError("number of points")
 	}
 	out := make([]packedPoint, len(points))
 	last := 0
 	for i, p := range points {
 		if !inRange(p.X) || !inRange(p.Y) {
-			return nil, outOfBounds("place of a point")
+			return nil, newOutOfBoundsError("place of a point")
 		}
-		if p.Millis < last || p.Millis > MaxMillis {
-			return nil, outOfBounds("time of a point")
+		if p.Millis < last || p.Millis > MaxStrokeMillis {
+			return nil, newOutOfBoundsError("time of a point")
 		}
 		if math.IsNaN(p.Pressure) || p.Pressure < 0 || p.Pressure > 1 {
-			return nil, outOfBounds("pressure")
+			return nil, newOutOfBoundsError("pressure")
 		}
 		last = p.Millis
-		out[i] = packedPoint{int(math.Round(p.X * UnitsPerPoint)), int(math.Round(p.Y * UnitsPerPoint)), p.Millis / tickMillis, int(math.Round(p.Pressure * pressureLevels))}
+		out[i] = packedPoint{int(math.Round(p.X * UnitsPerPoint)), int(math.Round(p.Y * UnitsPerPoint)), p.Millis / timeUnitMillis, int(math.Round(p.Pressure * pressureLevels))}
 	}
 	return out, nil
 }
@@ -104,7 +104,7 @@ func predictPosition(q []packedPoint, i int, order byte) (x, y int) {
 	switch {
 	case i == 0:
 		return 0, 0
-	case i == 1 || order&flagSecondOrder == 0:
+	case i == 1 || order&flagSecondDifferences == 0:
 		return q[i-1].x, q[i-1].y
 	}
 	return 2*q[i-1].x - q[i-2].x, 2*q[i-1].y - q[i-2].y
@@ -123,18 +123,18 @@ func HasPressure(s string) bool {
 }
 
 func unpack(s string) (points []Point, pressure bool, err error) {
-	bad := outOfBounds("ink")
+	bad := newOutOfBoundsError("ink")
 	if len(s) > packEncoding.EncodedLen(maxPackedBytes) || strings.ContainsAny(s, "\r\n") { // the base64 decoder would skip them
 		return nil, false, bad
 	}
 	data, err := packEncoding.Strict().DecodeString(s)
-	if err != nil || len(data) < 2 || data[0]&^(flagPressure|flagSecondOrder) != packVersion {
+	if err != nil || len(data) < 2 || data[0]&^(flagPressure|flagSecondDifferences) != packVersion {
 		return nil, false, bad
 	}
 	pressure = data[0]&flagPressure != 0
 	r := nibbleBuffer{data: data[1:]}
 	n, ok := r.readNumber()
-	if !ok || n == 0 || n > MaxPoints || int(n) > 2*len(data) {
+	if !ok || n == 0 || n > MaxStrokePoints || int(n) > 2*len(data) {
 		return nil, false, bad
 	}
 	q := make([]packedPoint, n)
@@ -156,7 +156,7 @@ func (h *nibbleBuffer) readPoint(q []packedPoint, flags byte) bool {
 	dx, okX := h.readSigned()
 	dy, okY := h.readSigned()
 	dt, okT := h.readNumber()
-	if !okX || !okY || !okT || dt > MaxMillis/tickMillis {
+	if !okX || !okY || !okT || dt > MaxStrokeMillis/timeUnitMillis {
 		return false
 	}
 	p := packedPoint{x + dx, y + dy, int(dt), pressureLevels}
@@ -171,7 +171,7 @@ func (h *nibbleBuffer) readPoint(q []packedPoint, flags byte) bool {
 		p.p = int(f)
 	}
 	q[i] = p
-	return p.inRange() && p.t <= MaxMillis/tickMillis && p.p <= pressureLevels
+	return p.inRange() && p.t <= MaxStrokeMillis/timeUnitMillis && p.p <= pressureLevels
 }
 
 func (q packedPoint) inRange() bool {
@@ -182,7 +182,7 @@ func (q packedPoint) inRange() bool {
 func toPoints(q []packedPoint) []Point {
 	out := make([]Point, len(q))
 	for i, p := range q {
-		out[i] = Point{float64(p.x) / UnitsPerPoint, float64(p.y) / UnitsPerPoint, p.t * tickMillis, float64(p.p) / pressureLevels}
+		out[i] = Point{float64(p.x) / UnitsPerPoint, float64(p.y) / UnitsPerPoint, p.t * timeUnitMillis, float64(p.p) / pressureLevels}
 	}
 	return out
 }

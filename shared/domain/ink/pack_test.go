@@ -78,7 +78,7 @@ func TestPackRejectsInvalidPoints(t *testing.T) {
 }
 
 func TestLongestStrokeCanBeSent(t *testing.T) {
-	points := make([]ink.Point, ink.MaxPoints)
+	points := make([]ink.Point, ink.MaxStrokePoints)
 	for i := range points {
 		points[i] = ink.Point{X: float64(i%2) * 99_000, Y: float64((i+1)%2) * 99_000, Millis: i * 149, Pressure: 1}
 	}

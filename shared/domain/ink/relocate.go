@@ -1,8 +1,9 @@
 package ink
 
-// Relocate returns the layer with each stroke mapped by move, omitting those for which it reports false. The order is
-// kept and unchanged strokes are shared with l, so Changes between two such layers yields only visible differences.
-func (l Layer) Relocate(move func(Stroke) (placed Stroke, there bool)) Layer {
+// MapStrokes returns a layer in which each stroke is replaced by the result of move. A stroke is omitted if move
+// returns false. The order is kept and unchanged strokes are shared with l, so ChangesSince reports only visible
+// differences between two such layers.
+func (l Layer) MapStrokes(move func(Stroke) (placed Stroke, there bool)) Layer {
 	if l.buckets == nil {
 		return l
 	}

@@ -5,9 +5,9 @@ import "math"
 // SimplifyTolerance is the error in points allowed when simplifying handwriting: 0.04 mm, which is invisible.
 const SimplifyTolerance = 0.12
 
-// Simplify removes points so that the curve through the rest, flattened to a quarter of maxError, stays within maxError
-// points of the original polyline and of each of its points. The end points are kept. A stationary stroke is reduced to
-// two points.
+// Simplify removes unnecessary points from a stroke. The curve through the remaining points (drawn with a tolerance of
+// maxError/4) stays within maxError, in 1/72 inch, of the original line and of each original point. The end points are
+// kept. A stroke without movement is reduced to two points.
 func Simplify(points []Point, maxError float64) []Point {
 	if len(points) < 3 || !(maxError > 0) {
 		return points
@@ -15,8 +15,8 @@ func Simplify(points []Point, maxError float64) []Point {
 	keep := make([]bool, len(points))
 	keep[0], keep[len(points)-1] = true, true
 	douglasPeucker(points, keep, maxError)
-	// The polyline is within tolerance, but the curve may deviate where long spans meet short ones. Each round
-	// restores the worst point of every such span.
+	// The straight segments are now within tolerance, but the smooth curve may deviate where a long segment meets a
+	// short one. Each round restores the most distant point of every deviating segment.
 	for range len(points) {
 		if !restoreDeviatingPoints(points, keep, maxError) {
 			break
@@ -50,7 +50,8 @@ func douglasPeucker(points []Point, keep []bool, maxError float64) {
 	}
 }
 
-// restoreDeviatingPoints keeps one more point in every span that deviates, and reports whether any span deviated.
+// restoreDeviatingPoints restores one removed point in each curve segment that deviates by more than maxError. It
+// reports whether any segment deviated.
 func restoreDeviatingPoints(points []Point, keep []bool, maxError float64) bool {
 	var kept []Point
 	var index []int
@@ -66,8 +67,8 @@ func restoreDeviatingPoints(points []Point, keep []bool, maxError float64) bool 
 		if to-from < 2 {
 			continue
 		}
-		pieces = appendSpan(append(pieces[:0], kept[s]), kept, s, maxError/4)
-		if worst := worstPoint(points[from:to+1], pieces, maxError); worst > 0 {
+		pieces = appendCurveSegment(append(pieces[:0], kept[s]), kept, s, maxError/4)
+		if worst := mostDeviatingPointIndex(points[from:to+1], pieces, maxError); worst > 0 {
 			keep[from+worst] = true
 			changed = true
 		}
@@ -75,8 +76,9 @@ func restoreDeviatingPoints(points []Point, keep []bool, maxError float64) bool 
 	return changed
 }
 
-// worstPoint compares a span's points with its drawn curve. It returns the index of the point to restore, or 0.
-func worstPoint(original, drawn []Point, maxError float64) int {
+// mostDeviatingPointIndex compares the original points of one segment with the drawn curve. It returns the index of
+// the removed point to restore, or 0 if none is needed.
+func mostDeviatingPointIndex(original, drawn []Point, maxError float64) int {
 	worst, far := 0, maxError
 	for i := 1; i < len(original)-1; i++ {
 		if d := distanceToPolyline(original[i], drawn); d > far {

@@ -185,7 +185,7 @@ func TestNormalizeRejectsInvalidStrokes(t *testing.T) {
 		"no id":           func(s *ink.Stroke) { s.ID = "" },
 		"a path as id":    func(s *ink.Stroke) { s.ID = "../x" },
 		"page 0":          func(s *ink.Stroke) { s.Page = 0 },
-		"page too high":   func(s *ink.Stroke) { s.Page = ink.MaxPage + 1 },
+		"page too high":   func(s *ink.Stroke) { s.Page = ink.MaxPageNumber + 1 },
 		"version 0":       func(s *ink.Stroke) { s.Version = 0 },
 		"unknown tool":    func(s *ink.Stroke) { s.Tool = "spray" },
 		"sixth colour":    func(s *ink.Stroke) { s.Colour = 5 },
@@ -222,7 +222,7 @@ func TestOnPage(t *testing.T) {
 		x, y float64
 		on   bool
 	}{{0, 0, true}, {595, 842, true}, {-70, 10, true}, {660, 900, true}, {700, 10, false}, {10, 950, false}} {
-		if got := newStroke("s", ink.Pen, pt(c.x, c.y)).OnPage(595, 842); got != c.on {
+		if got := newStroke("s", ink.Pen, pt(c.x, c.y)).IsOnPage(595, 842); got != c.on {
 			t.Errorf("%v,%v: %t", c.x, c.y, got)
 		}
 	}
@@ -322,4 +322,4 @@ func BenchmarkPenSample(b *testing.B) {
 	}
 }
 
-var pieceID = func(i int) string { return fmt.Sprintf("piece-%d", i) }
+var testPieceID = func(i int) string { return fmt.Sprintf("piece-%d", i) }

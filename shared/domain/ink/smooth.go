@@ -11,11 +11,11 @@ type OneEuroFilter struct {
 	started      bool
 }
 
-// Filter parameters for handwriting, in Hz; speedGain is in Hz per point per second.
+// Filter parameters for handwriting, in Hz; cutoffGainPerSpeed is in Hz per point per second.
 const (
-	minCutoffHz   = 3.0
-	speedGain     = 0.5
-	speedCutoffHz = 4.0
+	minCutoffHz        = 3.0
+	cutoffGainPerSpeed = 0.5
+	speedCutoffHz      = 4.0
 )
 
 // Next returns the smoothed point. The first point is returned unchanged.
@@ -31,7 +31,7 @@ func (f *OneEuroFilter) Next(p Point) Point {
 	a := smoothingFactor(speedCutoffHz, dt)
 	f.vx += a * ((p.X-f.lastRaw.X)/dt - f.vx)
 	f.vy += a * ((p.Y-f.lastRaw.Y)/dt - f.vy)
-	b := smoothingFactor(minCutoffHz+speedGain*math.Hypot(f.vx, f.vy), dt)
+	b := smoothingFactor(minCutoffHz+cutoffGainPerSpeed*math.Hypot(f.vx, f.vy), dt)
 	f.lastRaw = p
 	p.X = f.lastFiltered.X + b*(p.X-f.lastFiltered.X)
 	p.Y = f.lastFiltered.Y + b*(p.Y-f.lastFiltered.Y)
@@ -73,14 +73,14 @@ func flattenSpline(points []Point, tolerance float64) (out []Point, starts []int
 	out = append(out, points[0])
 	starts = append(starts, 0)
 	for i := range len(points) - 1 {
-		out = appendSpan(out, points, i, tolerance)
+		out = appendCurveSegment(out, points, i, tolerance)
 		starts = append(starts, len(out)-1)
 	}
 	return out, starts
 }
 
-// appendSpan appends the curve from point i to i+1, without its starting point.
-func appendSpan(out, points []Point, i int, tolerance float64) []Point {
+// appendCurveSegment appends the curve from point i to i+1, without its starting point.
+func appendCurveSegment(out, points []Point, i int, tolerance float64) []Point {
 	a, b := points[i], points[i+1]
 	c1, c2 := controlPoints(points, i)
 	n := segmentCount(a, c1, c2, b, tolerance)
@@ -98,7 +98,7 @@ func appendSpan(out, points []Point, i int, tolerance float64) []Point {
 	return append(out, b)
 }
 
-// controlPoints returns the inner control points of the Bézier curve equal to the span.
+// controlPoints returns the two inner Bézier control points of the curve from point i to point i+1.
 func controlPoints(points []Point, i int) (c1, c2 Point) {
 	a, b := points[i], points[i+1]
 	before, after := a, b

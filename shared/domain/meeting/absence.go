@@ -31,29 +31,29 @@ func (MigrateReasons) Kind() string { return "absence.migrate" }
 // secretaries and those who may preside, from publication on.
 func (s State) MaySeeAbsences(who PersonID) bool {
 	p := s.People[who]
-	return s.Phase != Draft && (p.Has(Secretary) || p.Has(Chair))
+	return s.Phase != Draft && (p.HasRole(Secretary) || p.HasRole(Chair))
 }
 
-// AnswerOf returns a person's answer to the invitation, with its reason if this
-// state includes a stream that has it. It is zero if there is no answer.
-func (s State) AnswerOf(who PersonID) RSVP {
+// InvitationAnswerOf returns a person's answer to the invitation, or the zero value if there is none. The answer
+// includes the reason for absence only if this State has loaded a stream that contains the reason.
+func (s State) InvitationAnswerOf(who PersonID) RSVP {
 	a, ok := s.RSVPs[who]
 	if ok && a.Reply != Coming && a.Reason == "" {
-		a.Reason = s.privateReason(who)
+		a.Reason = s.privateAbsenceReason(who)
 	}
 	return a
 }
 
-func (s State) privateReason(who PersonID) string {
+func (s State) privateAbsenceReason(who PersonID) string {
 	if reason, ok := s.AbsenceReasons[who]; ok {
 		return reason
 	}
 	return s.Inboxes[who].AbsenceReason
 }
 
-// UnmigratedReasons lists, sorted, the people whose reason is only in the
-// meeting's stream. See MigrateReasons.
-func (s State) UnmigratedReasons() (out []PersonID) {
+// PeopleWithUnmigratedReasons returns the sorted IDs of the people whose reason for absence has not yet been copied
+// from the meeting's stream to the private streams. See MigrateReasons.
+func (s State) PeopleWithUnmigratedReasons() (out []PersonID) {
 	for who, a := range s.RSVPs {
 		if _, migrated := s.AbsenceReasons[who]; a.Reason != "" && !migrated {
 			out = append(out, who)
@@ -93,7 +93,7 @@ func (s State) applyAbsence(e Event) State {
 	return s
 }
 
-// explainAbsence emits a reason to both private streams.
+// explainAbsence emits a reason for absence to the absence stream and to the absent person's inbox stream.
 func (d *decision) explainAbsence(who PersonID, reason string) {
 	d.emit("", AbsenceExplained{who, reason})
 	d.events[len(d.events)-1].Absence = true
@@ -102,7 +102,7 @@ func (d *decision) explainAbsence(who PersonID, reason string) {
 }
 
 func (d *decision) migrateReasons() {
-	for _, who := range d.state.UnmigratedReasons() {
+	for _, who := range d.state.PeopleWithUnmigratedReasons() {
 		d.explainAbsence(who, d.state.RSVPs[who].Reason)
 	}
 }

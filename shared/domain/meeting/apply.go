@@ -12,11 +12,11 @@ import (
 // An event changes only its own stream's part of the state (the meeting, an item's Content or Sealed data, a
 // secretariat stream or an inbox), so each stream can be resumed independently.
 func Apply(s State, e Event) State {
-	if next, handled := s.applyRestricted(e); handled {
+	if next, handled := s.applyPrivateStreamEvent(e); handled {
 		return next
 	}
 	if e.Document != "" {
-		return s.applyLayer(e)
+		return s.applyInkLayerEvent(e)
 	}
 	if e.Item != "" {
 		c := s.Contents[e.Item]
@@ -27,19 +27,19 @@ func Apply(s State, e Event) State {
 	}
 	switch b := e.Body.(type) {
 	case Created:
-		return s.applyCreated(b)
+		return s.applyCreatedEvent(b)
 	case Described:
-		return s.applyDescribed(b, e.At)
+		return s.applyNewDescription(b, e.At)
 	case ParticipantSet:
-		return s.withPerson(b.Participant)
+		return s.withParticipant(b.Participant)
 	case ParticipantRemoved:
-		return s.withoutPerson(b.Person)
+		return s.withoutParticipant(b.Person)
 	case RSVPGiven, InvitedReminded:
 		return s.applyRSVP(e)
 	case PresenceRecorded:
 		return s.applyPresence(b, e)
 	case SeatsArranged, SeatAssigned:
-		return s.applySeats(b)
+		return s.applySeatingEvent(b)
 	case ActingAllowed, ActingTaken, ActingEnded, ChairDisconnected, ChairReconnected:
 		return s.applyActingForChair(e)
 	case AnnouncementMade:
@@ -49,16 +49,17 @@ func Apply(s State, e Event) State {
 	case MeetingTakenOver:
 		s.TakenOver = TakenOver{e.By, e.At}
 	case MeetingDiscarded:
-		return s.applyDiscarded(e, b)
+		return s.applyMeetingDiscarded(e, b)
 	case MeetingPublished, SittingStarted, SittingPaused, SittingResumed, SittingEnded, MeetingClosed, ChairPassed:
-		return s.applyPhase(e)
+		return s.applyPhaseEvent(e)
 	default:
 		return s.applyAgenda(e)
 	}
 	return s
 }
 
-// applyActingForChair applies the events on who may act for the chair and whether the chair is disconnected.
+// applyActingForChair applies the events that change who may act for the chair, and the events that report the chair's
+// connection status.
 func (s State) applyActingForChair(e Event) State {
 	switch b := e.Body.(type) {
 	case ActingAllowed:
@@ -80,22 +81,23 @@ func (s State) applyActingForChair(e Event) State {
 	return s
 }
 
-// applyRestricted applies an event of a sealed, secretariat or inbox stream. It reports false for other events.
-func (s State) applyRestricted(e Event) (next State, handled bool) {
+// applyPrivateStreamEvent applies an event of a private stream: sealed (hidden ballots), secretariat or inbox. It
+// returns false for any other event.
+func (s State) applyPrivateStreamEvent(e Event) (next State, handled bool) {
 	switch {
 	case e.Sealed:
-		return s.applySealed(e), true
+		return s.applySealedStreamEvent(e), true
 	case e.Secretariat:
-		return s.applySecretariat(e), true
+		return s.applySecretariatEvent(e), true
 	case e.Absence:
 		return s.applyAbsence(e), true
 	case e.To != "":
-		return s.applyInbox(e), true
+		return s.applyInboxEvent(e), true
 	}
 	return s, false
 }
 
-func (s State) applyCreated(b Created) State {
+func (s State) applyCreatedEvent(b Created) State {
 	s.Description = b.Description
 	s.Phase = Draft
 	if s.People == nil {
@@ -110,18 +112,18 @@ func (s State) applyCreated(b Created) State {
 	return s
 }
 
-// withPerson adds or replaces a participant.
-func (s State) withPerson(p Participant) State {
+// withParticipant adds or replaces a participant.
+func (s State) withParticipant(p Participant) State {
 	s.People = maps.Clone(s.People)
 	if s.People == nil {
 		s.People = map[PersonID]Participant{}
 	}
 	s.People[p.Person] = p
 	s = s.withFormerParticipant(p.Person, nil)
-	if p.Has(Projector) {
+	if p.HasRole(Projector) {
 		s.Seating = s.Seating.Assign(p.Person, 0)
 	}
-	if !p.Has(Secretary) {
+	if !p.HasRole(Secretary) {
 		s = s.withoutActingSecretary(p.Person)
 	}
 	return s
@@ -151,7 +153,7 @@ func (s State) withoutActingSecretary(who PersonID) State {
 	return s
 }
 
-func (s State) withoutPerson(who PersonID) State {
+func (s State) withoutParticipant(who PersonID) State {
 	if was, ok := s.People[who]; ok && s.Phase != Draft {
 		s = s.withFormerParticipant(who, &was)
 	}
@@ -173,7 +175,7 @@ func (s State) withoutPerson(who PersonID) State {
 	return s
 }
 
-func (s State) applyPhase(e Event) State {
+func (s State) applyPhaseEvent(e Event) State {
 	s.ChairAwaySince = time.Time{} // reported again if the chair is still disconnected
 	switch b := e.Body.(type) {
 	case MeetingPublished:
@@ -199,7 +201,7 @@ func (s State) applyPhase(e Event) State {
 		s = s.setItemTimer(s.Current, e.At, true)
 	case SittingEnded:
 		if b.Undone {
-			return s.undoOpening()
+			return s.withoutLastSitting()
 		}
 		s = s.archiveAttendance()
 		s.Phase, s.ResumesAt = Adjourned, time.Time{}
@@ -234,7 +236,7 @@ func (s State) setItemTimer(id ItemID, at time.Time, running bool) State {
 	if running {
 		i.RunningSince = at
 	} else {
-		i.TimeSpent, i.RunningSince = i.Elapsed(at), time.Time{}
+		i.TimeSpent, i.RunningSince = i.ElapsedTime(at), time.Time{}
 	}
 	return s.withItem(i)
 }
@@ -242,16 +244,16 @@ func (s State) setItemTimer(id ItemID, at time.Time, running bool) State {
 func (s State) applyAgenda(e Event) State {
 	switch b := e.Body.(type) {
 	case ItemAdded:
-		return s.applyAdded(b, e.At)
+		return s.applyItemAdded(b, e.At)
 	case ItemChanged:
 		if i, ok := s.Items[b.ID]; ok {
 			i.Kind, i.Details, i.Minutes = b.Type, b.Details, b.Minutes
 			return s.withItem(i)
 		}
 	case ItemMoved:
-		return s.applyMoved(b)
+		return s.applyItemMoved(b)
 	case ItemRemoved:
-		return s.applyRemoved(b)
+		return s.applyItemRemoved(b)
 	case AudienceSet:
 		if i, ok := s.Items[b.ID]; ok {
 			i.Restricted, i.Audience, i.Details = b.Restricted, b.Audience, b.Details
@@ -261,7 +263,7 @@ func (s State) applyAgenda(e Event) State {
 	case ItemStateSet:
 		return s.applyItemState(b, e.At)
 	case GuestPresenceSet:
-		return s.applyGuests(b, e)
+		return s.applyGuestPresence(b, e)
 	case QuestionsEnabled:
 		return s.withQuestionsEnabled(b.On)
 	}
@@ -305,7 +307,7 @@ func (c Content) apply(e Event) (Content, bool) {
 	case FollowersRecalled:
 		c.RecallCount++
 	case FollowersHeld:
-		c = c.withFollowersHeld(b.On)
+		c = c.withReadAheadLimit(b.On)
 	case AnnouncementMade:
 		c.Announcements = c.Announcements.Add(e.toAnnouncement(b))
 	case InkOpened:
@@ -332,7 +334,7 @@ func (c Content) applyDocument(e Event) (Content, bool) {
 		c.Documents = append(slices.Clip(c.Documents), Document{ID: b.Document, Title: b.Title, Kind: b.Type, Versions: []Version{v}, AddedAfterClose: b.Afterwards})
 	case DocumentReplaced:
 		return c.withDocument(b.Document, func(d *Document) {
-			v := Version{Number: d.Latest().Number + 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}
+			v := Version{Number: d.LatestVersion().Number + 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}
 			d.Versions = append(slices.Clip(d.Versions), v)
 		})
 	case DocumentRetitled:

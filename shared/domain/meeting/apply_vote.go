@@ -78,16 +78,16 @@ func (c Content) withVote(id VoteID, change func(*Voting)) (Content, bool) {
 	return c, true
 }
 
-// applySealed applies an event of an item's sealed stream.
-func (s State) applySealed(e Event) State {
+// applySealedStreamEvent applies an event of an item's sealed stream, which holds the hidden ballots and results.
+func (s State) applySealedStreamEvent(e Event) State {
 	switch b := e.Body.(type) {
 	case BallotSealed:
-		return s.withSealed(e.Item, b.Vote, func(v *SealedVote) {
+		return s.withSealedVote(e.Item, b.Vote, func(v *SealedVote) {
 			v.Choices = v.Choices.With(b.Person, b.Ballot)
 			v.CastTimes = v.CastTimes.With(b.Person, e.At)
 		})
 	case VoteCounted:
-		return s.withSealed(e.Item, b.Vote, func(v *SealedVote) { v.Counted, v.Result, v.Digest, v.Record = true, b.Result, b.Digest, b.Record })
+		return s.withSealedVote(e.Item, b.Vote, func(v *SealedVote) { v.Counted, v.Result, v.Digest, v.Record = true, b.Result, b.Digest, b.Record })
 	}
 	return s
 }

@@ -51,7 +51,7 @@ func (s State) QuorumOf(register attendance.Register, rule poll.Rule) attendance
 		if p.Member {
 			q.Members++
 		}
-		here := register.Latest(id).As == attendance.Present
+		here := register.LatestEntry(id).As == attendance.Present
 		switch {
 		case here && p.Member:
 			seats[id] = true
@@ -63,9 +63,9 @@ func (s State) QuorumOf(register attendance.Register, rule poll.Rule) attendance
 	return q
 }
 
-// DueTime returns when participants had to be at the latest sitting: its opening, but not before the time in the
-// invitation. It is zero if no sitting was opened.
-func (s State) DueTime() time.Time {
+// ArrivalDeadline returns the time after which an arrival at the latest sitting counts as late. It is the later of the
+// sitting's opening and the time in the invitation. It is zero if no sitting was opened.
+func (s State) ArrivalDeadline() time.Time {
 	if len(s.Sittings) == 0 {
 		return time.Time{}
 	}
@@ -79,16 +79,16 @@ func (s State) DueTime() time.Time {
 // MayCheckIn reports whether the person can check in now.
 func (s State) MayCheckIn(who PersonID, at time.Time) bool {
 	p, ok := s.People[who]
-	return ok && !p.Has(Projector) && s.checkPresenceOpen(at) == nil
+	return ok && !p.HasRole(Projector) && s.checkPresenceMayBeRecorded(at) == nil
 }
 
-// checkPresenceOpen returns an error if presence cannot be recorded at the given time.
-func (s State) checkPresenceOpen(at time.Time) error {
+// checkPresenceMayBeRecorded returns an error if presence cannot be recorded at the given time.
+func (s State) checkPresenceMayBeRecorded(at time.Time) error {
 	if s.Phase == Draft || s.Phase == Closed {
-		return refuse(BadState, string(s.Phase))
+		return newRefusal(BadState, string(s.Phase))
 	}
 	if s.Phase == Published && at.Before(s.Starts.Add(-CheckInWindow)) {
-		return refuse(BadState, "early")
+		return newRefusal(BadState, "early")
 	}
 	return nil
 }
@@ -101,7 +101,7 @@ func (d *decision) recordPresence(c RecordPresence) error {
 	if err := d.checkRecordPresence(c, isSelf); err != nil {
 		return err
 	}
-	if err := d.state.checkPresenceOpen(d.now); err != nil {
+	if err := d.state.checkPresenceMayBeRecorded(d.now); err != nil {
 		return err
 	}
 	sheet, sitting := d.state.Attendance, c.Sitting
@@ -124,37 +124,38 @@ func (d *decision) recordPresence(c RecordPresence) error {
 // checkRecordPresence checks the actor's permission: only a secretary may record for others, and anyone else may only
 // check in or leave.
 func (d *decision) checkRecordPresence(c RecordPresence, isSelf bool) error {
-	secretary := d.state.People[d.actor.Person].Has(Secretary)
+	secretary := d.state.People[d.actor.Person].HasRole(Secretary)
 	switch {
 	case !secretary && !isSelf:
-		return refuse(NotAllowed, "people")
+		return newRefusal(NotAllowed, "people")
 	case !c.As.ValidForSitting():
-		return refuse(Invalid, "as")
+		return newRefusal(Invalid, "as")
 	case !secretary && c.As != attendance.Present && c.As != attendance.Left:
-		return refuse(NotAllowed, "as")
+		return newRefusal(NotAllowed, "as")
 	case len(c.People) > MaxParticipants:
-		return refuse(TooMany, "people")
+		return newRefusal(TooMany, "people")
 	case c.Sitting < 0 || c.Sitting > len(d.state.Sittings)+1:
-		return refuse(Invalid, "sitting")
+		return newRefusal(Invalid, "sitting")
 	}
 	return nil
 }
 
-// filterPresenceChanges returns the people whose recorded presence differs from the command, or who have voted since.
-// An ineligible person is an error if named alone, and is skipped otherwise.
+// filterPresenceChanges returns the people for whom the command must be recorded: those whose recorded presence
+// differs, and those who voted after their last entry. An ineligible person is skipped, or causes an error if the
+// command names nobody else.
 func (d *decision) filterPresenceChanges(register, effective attendance.Register, people []PersonID, c RecordPresence) (out []PersonID, err error) {
 	for _, who := range people {
 		p, ok := d.state.People[who]
 		why := error(nil)
 		switch {
 		case !ok:
-			why = refuse(NotFound, "person")
-		case p.Has(Projector):
-			why = refuse(NotAllowed, "person")
-		case register.Latest(who).As == c.As && effective.Latest(who).As == c.As || c.OnlyUnrecorded && len(register[who]) > 0:
+			why = newRefusal(NotFound, "person")
+		case p.HasRole(Projector):
+			why = newRefusal(NotAllowed, "person")
+		case register.LatestEntry(who).As == c.As && effective.LatestEntry(who).As == c.As || c.OnlyUnrecorded && len(register[who]) > 0:
 			continue
 		case len(register[who]) >= attendance.MaxPresences:
-			why = refuse(TooMany, "people")
+			why = newRefusal(TooMany, "people")
 		}
 		if why == nil {
 			out = append(out, who)
@@ -180,28 +181,28 @@ func (s State) EffectiveAttendance(sitting int) attendance.Register {
 	if sat.Ended.IsZero() {
 		sheet = s.Attendance
 	}
-	sheet = sheet.With(attendance.Entry{As: attendance.Present}, s.unrecordedSpeakers(sat, sheet)...)
+	sheet = sheet.WithEntry(attendance.Entry{As: attendance.Present}, s.unrecordedSpeakers(sat, sheet)...)
 	for _, v := range s.votesInSitting(sat) {
 		var missed []PersonID
 		for who := range v.Voted.All() {
-			last := sheet.Latest(who)
+			last := sheet.LatestEntry(who)
 			if last.As == "" || last.As == attendance.Absent && !last.At.After(v.Closed) || last.As == attendance.Left && !last.At.After(v.Opened) {
 				missed = append(missed, who)
 			}
 		}
-		sheet = sheet.With(attendance.Entry{As: attendance.Present}, missed...)
+		sheet = sheet.WithEntry(attendance.Entry{As: attendance.Present}, missed...)
 	}
 	return sheet
 }
 
-// unrecordedSpeakers returns, sorted, who presided or spoke in a sitting while the register did not have them as
-// attending. Guests are left out, because their presence is recorded per item.
+// unrecordedSpeakers returns the sorted IDs of the people who presided or spoke in a sitting but were not recorded as
+// attending. It omits guests, because their presence is recorded per item.
 func (s State) unrecordedSpeakers(sat Sitting, sheet attendance.Register) (out []PersonID) {
 	add := func(who PersonID, at time.Time) {
 		p, listed := s.People[who]
 		inSitting := !at.Before(sat.Started) && (sat.Ended.IsZero() || !at.After(sat.Ended))
-		last := sheet.Latest(who)
-		if listed && !p.Has(Guest) && inSitting && last.As != attendance.Present && last.As != attendance.Phone && last.At.Before(at) {
+		last := sheet.LatestEntry(who)
+		if listed && !p.HasRole(Guest) && inSitting && last.As != attendance.Present && last.As != attendance.Phone && last.At.Before(at) {
 			out = append(out, who)
 		}
 	}
@@ -234,7 +235,7 @@ func (s State) applyPresence(b PresenceRecorded, e Event) State {
 	people := slices.DeleteFunc(slices.Clone(b.People), func(who PersonID) bool { _, ok := s.People[who]; return !ok })
 	m := attendance.Entry{As: b.As, At: e.At, By: e.By}
 	if b.Sitting <= 0 || b.Sitting > len(s.Sittings) {
-		s.Attendance = s.Attendance.With(m, people...)
+		s.Attendance = s.Attendance.WithEntry(m, people...)
 		return s
 	}
 	s.Sittings = slices.Clone(s.Sittings)
@@ -242,14 +243,14 @@ func (s State) applyPresence(b PresenceRecorded, e Event) State {
 	if !x.Ended.IsZero() && m.At.After(x.Ended) {
 		m.At = x.Ended // recorded after the sitting ended
 	}
-	x.Attendance = x.Attendance.With(m, people...)
+	x.Attendance = x.Attendance.WithEntry(m, people...)
 	return s
 }
 
 // recentAttendance returns the attendance without entries that are too old to belong to a sitting that starts at the
 // given time.
 func (s State) recentAttendance(at time.Time) attendance.Register {
-	return s.Attendance.Since(at.Add(-CheckInWindow))
+	return s.Attendance.WithoutEntriesBefore(at.Add(-CheckInWindow))
 }
 
 // archiveAttendance moves the attendance to the sitting that is ending; the next one starts with an empty register.

@@ -19,7 +19,7 @@ func checkIn(who ...meeting.PersonID) meeting.RecordPresence {
 
 func committeeRule(t *testing.T) poll.Rule {
 	t.Helper()
-	r, ok := poll.BuiltinRule(poll.SetCommittee)
+	r, ok := poll.BuiltinRule(poll.RuleSetCommittee)
 	if !ok {
 		t.Fatal("no rule for committees")
 	}
@@ -30,38 +30,38 @@ func committeeRule(t *testing.T) poll.Rule {
 func TestSittingRecordsQuorum(t *testing.T) {
 	w, rule := newPublishedMeeting(t), committeeRule(t)
 	w.mustDo(t, chair, meeting.RecordPresence{As: attendance.Present})
-	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Phone})
+	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Phone})
 	w.mustDo(t, delegate, checkIn())
-	if got := w.state.Quorum(rule); got != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || got.Met() {
+	if got := w.state.Quorum(rule); got != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || got.IsMet() {
 		t.Errorf("one member in the room, one on the telephone: %+v", got)
 	}
 	w.mustDo(t, chair, meeting.OpenSitting{Rule: rule})
 	w.now = w.now.Add(5 * time.Minute)
 	w.mustDo(t, member, checkIn())
-	if got := w.state.Quorum(rule); !got.Met() || got.Present != 2 {
+	if got := w.state.Quorum(rule); !got.IsMet() || got.Present != 2 {
 		t.Errorf("after the member came: %+v", got)
 	}
 	began := w.state.Sittings[0].Started
-	if !w.state.Attendance.IsLate(member, began) || w.state.Attendance.IsLate(chair, began) || w.state.Attendance.IsLate(vice, began) {
+	if !w.state.Attendance.IsLate(member, began) || w.state.Attendance.IsLate(chair, began) || w.state.Attendance.IsLate(viceChair, began) {
 		t.Error("the member alone came late")
 	}
 	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left})
 	w.mustDo(t, chair, meeting.EndSitting{})
 	s := w.state.Sittings[0]
-	if s.Quorum != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || s.Rule.Set != poll.SetCommittee {
+	if s.Quorum != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || s.Rule.Set != poll.RuleSetCommittee {
 		t.Errorf("the record of the opening is %+v, %+v", s.Quorum, s.Rule)
 	}
-	if got := s.Attendance.Latest(member); got.As != attendance.Left || len(s.Attendance[member]) != 2 || len(w.state.Attendance) != 0 {
+	if got := s.Attendance.LatestEntry(member); got.As != attendance.Left || len(s.Attendance[member]) != 2 || len(w.state.Attendance) != 0 {
 		t.Errorf("the member's last mark is %+v, and the next sheet has %v", got, w.state.Attendance)
 	}
 }
 
-// Check-ins for a sitting that never opened are not added to the previous one.
+// If people check in for a sitting that never opens, their check-ins are not added to the previous sitting.
 func TestAttendanceBelongsToItsSitting(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, member, checkIn())
 	w.mustDo(t, chair, meeting.EndSitting{})
-	w.mustDo(t, vice, checkIn())
+	w.mustDo(t, viceChair, checkIn())
 	w.mustDo(t, chair, meeting.Close{})
 	if got := w.state.Sittings[0].Attendance; len(got) != 1 || len(w.state.Attendance) != 0 {
 		t.Errorf("the first sitting had %v, the next %v", got, w.state.Attendance)
@@ -71,19 +71,19 @@ func TestAttendanceBelongsToItsSitting(t *testing.T) {
 func TestBulkPresenceIsIdempotent(t *testing.T) {
 	w := newPublishedMeeting(t)
 	w.mustDo(t, member, checkIn())
-	all := checkIn(vice, chair, member, vice)
+	all := checkIn(viceChair, chair, member, viceChair)
 	events := w.mustDo(t, secretary, all)
-	want := []meeting.Body{meeting.PresenceRecorded{People: []meeting.PersonID{chair, vice}, As: attendance.Present}}
+	want := []meeting.Body{meeting.PresenceRecorded{People: []meeting.PersonID{chair, viceChair}, As: attendance.Present}}
 	if len(events) != 1 || !cmp.Equal(want[0], events[0].Body) {
 		t.Errorf("of three, one of whom was there: %+v", events)
 	}
 	if again := w.mustDo(t, secretary, all); len(again) != 0 {
 		t.Errorf("the same again: %+v", again)
 	}
-	if got := w.state.Attendance.Latest(member); got.By != member {
+	if got := w.state.Attendance.LatestEntry(member); got.By != member {
 		t.Errorf("the member's own word became %s's", got.By)
 	}
-	if e := w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Absent}); e[0].For != vice || w.state.Attendance.Latest(vice).As != attendance.Absent {
+	if e := w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent}); e[0].For != viceChair || w.state.Attendance.LatestEntry(viceChair).As != attendance.Absent {
 		t.Errorf("for somebody else: %+v", e)
 	}
 }
@@ -95,18 +95,18 @@ func TestInvalidPresenceIsRefused(t *testing.T) {
 		c    meeting.RecordPresence
 		want meeting.Code
 	}{
-		"somebody else":              {member, checkIn(vice), meeting.NotAllowed},
-		"oneself and somebody else":  {member, checkIn(member, vice), meeting.NotAllowed},
+		"somebody else":              {member, checkIn(viceChair), meeting.NotAllowed},
+		"oneself and somebody else":  {member, checkIn(member, viceChair), meeting.NotAllowed},
 		"oneself on the telephone":   {member, meeting.RecordPresence{As: attendance.Phone}, meeting.NotAllowed},
 		"oneself absent":             {member, meeting.RecordPresence{As: attendance.Absent}, meeting.NotAllowed},
-		"the screen":                 {screen, checkIn(), meeting.NotAllowed},
-		"of the screen":              {secretary, checkIn(screen), meeting.NotAllowed},
+		"the screen":                 {meetingProjector, checkIn(), meeting.NotAllowed},
+		"of the screen":              {secretary, checkIn(meetingProjector), meeting.NotAllowed},
 		"of nobody":                  {secretary, checkIn("nobody"), meeting.NotFound},
 		"who is not in it":           {outsider, checkIn(), meeting.NotFound},
 		"no such presence":           {secretary, meeting.RecordPresence{As: "perhaps"}, meeting.Invalid},
 		"nothing":                    {secretary, meeting.RecordPresence{}, meeting.Invalid},
 		"no such sitting":            {secretary, meeting.RecordPresence{As: attendance.Present, Sitting: 2}, meeting.Invalid},
-		"more people than there are": {secretary, checkIn(slices.Repeat([]meeting.PersonID{vice}, meeting.MaxParticipants+1)...), meeting.TooMany},
+		"more people than there are": {secretary, checkIn(slices.Repeat([]meeting.PersonID{viceChair}, meeting.MaxParticipants+1)...), meeting.TooMany},
 	} {
 		if events, err := w.do(c.who, c.c); refusalCode(err) != c.want || len(events) > 0 {
 			t.Errorf("%s: %v, %v, want %s", name, events, err, c.want)
@@ -122,12 +122,12 @@ func TestInvalidPresenceIsRefused(t *testing.T) {
 
 func TestCheckInBeforeWindowIsRefused(t *testing.T) {
 	w := newPublishedMeeting(t)
-	w.now = start.Add(-meeting.CheckInWindow - time.Minute)
+	w.now = meetingStartTime.Add(-meeting.CheckInWindow - time.Minute)
 	if _, err := w.do(member, checkIn()); refusalCode(err) != meeting.BadState || w.state.MayCheckIn(member, w.now) {
 		t.Errorf("too early: %v", err)
 	}
-	w.now = start.Add(-meeting.CheckInWindow)
-	if !w.state.MayCheckIn(member, w.now) || w.state.MayCheckIn(screen, w.now) {
+	w.now = meetingStartTime.Add(-meeting.CheckInWindow)
+	if !w.state.MayCheckIn(member, w.now) || w.state.MayCheckIn(meetingProjector, w.now) {
 		t.Error("people, and no screens, may say that they are there")
 	}
 	w.mustDo(t, member, checkIn())
@@ -139,8 +139,8 @@ func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
 	w.mustDo(t, chair, meeting.EndSitting{})
 	ended := w.state.Sittings[0].Ended
 	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Present, Sitting: 1})
-	w.mustDo(t, secretary, checkIn(chair, vice)) // the secretary mistakes the next sitting's empty list for the old one
-	if got := w.state.Sittings[0].Attendance.Latest(member); got.As != attendance.Present || !got.At.Equal(ended) {
+	w.mustDo(t, secretary, checkIn(chair, viceChair)) // the secretary mistakes the next sitting's empty list for the old one
+	if got := w.state.Sittings[0].Attendance.LatestEntry(member); got.As != attendance.Present || !got.At.Equal(ended) {
 		t.Errorf("the tap of the morning became %+v", got)
 	}
 	w.now = w.now.Add(20 * time.Hour)
@@ -153,20 +153,20 @@ func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
 // A delayed roll call overwrites nothing and skips ineligible people.
 func TestDelayedRollCallOverwritesNothing(t *testing.T) {
 	w := newPublishedMeeting(t)
-	all := meeting.RecordPresence{People: []meeting.PersonID{chair, vice, member, "gone"}, As: attendance.Present, OnlyUnrecorded: true}
-	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Absent})
+	all := meeting.RecordPresence{People: []meeting.PersonID{chair, viceChair, member, "gone"}, As: attendance.Present, OnlyUnrecorded: true}
+	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent})
 	w.mustDo(t, secretary, all)
-	if got := w.state.Attendance.Latest(vice).As; got != attendance.Absent {
+	if got := w.state.Attendance.LatestEntry(viceChair).As; got != attendance.Absent {
 		t.Errorf("who was noted absent became %s", got)
 	}
-	if w.state.Attendance.Latest(chair).As != attendance.Present || w.state.Attendance.Latest(member).As != attendance.Present {
+	if w.state.Attendance.LatestEntry(chair).As != attendance.Present || w.state.Attendance.LatestEntry(member).As != attendance.Present {
 		t.Error("somebody who takes part no more spoils the roll call")
 	}
 }
 
 func TestStandInCountsForQuorumIfRuleAllows(t *testing.T) {
 	w, rule := newPublishedMeeting(t), committeeRule(t)
-	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", StandInFor: vice}})
+	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", StandInFor: viceChair}})
 	w.mustDo(t, secretary, checkIn(chair, delegate))
 	if got := w.state.Quorum(rule).Present; got != 1 {
 		t.Errorf("%d are there, with a stand-in who has no vote", got)
@@ -175,7 +175,7 @@ func TestStandInCountsForQuorumIfRuleAllows(t *testing.T) {
 	if got := w.state.Quorum(rule).Present; got != 2 {
 		t.Errorf("%d are there, with a stand-in who votes", got)
 	}
-	w.mustDo(t, secretary, checkIn(vice)) // both are present: they count once
+	w.mustDo(t, secretary, checkIn(viceChair)) // both are present: they count once
 	if got := w.state.Quorum(rule).Present; got != 2 {
 		t.Errorf("%d are there, with the member and his stand-in", got)
 	}
@@ -201,17 +201,17 @@ func TestQuorumNeverExceedsMembers(t *testing.T) {
 // The minutes list both attendance and votes, so a voter must count as present even if no presence was recorded.
 func TestVotersCountAsPresent(t *testing.T) {
 	w := newMeetingWithOpenVote(t, liveVoteID)
-	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{vice}, As: attendance.Phone})
+	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Phone})
 	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
-	for _, who := range []meeting.PersonID{chair, vice, member} {
-		w.cast(t, who, liveVoteID, 0)
+	for _, who := range []meeting.PersonID{chair, viceChair, member} {
+		w.castVote(t, who, liveVoteID, 0)
 	}
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
 	check := func(when string, sitting int, want map[meeting.PersonID]attendance.Presence) {
 		t.Helper()
 		sheet := w.state.EffectiveAttendance(sitting)
 		for who, as := range want {
-			if got := sheet.Latest(who).As; got != as {
+			if got := sheet.LatestEntry(who).As; got != as {
 				t.Errorf("%s %s is %q instead of %q", when, who, got, as)
 			}
 		}
@@ -219,14 +219,14 @@ func TestVotersCountAsPresent(t *testing.T) {
 			t.Errorf("%s the sheet is %v", when, sheet)
 		}
 	}
-	check("after the vote", 0, map[meeting.PersonID]attendance.Presence{chair: attendance.Present, vice: attendance.Phone, member: attendance.Present})
+	check("after the vote", 0, map[meeting.PersonID]attendance.Presence{chair: attendance.Present, viceChair: attendance.Phone, member: attendance.Present})
 	if got := w.state.Quorum(committeeRule(t)).Present; got != 2 {
 		t.Errorf("%d members are there instead of 2", got)
 	}
 	w.now = w.now.Add(time.Minute)
 	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left})
 	w.mustDo(t, typist, meeting.RecordPresence{People: []meeting.PersonID{chair}, As: attendance.Absent})
-	said := map[meeting.PersonID]attendance.Presence{chair: attendance.Absent, vice: attendance.Phone, member: attendance.Left}
+	said := map[meeting.PersonID]attendance.Presence{chair: attendance.Absent, viceChair: attendance.Phone, member: attendance.Left}
 	check("what is said later holds:", 0, said)
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
 	w.mustDo(t, chair, meeting.EndSitting{})
@@ -241,7 +241,7 @@ func TestSecretVotersCountAsPresent(t *testing.T) {
 	w := newMeetingWithOpenVote(t, secretVoteID)
 	w.mustDo(t, member, meeting.TakeBallot{Item: "alpha", Vote: secretVoteID})
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: secretVoteID})
-	if sheet := w.state.EffectiveAttendance(0); sheet.Latest(member).As != attendance.Present || !sheet.Latest(member).At.IsZero() || len(sheet) != 2 {
+	if sheet := w.state.EffectiveAttendance(0); sheet.LatestEntry(member).As != attendance.Present || !sheet.LatestEntry(member).At.IsZero() || len(sheet) != 2 {
 		t.Errorf("register = %v, want the voter and the chair", sheet)
 	}
 }

@@ -12,7 +12,7 @@ func (s State) MaySeeMeeting(who PersonID) bool {
 	if !ok {
 		return s.isRoomProjector(who) && s.Exists() && s.Phase != Draft
 	}
-	return s.Phase != Draft || p.Has(Secretary)
+	return s.Phase != Draft || p.HasRole(Secretary)
 }
 
 // isRoomProjector reports whether who is one of the room's projectors and not a participant.
@@ -23,15 +23,15 @@ func (s State) isRoomProjector(who PersonID) bool {
 
 // IsProjector reports whether who is a projector of the meeting or of the room.
 func (s State) IsProjector(who PersonID) bool {
-	return s.People[who].Has(Projector) || s.isRoomProjector(who)
+	return s.People[who].HasRole(Projector) || s.isRoomProjector(who)
 }
 
-// MaySee reports whether the person is in the item's audience now.
+// MaySeeItem reports whether the person is in the item's audience now.
 //
 // A restricted item is visible only to the people named for it. Any other item is visible to every participant, except
 // that guests see only the items they are invited to, from publication until the item ends, and nothing between
 // sittings. A room projector that is not a participant shows unrestricted items, and only during a sitting.
-func (s State) MaySee(who PersonID, id ItemID) bool {
+func (s State) MaySeeItem(who PersonID, id ItemID) bool {
 	item, ok := s.Items[id]
 	if !ok || !s.MaySeeMeeting(who) {
 		return false
@@ -40,7 +40,7 @@ func (s State) MaySee(who PersonID, id ItemID) bool {
 		return !item.Restricted && s.inSitting()
 	}
 	named := slices.Contains(item.Audience, who)
-	if s.People[who].Has(Guest) {
+	if s.People[who].HasRole(Guest) {
 		return named && s.guestsMayEnter() && !item.State.hasEnded()
 	}
 	return named || !item.Restricted
@@ -58,7 +58,7 @@ func (i ItemState) hasEnded() bool {
 // presiding chair for an authorized secretary. It is empty for the chair and for a secretary acting without consent.
 // Between sittings, whoever presided last keeps the right while they have the Chair role.
 func (s State) chairAuthority(who PersonID) (onBehalf PersonID, ok bool) {
-	if who == s.Presiding && s.People[who].Has(Chair) {
+	if who == s.Presiding && s.People[who].HasRole(Chair) {
 		return "", true
 	}
 	if slices.Contains(s.ActingWithoutConsent, who) {
@@ -76,9 +76,9 @@ func (s State) MayChair(who PersonID) bool {
 	return ok
 }
 
-// firstChair returns who presides by default.
-func (s State) firstChair() PersonID {
-	return s.firstByPrecedence(func(p Participant) bool { return p.Has(Chair) })
+// defaultChair returns the participant who presides by default.
+func (s State) defaultChair() PersonID {
+	return s.firstByPrecedence(func(p Participant) bool { return p.HasRole(Chair) })
 }
 
 // firstByPrecedence returns the matching participant with the highest precedence, or "" if none matches.

@@ -13,7 +13,8 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// itemEventKinds are the event kinds of an item's stream. Kinds in none of these lists belong to the meeting stream.
+// itemEventKinds lists the event kinds of an item's stream. An event kind that no list in this file contains belongs to
+// the meeting stream.
 var itemEventKinds = append(floorEventKinds,
 	meeting.ConclusionRecorded{}.Kind(), meeting.ConclusionApproved{}.Kind(), meeting.ItemDetailsSet{}.Kind(), meeting.ItemReasonSet{}.Kind(), meeting.DocumentAttached{}.Kind(),
 	meeting.DocumentReplaced{}.Kind(), meeting.DocumentRetitled{}.Kind(), meeting.DocumentMoved{}.Kind(),
@@ -26,7 +27,7 @@ var itemEventKinds = append(floorEventKinds,
 	meeting.VoteCancelled{}.Kind(), meeting.VoteAnnounced{}.Kind(), meeting.VoteCorrected{}.Kind(),
 )
 
-// floorEventKinds are the floor event kinds, which also belong to the item's stream.
+// floorEventKinds lists the event kinds of the speakers' list. They also belong to the item's stream.
 var floorEventKinds = []string{
 	meeting.FloorRequested{}.Kind(), meeting.FloorRequestCancelled{}.Kind(), meeting.FloorRequestMoved{}.Kind(), meeting.FloorRequestsSorted{}.Kind(), meeting.FloorGiven{}.Kind(),
 	meeting.SpeechLimited{}.Kind(), meeting.SpeechEnded{}.Kind(), meeting.SpeakerListClosed{}.Kind(), meeting.FloorCleared{}.Kind(),
@@ -51,7 +52,7 @@ func TestEventsApplyOnlyInTheirOwnStream(t *testing.T) {
 	s := newOpenMeeting(t).state
 	for _, kind := range meeting.EventKinds() {
 		rapid.Check(t, func(rt *rapid.T) {
-			e := drawEventOf(rt, kind)
+			e := genEventOfKind(rt, kind)
 			for _, item := range []meeting.ItemID{"", "alpha"} {
 				for _, rides := range []string{"", "sealed", "desk", "box", "absence"} {
 					sealed := rides == "sealed"
@@ -86,7 +87,8 @@ func TestEventsApplyOnlyInTheirOwnStream(t *testing.T) {
 	}
 }
 
-// withMarkerTexts replaces a command's item texts with recognizable markers, and returns them too.
+// withMarkerTexts replaces the item texts in a command with recognizable marker strings. It returns the new command,
+// the item's ID and the markers.
 func withMarkerTexts(c meeting.Command, n int) (meeting.Command, meeting.ItemID, []string) {
 	mark := func(what string) string { return fmt.Sprintf("mark-%s-%d-", what, n) }
 	details := func(b meeting.ItemDetails) meeting.ItemDetails {
@@ -159,12 +161,12 @@ func withMarkerTexts(c meeting.Command, n int) (meeting.Command, meeting.ItemID,
 // contain any item's reasons or documents.
 func TestMeetingStreamDoesNotLeakItemContent(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := drawMeeting(rt, t)
+		w := genMeeting(rt, t)
 		marks := map[meeting.ItemID][]string{"beta": {"Beta"}}
 		for n := range rapid.IntRange(1, 60).Draw(rt, "commands") {
-			c, item, more := withMarkerTexts(drawCommand(rt), n)
+			c, item, more := withMarkerTexts(genCommand(rt), n)
 			marks[item] = append(marks[item], more...)
-			events, err := w.do(drawActor(rt, w.state), c)
+			events, err := w.do(genActor(rt, w.state), c)
 			if err != nil {
 				continue
 			}
@@ -229,7 +231,7 @@ func checkNoPrivateTextLeaks(t rapid.TB, s meeting.State, public string, markers
 	}
 }
 
-// Readers of an item's stream get its details from there, whether or not it is restricted.
+// An item's stream contains the item's details, whether or not the item is restricted.
 func TestItemStreamContainsDetails(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := runRandomCommands(rt, t, nil)
@@ -249,7 +251,7 @@ func TestItemVisibility(t *testing.T) {
 	var out strings.Builder
 	for _, id := range []meeting.ItemID{"alpha", "beta", "gamma"} {
 		writeTable(&out, string(id), names, func(who meeting.PersonID, phase string) string {
-			if states[phase].MaySee(who, id) {
+			if states[phase].MaySeeItem(who, id) {
 				return "sees"
 			}
 			return "-"
@@ -263,7 +265,7 @@ func TestItemVisibility(t *testing.T) {
 	})
 	for _, id := range []meeting.ItemID{"", "alpha", "beta"} {
 		writeTable(&out, "notes on "+cmp.Or(string(id), "none"), names, func(who meeting.PersonID, phase string) string {
-			if states[phase].MaySeeSecretariat(who, id) {
+			if states[phase].MaySeeSecretariatStream(who, id) {
 				return "sees"
 			}
 			return "-"
@@ -274,14 +276,14 @@ func TestItemVisibility(t *testing.T) {
 
 func TestGuestLosesAccessWhenItemEnds(t *testing.T) {
 	w := newOpenMeeting(t)
-	if !w.state.MaySee(invited, "alpha") {
+	if !w.state.MaySeeItem(invitedPerson, "alpha") {
 		t.Fatal("an invited guest does not see his item")
 	}
 	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
-	if w.state.MaySee(invited, "alpha") {
+	if w.state.MaySeeItem(invitedPerson, "alpha") {
 		t.Error("a guest sees the item after its end")
 	}
-	if w.state.MaySee(invited, "gamma") || !w.state.MaySeeMeeting(invited) {
+	if w.state.MaySeeItem(invitedPerson, "gamma") || !w.state.MaySeeMeeting(invitedPerson) {
 		t.Error("a guest sees an item he is not invited to, or not even the meeting")
 	}
 }
@@ -292,7 +294,7 @@ func TestOnlyAudienceSeesRestrictedItem(t *testing.T) {
 		for id, i := range w.state.Items {
 			for _, who := range allPeople {
 				_, takesPart := w.state.People[who]
-				sees := w.state.MaySee(who, id)
+				sees := w.state.MaySeeItem(who, id)
 				if sees && (!takesPart && who != roomProjector || i.Restricted && !slices.Contains(i.Audience, who)) {
 					rt.Fatalf("%s sees %s", who, id)
 				}
@@ -301,7 +303,8 @@ func TestOnlyAudienceSeesRestrictedItem(t *testing.T) {
 	})
 }
 
-// A room projector shows what everyone may see. It gives no commands, has no vote and is on no list.
+// A room's projector shows only what everyone may see. It cannot send commands, cannot vote, and appears in no list of
+// participants.
 func TestRoomProjectorIsReadOnly(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := runRandomCommands(rt, t, func(_ *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, _ error) {
@@ -316,7 +319,7 @@ func TestRoomProjectorIsReadOnly(t *testing.T) {
 		w.state.RoomProjectors = []meeting.PersonID{roomProjector}
 		sitting := w.state.Phase == meeting.Open || w.state.Phase == meeting.Paused
 		for id, i := range w.state.Items {
-			if sees := w.state.MaySee(roomProjector, id); sees != (sitting && !i.Restricted) {
+			if sees := w.state.MaySeeItem(roomProjector, id); sees != (sitting && !i.Restricted) {
 				rt.Fatalf("%s, restricted: %v: the wall sees %s: %v", w.state.Phase, i.Restricted, id, sees)
 			}
 			for _, v := range w.state.Contents[id].Votes {

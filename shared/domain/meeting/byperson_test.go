@@ -79,7 +79,7 @@ func TestPersonMapJSON(t *testing.T) {
 	}
 }
 
-// Adding a ballot allocates little, regardless of the map's size.
+// Adding an entry to a PersonMap allocates little memory, regardless of the map's size.
 func TestPersonMapSharesMemory(t *testing.T) {
 	perBallot := func(n int) uint64 {
 		var m meeting.PersonMap[poll.Ballot]

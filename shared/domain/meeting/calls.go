@@ -70,14 +70,14 @@ func (s State) MaySeeInbox(who, owner PersonID) bool {
 	return who == owner && s.Phase != Draft && s.MaySeeMeeting(who) && !s.IsProjector(who)
 }
 
-// MayReceive reports whether the person may receive the event. It checks events of sealed, secretariat and inbox
-// streams, which not every actor may read, and returns true for all others.
+// MayReceive reports whether the person may receive the event. It checks only the events of private streams (sealed,
+// secretariat and inbox), and returns true for all other events.
 func (s State) MayReceive(who PersonID, e Event) bool {
 	switch {
 	case e.Sealed:
 		return false
 	case e.Secretariat:
-		return s.MaySeeSecretariat(who, e.Item)
+		return s.MaySeeSecretariatStream(who, e.Item)
 	case e.Absence:
 		return s.MaySeeAbsences(who)
 	case e.To != "":
@@ -116,8 +116,8 @@ func (s State) withInbox(owner PersonID, b secretariat.Inbox) State {
 	return s
 }
 
-// applyInbox applies an event of an inbox stream.
-func (s State) applyInbox(e Event) State {
+// applyInboxEvent applies an event of an inbox stream.
+func (s State) applyInboxEvent(e Event) State {
 	box := s.Inboxes[e.To]
 	switch b := e.Body.(type) {
 	case AnnouncementMade:
@@ -147,8 +147,8 @@ func (e Event) applyToRequests(all secretariat.ServiceRequests) secretariat.Serv
 	return all
 }
 
-// decideService decides the service request and announcement commands.
-func (d *decision) decideService(c Command) error {
+// decideServiceCommand decides the service request and announcement commands.
+func (d *decision) decideServiceCommand(c Command) error {
 	switch c := c.(type) {
 	case RequestService:
 		return d.requestService(c)
@@ -157,12 +157,12 @@ func (d *decision) decideService(c Command) error {
 	case Announce:
 		return d.announce(c)
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
 // emitServiceEvent emits the event to both the secretariat stream and the requester's inbox.
 func (d *decision) emitServiceEvent(owner PersonID, b Body) {
-	d.emitSecretariat("", b)
+	d.emitToSecretariatStream("", b)
 	d.emit("", b)
 	d.events[len(d.events)-1].To = owner
 }
@@ -172,32 +172,32 @@ func (d *decision) requestService(c RequestService) error {
 	mine := d.state.Inboxes[who].ServiceRequests
 	minLen, maxLen := 0, 0
 	if c.Type == secretariat.Question {
-		minLen, maxLen = 1, secretariat.MaxServiceText
+		minLen, maxLen = 1, secretariat.MaxServiceTextLen
 	}
 	body, ok := text.CleanParagraphs(c.Text, minLen, maxLen)
 	if !d.state.MaySeeInbox(who, who) {
-		return refuse(NotAllowed, c.Kind())
+		return newRefusal(NotAllowed, c.Kind())
 	}
-	if err := d.state.checkPresenceOpen(d.now); err != nil {
+	if err := d.state.checkPresenceMayBeRecorded(d.now); err != nil {
 		return err
 	}
 	switch {
 	case !slices.Contains(secretariat.ServiceKinds, c.Type):
-		return refuse(Invalid, "type")
+		return newRefusal(Invalid, "type")
 	case !ok:
-		return refuse(Invalid, "text")
+		return newRefusal(Invalid, "text")
 	case !text.ValidID(string(c.Call)):
-		return refuse(Invalid, "call")
+		return newRefusal(Invalid, "call")
 	case slices.ContainsFunc(mine, func(o secretariat.ServiceRequest) bool {
 		return (o.IsPending() || o.ID == c.Call) && o.Kind == c.Type && o.Text == body
 	}):
 		return nil
 	}
 	if _, taken := d.state.Secretariat[""].ServiceRequests.Find(c.Call); taken {
-		return refuse(Exists, "call")
+		return newRefusal(Exists, "call")
 	}
 	if mine.CountRecent(d.now) >= secretariat.MaxRecent || d.state.Secretariat[""].ServiceRequests.CountPending() >= secretariat.MaxServiceRequests {
-		return refuse(TooMany, "calls")
+		return newRefusal(TooMany, "calls")
 	}
 	d.emitServiceEvent(who, ServiceRequested{c.Call, who, c.Type, body})
 	return nil
@@ -205,20 +205,20 @@ func (d *decision) requestService(c RequestService) error {
 
 func (d *decision) setServiceState(c SetServiceState) error {
 	call, there := d.state.Inboxes[d.actor.Person].ServiceRequests.Find(c.Call)
-	serves := d.state.MaySeeSecretariat(d.actor.Person, "")
+	serves := d.state.MaySeeSecretariatStream(d.actor.Person, "")
 	if !there && serves {
 		call, there = d.state.Secretariat[""].ServiceRequests.Find(c.Call)
 	}
 	mine := there && call.Person == d.actor.Person
 	switch {
 	case c.State != secretariat.Seen && c.State != secretariat.Served && c.State != secretariat.Withdrawn:
-		return refuse(Invalid, "state")
+		return newRefusal(Invalid, "state")
 	case !there && !serves:
-		return refuse(NotAllowed, c.Kind())
+		return newRefusal(NotAllowed, c.Kind())
 	case !there:
-		return refuse(NotFound, "call")
+		return newRefusal(NotFound, "call")
 	case c.State == secretariat.Withdrawn && !mine, c.State != secretariat.Withdrawn && !serves:
-		return refuse(NotAllowed, c.Kind())
+		return newRefusal(NotAllowed, c.Kind())
 	case !call.IsPending() || call.State == c.State:
 		return nil // already handled
 	}
@@ -227,25 +227,25 @@ func (d *decision) setServiceState(c SetServiceState) error {
 }
 
 func (d *decision) announce(c Announce) error {
-	if !d.state.People[d.actor.Person].Has(Secretary) {
+	if !d.state.People[d.actor.Person].HasRole(Secretary) {
 		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
-	body, ok := text.CleanParagraphs(c.Text, 1, secretariat.MaxAnnouncementText)
+	body, ok := text.CleanParagraphs(c.Text, 1, secretariat.MaxAnnouncementTextLen)
 	switch {
 	case d.state.Phase == Draft:
-		return refuse(BadState, string(Draft))
+		return newRefusal(BadState, string(Draft))
 	case !ok:
-		return refuse(Invalid, "text")
+		return newRefusal(Invalid, "text")
 	case !text.ValidID(string(c.Notice)):
-		return refuse(Invalid, "notice")
+		return newRefusal(Invalid, "notice")
 	case c.Item != "" && c.To != "":
-		return refuse(Invalid, "to")
-	case c.Item != "" && !d.state.MaySee(d.actor.Person, c.Item):
-		return refuse(NotFound, "item")
+		return newRefusal(Invalid, "to")
+	case c.Item != "" && !d.state.MaySeeItem(d.actor.Person, c.Item):
+		return newRefusal(NotFound, "item")
 	case c.To != "" && (d.state.People[c.To].Person == "" || d.state.IsProjector(c.To)):
-		return refuse(NotFound, "to")
+		return newRefusal(NotFound, "to")
 	}
 	all := d.state.Announcements
 	if c.Item != "" {
@@ -257,10 +257,10 @@ func (d *decision) announce(c Announce) error {
 		if old.By == d.actor.Person && old.Text == body {
 			return nil
 		}
-		return refuse(Exists, "notice")
+		return newRefusal(Exists, "notice")
 	}
 	if all.CountRecent(d.actor.Person, d.now) >= secretariat.MaxRecent {
-		return refuse(TooMany, "notices")
+		return newRefusal(TooMany, "notices")
 	}
 	d.emit(c.Item, AnnouncementMade{c.Notice, body})
 	d.events[len(d.events)-1].To = c.To

@@ -10,9 +10,9 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// serviceSamples returns one valid command of each service request and announcement kind. The guest has requested
-// water.
-func serviceSamples() []meeting.Command {
+// sampleServiceCommands returns one valid command of each service request and announcement kind. The guest has
+// requested water.
+func sampleServiceCommands() []meeting.Command {
 	return []meeting.Command{
 		meeting.RequestService{Call: "c2", Type: secretariat.Pen},
 		meeting.SetServiceState{Call: "c1", State: secretariat.Seen},
@@ -64,7 +64,7 @@ func TestServiceRequestAndAnnouncementLimits(t *testing.T) { // [C31] [C32]
 		"no such kind": meeting.RequestService{Call: "c", Type: "tea"},
 		"water, text":  meeting.RequestService{Call: "c", Type: secretariat.Water, Text: "ngay"},
 		"no question":  meeting.RequestService{Call: "c", Type: secretariat.Question},
-		"a speech":     meeting.RequestService{Call: "c", Type: secretariat.Question, Text: strings.Repeat("ế", secretariat.MaxServiceText+1)},
+		"a speech":     meeting.RequestService{Call: "c", Type: secretariat.Question, Text: strings.Repeat("ế", secretariat.MaxServiceTextLen+1)},
 		"no id":        meeting.RequestService{Type: secretariat.Water},
 		"to two":       meeting.Announce{Notice: "w", Item: "alpha", To: member, Text: "Một"},
 		"nothing said": meeting.Announce{Notice: "w"},
@@ -97,7 +97,7 @@ func TestAnnouncementReachesOnlyItsRecipients(t *testing.T) { // [C32]
 		t.Error("sent twice, told twice")
 	}
 	wantRefusal(t, w, chair, meeting.Announce{Notice: "d", Item: "beta", Text: "Chưa mời"}, meeting.NotFound)
-	wantRefusal(t, w, chair, meeting.Announce{Notice: "d", To: screen, Text: "Màn hình"}, meeting.NotFound)
+	wantRefusal(t, w, chair, meeting.Announce{Notice: "d", To: meetingProjector, Text: "Màn hình"}, meeting.NotFound)
 	if all, item, mine := w.state.Announcements, w.state.Contents["alpha"].Announcements, w.state.Inboxes[member].Announcements; len(all) != 1 || len(item) != 1 || len(mine) != 1 ||
 		mine[0].By != typist || !mine[0].At.Before(w.now.Add(time.Second)) {
 		t.Errorf("%+v, %+v, %+v", all, item, mine)

@@ -15,8 +15,9 @@ type Envelope struct {
 	Data json.RawMessage `json:"data,omitempty"`
 }
 
-// eventKinds maps each event kind (version 1) to its type. If a kind gets a new version, older ones are upcast here.
-var eventKinds = indexByKind(append(slices.Concat(inkBodies(), floorBodies(), secretariatBodies()),
+// eventTypeByKind maps each event kind (version 1) to its Go type. If a kind gets a new version, convert the older
+// versions to it here.
+var eventTypeByKind = indexByKind(append(slices.Concat(inkEventBodies(), floorEventBodies(), secretariatEventBodies()),
 	Created{}, Described{}, ParticipantSet{}, ParticipantRemoved{}, ItemAdded{}, ItemChanged{}, ItemMoved{},
 	ItemRemoved{}, AudienceSet{}, MeetingPublished{}, SittingStarted{}, SittingPaused{}, SittingResumed{},
 	SittingEnded{}, MeetingClosed{}, MeetingDiscarded{}, MeetingTakenOver{}, ChairPassed{}, ChairDisconnected{}, ChairReconnected{}, ActingAllowed{}, ActingTaken{}, ActingEnded{}, ItemStateSet{}, ItemDetailsSet{},
@@ -27,7 +28,7 @@ var eventKinds = indexByKind(append(slices.Concat(inkBodies(), floorBodies(), se
 	VoteExtended{}, VoteHeldOpen{}, VoteClosed{}, VoteTallied{}, VoteCancelled{}, VoteAnnounced{}, VoteCorrected{}, BallotSealed{}, VoteCounted{},
 ))
 
-var commandKinds = indexByKind(append(slices.Concat(floorCommands(), secretariatCommands()),
+var commandTypeByKind = indexByKind(append(slices.Concat(floorCommands(), secretariatCommands()),
 	Create{}, TakeOver{}, Discard{}, Describe{}, SetParticipant{}, RemoveParticipant{}, AddItem{}, ChangeItem{}, MoveItem{}, RemoveItem{}, RestoreItem{},
 	SetAudience{}, AttachDocument{}, ReplaceDocument{}, RetitleDocument{}, MoveDocument{}, RemoveDocument{}, Publish{},
 	AllowActing{}, OpenSitting{}, PauseSitting{}, ResumeSitting{}, EndSitting{}, Close{}, PassChair{}, SetItemState{},
@@ -68,7 +69,7 @@ func DecodeBody(data []byte) (Body, error) {
 	if err := json.Unmarshal(data, &e); err != nil {
 		return nil, fmt.Errorf("event: %w", err)
 	}
-	t, ok := eventKinds[e.Kind]
+	t, ok := eventTypeByKind[e.Kind]
 	if !ok || e.V != 1 {
 		return UnknownBody{e}, nil
 	}
@@ -82,15 +83,15 @@ func EncodeCommand(c Command) ([]byte, error) { return encode(c.Kind(), 0, c) }
 func DecodeCommand(data []byte) (Command, error) {
 	var e Envelope
 	if err := json.Unmarshal(data, &e); err != nil {
-		return nil, refuse(Invalid, "command is not JSON")
+		return nil, newRefusal(Invalid, "command is not JSON")
 	}
-	t, ok := commandKinds[e.Kind]
+	t, ok := commandTypeByKind[e.Kind]
 	if !ok {
-		return nil, refuse(UnknownKind, "command")
+		return nil, newRefusal(UnknownKind, "command")
 	}
 	c, err := decode[Command](t, e)
 	if err != nil {
-		return nil, refuse(Invalid, e.Kind)
+		return nil, newRefusal(Invalid, e.Kind)
 	}
 	return c, nil
 }
@@ -118,9 +119,9 @@ func decode[T any](t reflect.Type, e Envelope) (T, error) {
 }
 
 // CommandKinds returns all command kinds, sorted, for documentation and tests.
-func CommandKinds() []string { return sortedKeys(commandKinds) }
+func CommandKinds() []string { return sortedKeys(commandTypeByKind) }
 
 // EventKinds returns all event kinds, sorted, for documentation and tests.
-func EventKinds() []string { return sortedKeys(eventKinds) }
+func EventKinds() []string { return sortedKeys(eventTypeByKind) }
 
 func sortedKeys(m map[string]reflect.Type) []string { return slices.Sorted(maps.Keys(m)) }

@@ -25,7 +25,8 @@ var update = flag.Bool("update", false, "write the golden files anew")
 func sampleValue(typ reflect.Type) reflect.Value { return sampleField(typ, "value") }
 
 func sampleField(typ reflect.Type, field string) reflect.Value {
-	// Sample values derive from field names, so renamed fields use their former names to match the golden files.
+	// Sample values are derived from field names. A renamed field must use its former name, so that the value still
+	// matches the golden files.
 	if old, ok := map[string]string{"Roles": "Functions", "Label": "Words", "MaxChoices": "Most",
 		"NotVoted": "Silent", "InvalidBallots": "Refused"}[field]; ok {
 		field = old
@@ -55,9 +56,9 @@ func sampleField(typ reflect.Type, field string) reflect.Value {
 	return v
 }
 
-// addedFields lists, per event kind, the optional fields added after its first golden file, with one entry per
-// extension. Old files stay, and each extension adds one.
-var addedFields = map[string][][]string{
+// addedFieldsByEventKind lists the optional fields that were added to each event kind after its first golden file.
+// Fields that were added together form one entry. Each entry has its own golden file, and older files are kept.
+var addedFieldsByEventKind = map[string][][]string{
 	"item.added": {{"Parent", "Wider"}}, "item.moved": {{"Parent"}}, "item.audience_set": {{"Wider"}},
 	"document.attached": {{"Afterwards"}},
 	"sitting.started":   {{"Quorum", "Rule"}},
@@ -74,14 +75,14 @@ var addedFields = map[string][][]string{
 func TestEveryEventKindHasGoldenFile(t *testing.T) {
 	files := []string{"v1", "v1.later", "v1.again", "v1.once-more"}
 	for _, kind := range meeting.EventKinds() {
-		for n := range len(addedFields[kind]) + 1 {
-			goldenEvent(t, kind, files[n], bodyOf(kind, sampleWithout(slices.Concat(addedFields[kind][n:]...))))
+		for n := range len(addedFieldsByEventKind[kind]) + 1 {
+			checkGoldenEvent(t, kind, files[n], newEventBodyOfKind(kind, sampleValueWithoutFields(slices.Concat(addedFieldsByEventKind[kind][n:]...))))
 		}
 	}
 }
 
-// sampleWithout returns a sample generator that leaves the given fields zero.
-func sampleWithout(fields []string) func(reflect.Type) reflect.Value {
+// sampleValueWithoutFields returns a sample generator that leaves the given fields zero.
+func sampleValueWithoutFields(fields []string) func(reflect.Type) reflect.Value {
 	return func(typ reflect.Type) reflect.Value {
 		v := sampleValue(typ)
 		for _, f := range fields {
@@ -95,7 +96,7 @@ func sampleWithout(fields []string) func(reflect.Type) reflect.Value {
 	}
 }
 
-func goldenEvent(t *testing.T, kind, version string, want meeting.Body) {
+func checkGoldenEvent(t *testing.T, kind, version string, want meeting.Body) {
 	t.Run(kind+" "+version, func(t *testing.T) {
 		path := filepath.Join("testdata", "events", kind+"."+version+".json")
 		encoded, err := meeting.EncodeBody(want)
@@ -155,7 +156,7 @@ func writeGolden(t *testing.T, path string, data []byte) {
 
 func TestEventCodecRoundTrip(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		want := drawEvent(rt).Body
+		want := genEvent(rt).Body
 		data, err := meeting.EncodeBody(want)
 		if err != nil {
 			rt.Fatal(err)
@@ -186,9 +187,9 @@ func TestCommandCodecRoundTrip(t *testing.T) {
 		}
 	}
 	for _, kind := range meeting.CommandKinds() {
-		check(t, commandOf(kind, sampleValue))
+		check(t, newCommandOfKind(kind, sampleValue))
 	}
-	rapid.Check(t, func(rt *rapid.T) { check(rt, drawCommand(rt)) })
+	rapid.Check(t, func(rt *rapid.T) { check(rt, genCommand(rt)) })
 }
 
 func TestUnknownEventRoundTripsUnchanged(t *testing.T) {
@@ -228,7 +229,7 @@ func TestDecodeCommandRejectsInvalidInput(t *testing.T) {
 
 func FuzzDecodeBody(f *testing.F) {
 	for _, kind := range meeting.EventKinds() {
-		data, err := meeting.EncodeBody(bodyOf(kind, sampleValue))
+		data, err := meeting.EncodeBody(newEventBodyOfKind(kind, sampleValue))
 		if err != nil {
 			f.Fatal(err)
 		}
@@ -242,11 +243,11 @@ func FuzzDecodeBody(f *testing.F) {
 			return
 		}
 		for _, item := range []meeting.ItemID{"", "alpha", "delta"} {
-			fingerprint(t, meeting.Apply(s, meeting.Event{Item: item, Document: "report", At: start, Body: body}))
-			before := fingerprint(t, s)
-			next := meeting.Apply(s, meeting.Event{Item: item, At: start, Body: body})
-			fingerprint(t, next)
-			if before != fingerprint(t, s) {
+			stateFingerprint(t, meeting.Apply(s, meeting.Event{Item: item, Document: "report", At: meetingStartTime, Body: body}))
+			before := stateFingerprint(t, s)
+			next := meeting.Apply(s, meeting.Event{Item: item, At: meetingStartTime, Body: body})
+			stateFingerprint(t, next)
+			if before != stateFingerprint(t, s) {
 				t.Fatal("Apply changed what it was given")
 			}
 		}
@@ -267,13 +268,13 @@ func FuzzDecodeBody(f *testing.F) {
 
 func FuzzDecodeCommand(f *testing.F) {
 	for _, kind := range meeting.CommandKinds() {
-		data, err := meeting.EncodeCommand(commandOf(kind, sampleValue))
+		data, err := meeting.EncodeCommand(newCommandOfKind(kind, sampleValue))
 		if err != nil {
 			f.Fatal(err)
 		}
 		f.Add(data)
 	}
-	for _, c := range append(sampleCommands(), inkSamples()...) {
+	for _, c := range append(sampleCommands(), sampleInkCommands()...) {
 		data, err := meeting.EncodeCommand(c)
 		if err != nil {
 			f.Fatal(err)
@@ -291,7 +292,7 @@ func FuzzDecodeCommand(f *testing.F) {
 		}
 		for _, s := range states {
 			for _, who := range []meeting.PersonID{secretary, typist, chair, member, guest} {
-				events, err := meeting.Decide(s, actor(who), c, start)
+				events, err := meeting.Decide(s, actor(who), c, meetingStartTime)
 				if err != nil && refusalCode(err) == "" {
 					t.Fatalf("no refusal: %v", err)
 				}

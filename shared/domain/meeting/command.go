@@ -14,13 +14,14 @@ type Actor struct {
 	Person PersonID
 	// IsAdmin is true if the person may create meetings in this room.
 	IsAdmin bool
-	// IsServer marks the server's own commands, such as deadlines and tallies. It is never set for a connection.
+	// IsServer is true for commands that the server itself issues, for example at a vote's deadline. It is never true
+	// for a client's command.
 	IsServer bool
 	// RoomName is the room's current name, recorded for generated documents. Only the server sets it.
 	RoomName string
 }
 
-// Commands that prepare a meeting. Only its secretaries may give them.
+// Commands that prepare a meeting. Only the meeting's secretaries may send them.
 type (
 	// Create creates the meeting as a draft. Creator, which the server fills in from the roster, becomes its first
 	// secretary.
@@ -79,7 +80,8 @@ type (
 		Before ItemID `json:"before,omitempty"`
 	}
 	// SetAudience sets who may see an item. The actor stays in the audience of a restricted item, so that someone can
-	// always manage it. Sub-items of a restricted item are narrowed with it unless they are marked Wider.
+	// always manage it. The audience of each sub-item is reduced to that of the restricted parent, unless the sub-item
+	// is marked Wider.
 	SetAudience struct {
 		ID         ItemID     `json:"id"`
 		Restricted bool       `json:"restricted,omitempty"`
@@ -134,17 +136,17 @@ type (
 	}
 )
 
-// Commands that run a meeting. The presiding chair, or a secretary acting for the chair, may give them.
+// Commands that run a meeting. The presiding chair, or a secretary acting for the chair, may send them.
 type (
-	// OpenSitting starts a sitting. If Presiding is empty, the actor presides, or else the first chair by precedence.
-	// The server fills in Rule with the committee's quorum rule. Without a quorum the sitting still opens, and the
-	// record shows it.
+	// OpenSitting starts a sitting (one session of the meeting). If Presiding is empty, the actor presides if they are
+	// a chair; otherwise the highest-ranking chair presides. The server sets Rule to the committee's quorum rule. A
+	// sitting opens even without a quorum, and the record shows that the quorum was missing.
 	OpenSitting struct {
 		Presiding PersonID  `json:"presiding,omitempty"`
 		Rule      poll.Rule `json:"rule,omitzero"`
 	}
-	// PauseSitting starts a break. Until is its planned end, at most MaxBreak ahead, or zero if unknown. During a
-	// break, the command changes the planned end.
+	// PauseSitting starts a break. Until is its planned end, at most MaxBreakDuration ahead, or zero if unknown.
+	// During a break, the command changes the planned end.
 	PauseSitting struct {
 		Until time.Time `json:"until,omitzero"`
 		// Sitting is the 1-based number of the intended sitting (also in EndSitting and Close), so that a command
@@ -163,10 +165,11 @@ type (
 	Close struct {
 		Sitting int `json:"sitting,omitempty"`
 	}
-	// PassChair changes who presides. The current chair, the new chair or a secretary may give it.
+	// PassChair changes who presides. The current chair, the new chair or a secretary may send this command.
 	PassChair struct {
 		To PersonID `json:"to"`
-		// ExpectedChair is who the sender believes is presiding. Empty skips the check.
+		// ExpectedChair is the person who presides according to the sender. If it is empty, the current chair is not
+		// checked.
 		ExpectedChair PersonID `json:"instead,omitempty"`
 	}
 	// SetItemState changes an item's state. Starting an item puts the running one into the state Previous (Done by
@@ -181,7 +184,7 @@ type (
 		ExpectedState   ItemState `json:"was,omitempty"`
 		ExpectedCurrent ItemID    `json:"instead,omitempty"`
 	}
-	// RecallFollowers brings everyone back to the presented page.
+	// RecallFollowers makes every device return to the page that the presenter shows.
 	RecallFollowers struct {
 		Item ItemID `json:"item"`
 	}

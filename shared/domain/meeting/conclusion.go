@@ -24,15 +24,15 @@ type Conclusion struct {
 	At   time.Time `json:"at"`
 	// Correction is true if this revision replaced an earlier one after the item or the sitting had ended.
 	Correction bool `json:"correction,omitempty"`
-	// ApprovedAt is when the chair approved this revision (zero if not approved), and ApprovedBy in whose name.
+	// ApprovedAt is when this revision was approved, or zero. ApprovedBy is the chair in whose name it was approved.
 	ApprovedAt time.Time `json:"approved,omitzero"`
 	ApprovedBy PersonID  `json:"approved_by,omitempty"`
 }
 
 // Commands on an item's conclusion. They are accepted even after the meeting is closed.
 type (
-	// RecordConclusion adds a revision of an item's conclusion; earlier ones stay in the history. A secretary or the
-	// chair may give it.
+	// RecordConclusion adds a revision of an item's conclusion. Earlier revisions stay in the history. A secretary or
+	// the chair may send this command.
 	RecordConclusion struct {
 		Item ItemID `json:"item"`
 		Text string `json:"text"` // may have several paragraphs
@@ -90,20 +90,20 @@ func (c Content) applyConclusion(e Event) (Content, bool) {
 	return c, true
 }
 
-// MayConclude reports whether the person may record the item's conclusion: a secretary or the chair who can see the
-// item, once the first sitting has started.
-func (s State) MayConclude(who PersonID, item ItemID) bool {
-	return (s.People[who].Has(Secretary) || s.MayChair(who)) && s.MaySee(who, item) && len(s.Sittings) > 0
+// MayRecordConclusion reports whether the person may record the item's conclusion: a secretary or the chair who can
+// see the item, once the first sitting has started.
+func (s State) MayRecordConclusion(who PersonID, item ItemID) bool {
+	return (s.People[who].HasRole(Secretary) || s.MayChair(who)) && s.MaySeeItem(who, item) && len(s.Sittings) > 0
 }
 
-func (d *decision) decideConclusion(c Command) error {
+func (d *decision) decideConclusionCommand(c Command) error {
 	switch c := c.(type) {
 	case RecordConclusion:
 		return d.recordConclusion(c)
 	case ApproveConclusion:
 		return d.approveConclusion(c)
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
 func (d *decision) recordConclusion(c RecordConclusion) error {
@@ -115,19 +115,19 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 	content := d.state.Contents[c.Item]
 	last, n := content.Conclusion()
 	switch {
-	case !d.state.People[d.actor.Person].Has(Secretary) && !d.state.MayChair(d.actor.Person):
-		return refuse(NotAllowed, c.Kind())
+	case !d.state.People[d.actor.Person].HasRole(Secretary) && !d.state.MayChair(d.actor.Person):
+		return newRefusal(NotAllowed, c.Kind())
 	case len(d.state.Sittings) == 0:
-		return refuse(BadState, string(d.state.Phase))
+		return newRefusal(BadState, string(d.state.Phase))
 	case !ok:
-		return refuse(Invalid, "text")
+		return newRefusal(Invalid, "text")
 	case n > 0 && last.Text == body:
 		return nil
 	}
 	next := ConclusionRecorded{Text: body, Correction: n > 0 && (item.State.hasEnded() || !d.state.inSitting())}
 	after, _ := content.applyConclusion(Event{By: d.actor.Person, At: d.now, Body: next})
 	if size, err := json.Marshal(after.Conclusions); err != nil || n >= MaxConclusions || len(size) > MaxConclusionsSize {
-		return refuse(TooMany, "conclusions")
+		return newRefusal(TooMany, "conclusions")
 	}
 	d.emit(c.Item, next)
 	return nil
@@ -143,11 +143,11 @@ func (d *decision) approveConclusion(c ApproveConclusion) error {
 	all := d.state.Contents[c.Item].Conclusions
 	switch {
 	case c.Number < 1 || c.Number > len(all):
-		return refuse(NotFound, "conclusion")
+		return newRefusal(NotFound, "conclusion")
 	case !all[c.Number-1].ApprovedAt.IsZero():
 		return nil
 	case c.Number != len(all):
-		return refuse(Changed, "conclusion")
+		return newRefusal(Changed, "conclusion")
 	}
 	d.emit(c.Item, ConclusionApproved{c.Number})
 	return nil

@@ -9,11 +9,11 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// allowedAfterClose are the command kinds, besides notes, that a closed meeting still accepts.
-var allowedAfterClose = []string{meeting.RecordConclusion{}.Kind(), meeting.ApproveConclusion{}.Kind(), meeting.AttachDocument{}.Kind()}
+// commandKindsAllowedAfterClose are the command kinds, besides notes, that a closed meeting still accepts.
+var commandKindsAllowedAfterClose = []string{meeting.RecordConclusion{}.Kind(), meeting.ApproveConclusion{}.Kind(), meeting.AttachDocument{}.Kind()}
 
-// conclusionSamples returns one valid conclusion command of each kind for the test item "alpha".
-func conclusionSamples() []meeting.Command {
+// sampleConclusionCommands returns one valid conclusion command of each kind for the test item "alpha".
+func sampleConclusionCommands() []meeting.Command {
 	return []meeting.Command{
 		meeting.RecordConclusion{Item: "alpha", Text: "Thống nhất phương án 2\nGiao Sở Tài chính thực hiện"},
 		meeting.ApproveConclusion{Item: "alpha", Number: 1},

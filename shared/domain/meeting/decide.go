@@ -35,7 +35,7 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 		return nil, err
 	}
 	d.endSharedInk()
-	d.releaseFollowers()
+	d.removeReadAheadLimit()
 	d.resetProjectorView()
 	d.reconcileFloors()
 	d.handleDepartures()
@@ -71,51 +71,51 @@ func (d *decision) decide(c Command) error {
 	}
 	switch c := c.(type) {
 	case OpenSitting, PauseSitting, ResumeSitting, EndSitting, Close, PassChair, SetItemState, SetProjectorView:
-		return d.decideSitting(c)
+		return d.decideSittingCommand(c)
 	case RecallFollowers, HoldFollowers, GivePresenter, RequestPresenter, CancelPresenterRequest, ShowPage:
-		return d.decidePresentation(c)
+		return d.decidePresentationCommand(c)
 	case PrepareVote, RemoveVote, PoseVote, OpenVote, CastVote, TakeBallot, RemindVoters, ExtendVote, CloseVote,
 		CancelVote, RepeatVote, EnterManualTally, CorrectManualTally, AnnounceVote:
-		return d.decideVote(c)
+		return d.decideVoteCommand(c)
 	case AddStroke, EraseStrokes, ReplaceStrokes, ClearLayer, LockLayer, HideLayer, OpenInk, CloseInk:
-		return d.decideInk(c)
+		return d.decideInkCommand(c)
 	case RequestFloor, CancelFloorRequest, MoveFloorRequest, SortFloorRequests, GiveFloor, LimitSpeech, EndSpeech, CloseSpeakerList:
-		return d.decideFloor(c)
+		return d.decideFloorCommand(c)
 	case EnableQuestions, AskQuestion, WithdrawQuestion, CallQuestion, MarkQuestionAnswered:
 		return d.decideQuestion(c)
 	case RequestService, SetServiceState, Announce:
-		return d.decideService(c)
+		return d.decideServiceCommand(c)
 	case AllowActing:
-		return d.allowActing(c)
+		return d.allowActingForChair(c)
 	case GiveRSVP, RemindInvited:
 		return d.decideRSVP(c)
 	case RecordPresence, SetGuestPresence:
-		return d.decidePresence(c)
+		return d.decidePresenceCommand(c)
 	case RecordConclusion, ApproveConclusion:
-		return d.decideConclusion(c)
+		return d.decideConclusionCommand(c)
 	case RequestSubmission, RemindSubmitter, Submit, WithdrawSubmission, AcceptSubmission, ReturnSubmission:
 		return d.decideSubmission(c)
 	case SaveReadingPosition, BookmarkPage, MarkMeetingSeen: // only valid on the private notes stream
-		return refuse(UnknownKind, c.Kind())
+		return newRefusal(UnknownKind, c.Kind())
 	default:
-		return d.decidePreparation(c)
+		return d.decidePreparationCommand(c)
 	}
 }
 
-// checkPreconditions handles the cases that do not depend on the command's own rules: an invisible, closed or
-// discarded meeting, or a projector as actor. If handled is true, err is the outcome of the command.
+// checkPreconditions handles the cases that apply to all commands: the meeting is hidden from the actor, closed or
+// discarded, or the actor is a projector. If handled is true, err is the outcome of the command.
 func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
 	if d.isHiddenFromActor(c) {
-		return true, refuse(NotFound, "meeting")
+		return true, newRefusal(NotFound, "meeting")
 	}
-	if handled, err := d.decideIfClosed(c); handled {
+	if handled, err := d.decideIfMeetingClosed(c); handled {
 		return true, err
 	}
 	if _, backs := c.(Discard); d.state.IsDiscarded() && !backs {
-		return true, refuse(BadState, "discarded")
+		return true, newRefusal(BadState, "discarded")
 	}
 	if d.state.isRoomProjector(d.actor.Person) {
-		return true, refuse(NotAllowed, c.Kind()) // projectors are read-only
+		return true, newRefusal(NotAllowed, c.Kind()) // projectors are read-only
 	}
 	return false, nil
 }
@@ -125,12 +125,12 @@ func (d *decision) isHiddenFromActor(c Command) bool {
 	return !d.state.Exists() || !d.state.MaySeeMeeting(d.actor.Person) && !d.isSubmitterCommand(c)
 }
 
-// decideIfClosed refuses commands on a closed meeting, except those on conclusions and on documents added after
+// decideIfMeetingClosed refuses commands on a closed meeting, except those on conclusions and on documents added after
 // closing. It also decides the secretaries' note commands, in every phase.
-func (d *decision) decideIfClosed(c Command) (handled bool, err error) {
+func (d *decision) decideIfMeetingClosed(c Command) (handled bool, err error) {
 	switch c := c.(type) {
 	case TakeNote, EditNote, RemoveNote:
-		return true, d.decideNote(c)
+		return true, d.decideNoteCommand(c)
 	case RecordConclusion, ApproveConclusion, AttachDocument:
 		return false, nil
 	case RetitleDocument:
@@ -144,12 +144,12 @@ func (d *decision) decideIfClosed(c Command) (handled bool, err error) {
 	case Close:
 		return d.state.Phase == Closed, nil
 	}
-	return d.state.Phase == Closed, refuse(BadState, string(Closed))
+	return d.state.Phase == Closed, newRefusal(BadState, string(Closed))
 }
 
 func (d *decision) create(c Create) error {
 	if !d.actor.IsAdmin {
-		return refuse(NotAllowed, "meeting.create")
+		return newRefusal(NotAllowed, "meeting.create")
 	}
 	desc, err := c.Description.normalize()
 	if err != nil {
@@ -159,7 +159,7 @@ func (d *decision) create(c Create) error {
 		if d.state.MaySeeMeeting(d.actor.Person) && d.state.Description.equal(desc) {
 			return nil // a retry: already created
 		}
-		return refuse(Exists, "meeting")
+		return newRefusal(Exists, "meeting")
 	}
 	c.Creator.Person = d.actor.Person
 	c.Creator.Roles = []Role{Secretary}
@@ -172,10 +172,10 @@ func (d *decision) create(c Create) error {
 	return nil
 }
 
-// decidePreparation decides the commands that only the meeting's secretaries may give.
-func (d *decision) decidePreparation(c Command) error {
-	if !d.state.People[d.actor.Person].Has(Secretary) {
-		return refuse(NotAllowed, c.Kind())
+// decidePreparationCommand decides the commands that only the meeting's secretaries may give.
+func (d *decision) decidePreparationCommand(c Command) error {
+	if !d.state.People[d.actor.Person].HasRole(Secretary) {
+		return newRefusal(NotAllowed, c.Kind())
 	}
 	switch c := c.(type) {
 	case Describe:
@@ -200,11 +200,11 @@ func (d *decision) decidePreparation(c Command) error {
 	case AssignSeat:
 		return d.assignSeat(c)
 	case AddItem, ChangeItem, MoveItem, RemoveItem, RestoreItem, SetAudience:
-		return d.decideAgenda(c)
+		return d.decideAgendaCommand(c)
 	case AttachDocument, ReplaceDocument, RetitleDocument, MoveDocument, RemoveDocument:
-		return d.decideDocument(c)
+		return d.decideDocumentCommand(c)
 	default:
-		return refuse(UnknownKind, c.Kind())
+		return newRefusal(UnknownKind, c.Kind())
 	}
 }
 
@@ -218,23 +218,23 @@ func (d *decision) setParticipant(p Participant) error {
 		return nil
 	}
 	if !exists && len(d.state.People) >= MaxParticipants {
-		return refuse(TooMany, "participants")
+		return newRefusal(TooMany, "participants")
 	}
 	if p.StandInFor != "" {
 		if principal := d.state.People[p.StandInFor]; !principal.ExpectsRSVP() || p.StandInFor == p.Person || principal.Person == "" {
-			return refuse(Invalid, "stand_in_for")
+			return newRefusal(Invalid, "stand_in_for")
 		}
 	}
 	if p.Chairman && d.state.firstByPrecedence(func(q Participant) bool { return q.Chairman && q.Person != p.Person }) != "" {
-		return refuse(Exists, "chairman")
+		return newRefusal(Exists, "chairman")
 	}
-	if old.Has(Secretary) && !p.Has(Secretary) && d.countSecretaries() == 1 {
-		return refuse(InUse, "last secretary")
+	if old.HasRole(Secretary) && !p.HasRole(Secretary) && d.countSecretaries() == 1 {
+		return newRefusal(InUse, "last secretary")
 	}
-	if d.state.Presiding == p.Person && !p.Has(Chair) && d.state.inSitting() {
-		return refuse(InUse, "presiding")
+	if d.state.Presiding == p.Person && !p.HasRole(Chair) && d.state.inSitting() {
+		return newRefusal(InUse, "presiding")
 	}
-	if p.Has(Projector) {
+	if p.HasRole(Projector) {
 		d.revokePresenter(p.Person)
 	}
 	d.emit("", ParticipantSet{p})
@@ -246,15 +246,15 @@ func (d *decision) removeParticipant(who PersonID) error {
 	if !ok {
 		return nil
 	}
-	if p.Has(Secretary) && d.countSecretaries() == 1 {
-		return refuse(InUse, "last secretary")
+	if p.HasRole(Secretary) && d.countSecretaries() == 1 {
+		return newRefusal(InUse, "last secretary")
 	}
 	if d.state.Presiding == who && d.state.inSitting() {
-		return refuse(InUse, "presiding")
+		return newRefusal(InUse, "presiding")
 	}
 	for _, i := range d.state.Items {
 		if i.Restricted && len(i.Audience) == 1 && i.Audience[0] == who {
-			return refuse(InUse, "audience")
+			return newRefusal(InUse, "audience")
 		}
 	}
 	d.revokePresenter(who)
@@ -262,8 +262,9 @@ func (d *decision) removeParticipant(who PersonID) error {
 	return nil
 }
 
-// revokePresenter clears the presenter role and request, in the running item, of a participant who is removed or
-// becomes a projector. The events go to the item's stream, so that no stream depends on another.
+// revokePresenter removes a participant as presenter of the running item and cancels their request to present. It is
+// called when the participant is removed or becomes a projector. It emits the events to the item's stream, so that the
+// stream can be replayed on its own.
 func (d *decision) revokePresenter(who PersonID) {
 	cur := d.state.Current
 	if cur == "" {
@@ -280,7 +281,7 @@ func (d *decision) revokePresenter(who PersonID) {
 func (d *decision) countSecretaries() int {
 	n := 0
 	for _, p := range d.state.People {
-		if p.Has(Secretary) {
+		if p.HasRole(Secretary) {
 			n++
 		}
 	}
@@ -292,16 +293,16 @@ func (d *decision) publish() error {
 	if d.state.Phase != Draft {
 		return nil // already published
 	}
-	if d.state.firstChair() == "" {
-		return refuse(NoChair, "participants")
+	if d.state.defaultChair() == "" {
+		return newRefusal(NoChair, "participants")
 	}
-	d.emit("", MeetingPublished{d.state.Numbers()})
+	d.emit("", MeetingPublished{d.state.ItemNumbers()})
 	return nil
 }
 
 func (s State) inSitting() bool { return s.Phase == Open || s.Phase == Paused }
 
-// equal compares two descriptions, treating times as instants.
+// equal reports whether two descriptions are the same. It ignores differences in time zone.
 func (desc Description) equal(o Description) bool {
 	starts, ends := desc.Starts.Equal(o.Starts), desc.Ends.Equal(o.Ends)
 	o.Starts, o.Ends = desc.Starts, desc.Ends
@@ -321,7 +322,7 @@ func (desc Description) normalize() (Description, error) {
 	}
 	if !isPlausibleTime(desc.Starts) || !isPlausibleTime(desc.Ends) ||
 		(!desc.Ends.IsZero() && desc.Ends.Before(desc.Starts)) {
-		return desc, refuse(Invalid, "starts, ends")
+		return desc, newRefusal(Invalid, "starts, ends")
 	}
 	desc.Starts, desc.Ends = desc.Starts.UTC(), desc.Ends.UTC()
 	switch desc.Address {
@@ -329,7 +330,7 @@ func (desc Description) normalize() (Description, error) {
 		desc.Address = Comrade
 	case Comrade, SirMadam, Deputy:
 	default:
-		return desc, refuse(Invalid, "address")
+		return desc, newRefusal(Invalid, "address")
 	}
 	return desc, nil
 }
@@ -341,7 +342,7 @@ func isPlausibleTime(t time.Time) bool {
 
 func (p Participant) normalize() (Participant, error) {
 	if !text.ValidID(string(p.Person)) {
-		return p, refuse(Invalid, "person")
+		return p, newRefusal(Invalid, "person")
 	}
 	var err error
 	if p.Name, err = cleanLine("name", p.Name, 1, MaxName); err != nil {
@@ -354,10 +355,10 @@ func (p Participant) normalize() (Participant, error) {
 		return p, err
 	}
 	if p.Order < 0 || p.Order > roster.MaxOrder {
-		return p, refuse(Invalid, "order")
+		return p, newRefusal(Invalid, "order")
 	}
 	if p.StandInFor != "" && !text.ValidID(string(p.StandInFor)) {
-		return p, refuse(Invalid, "stand_in_for")
+		return p, newRefusal(Invalid, "stand_in_for")
 	}
 	p.Roles = slices.Compact(slices.Sorted(slices.Values(p.Roles)))
 	if err := p.checkRoles(); err != nil {
@@ -373,17 +374,17 @@ func (p Participant) normalize() (Participant, error) {
 func (p Participant) checkRoles() error {
 	for _, f := range p.Roles {
 		if !slices.Contains([]Role{Chair, Secretary, Guest, Projector}, f) {
-			return refuse(Invalid, "functions")
+			return newRefusal(Invalid, "functions")
 		}
 	}
-	if len(p.Roles) > 1 && (p.Has(Projector) || p.Has(Guest) && (p.Has(Chair) || p.Has(Secretary))) {
-		return refuse(Invalid, "functions")
+	if len(p.Roles) > 1 && (p.HasRole(Projector) || p.HasRole(Guest) && (p.HasRole(Chair) || p.HasRole(Secretary))) {
+		return newRefusal(Invalid, "functions")
 	}
-	if p.Member && (p.Has(Projector) || p.Has(Guest) || p.StandInFor != "") {
-		return refuse(Invalid, "member")
+	if p.Member && (p.HasRole(Projector) || p.HasRole(Guest) || p.StandInFor != "") {
+		return newRefusal(Invalid, "member")
 	}
 	if p.Chairman && !p.Member {
-		return refuse(Invalid, "chairman")
+		return newRefusal(Invalid, "chairman")
 	}
 	return nil
 }
@@ -397,7 +398,7 @@ func (p Participant) equal(q Participant) bool {
 func cleanLine(field, s string, minLen, maxLen int) (string, error) {
 	out, ok := text.CleanLine(s, minLen, maxLen)
 	if !ok {
-		return "", refuse(Invalid, field)
+		return "", newRefusal(Invalid, field)
 	}
 	return out, nil
 }

@@ -7,7 +7,7 @@ import (
 	"phonghop/shared/text"
 )
 
-func (d *decision) decideAgenda(c Command) error {
+func (d *decision) decideAgendaCommand(c Command) error {
 	switch c := c.(type) {
 	case AddItem:
 		return d.addItem(c)
@@ -22,51 +22,51 @@ func (d *decision) decideAgenda(c Command) error {
 	case SetAudience:
 		return d.setAudience(c)
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
 func (d *decision) addItem(c AddItem) error {
 	if !text.ValidID(string(c.ID)) {
-		return refuse(Invalid, "id")
+		return newRefusal(Invalid, "id")
 	}
 	if old, ok := d.state.Items[c.ID]; ok {
-		details, err := d.cleanItem(c.Type, c.Details, c.Minutes)
+		details, err := d.normalizeItemDetails(c.Type, c.Details, c.Minutes)
 		if err != nil {
 			return err
 		}
 		open := c.Restricted && !old.Restricted // a request to restrict must not succeed while the existing item is unrestricted
 		if open || details != d.state.Contents[c.ID].Details || c.Type != old.Kind || c.Minutes != old.Minutes {
-			return refuse(Exists, "id")
+			return newRefusal(Exists, "id")
 		}
 		return nil // a retry: already added
 	}
 	if _, ok := d.state.Contents[c.ID]; ok {
-		return refuse(Exists, "id") // the ID of a removed item, whose stream still exists
+		return newRefusal(Exists, "id") // the ID of a removed item, whose stream still exists
 	}
 	if len(d.state.Items) >= MaxItems {
-		return refuse(TooMany, "items")
+		return newRefusal(TooMany, "items")
 	}
 	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
 		return err
 	}
-	details, err := d.cleanItem(c.Type, c.Details, c.Minutes)
+	details, err := d.normalizeItemDetails(c.Type, c.Details, c.Minutes)
 	if err != nil {
 		return err
 	}
-	audience, err := d.cleanAudience(c.Restricted, c.Audience, details.Reporter)
+	audience, err := d.normalizeAudience(c.Restricted, c.Audience, details.Reporter)
 	if err != nil {
 		return err
 	}
 	e := ItemAdded{ID: c.ID, Parent: c.Parent, Before: c.Before, Type: c.Type, Minutes: c.Minutes, Wider: c.Wider && c.Parent != ""}
-	if e.Restricted, e.Audience, err = d.limitToParent(c.Parent, c.Wider, c.Restricted, audience); err != nil {
+	if e.Restricted, e.Audience, err = d.limitAudienceToParent(c.Parent, c.Wider, c.Restricted, audience); err != nil {
 		return err
 	}
 	if !e.Restricted {
 		e.Details = details
 	}
 	if d.state.Phase != Draft {
-		if e.Number = d.insertedNumber(c.Parent, c.Before); e.Number == "" {
-			return refuse(TooMany, "items at one number")
+		if e.Number = d.numberForInsertedItem(c.Parent, c.Before); e.Number == "" {
+			return newRefusal(TooMany, "items at one number")
 		}
 	}
 	d.emit("", e)
@@ -74,7 +74,7 @@ func (d *decision) addItem(c AddItem) error {
 	return nil
 }
 
-func (d *decision) cleanItem(kind ItemKind, b ItemDetails, minutes int) (ItemDetails, error) {
+func (d *decision) normalizeItemDetails(kind ItemKind, b ItemDetails, minutes int) (ItemDetails, error) {
 	var err error
 	if b.Title, err = cleanLine("title", b.Title, 1, MaxTitle); err != nil {
 		return b, err
@@ -83,33 +83,33 @@ func (d *decision) cleanItem(kind ItemKind, b ItemDetails, minutes int) (ItemDet
 		return b, err
 	}
 	if _, ok := d.state.People[b.Reporter]; b.Reporter != "" && !ok {
-		return b, refuse(NotFound, "reporter")
+		return b, newRefusal(NotFound, "reporter")
 	}
 	if !slices.Contains([]ItemKind{ItemReport, ItemDiscussion, ItemDecision, ItemVote, ItemOther}, kind) {
-		return b, refuse(Invalid, "type")
+		return b, newRefusal(Invalid, "type")
 	}
 	if minutes < 0 || minutes > MaxMinutes {
-		return b, refuse(Invalid, "minutes")
+		return b, newRefusal(Invalid, "minutes")
 	}
 	return b, nil
 }
 
-// cleanAudience checks that the audience consists of participants, and sorts it. It adds those who must be in it: the
-// reporter, if still a participant, and the actor who restricts the item.
-func (d *decision) cleanAudience(restricted bool, who []PersonID, reporter PersonID) ([]PersonID, error) {
+// normalizeAudience checks that the audience consists of participants, and sorts it. It adds those who must be in it:
+// the reporter, if still a participant, and the actor who restricts the item.
+func (d *decision) normalizeAudience(restricted bool, who []PersonID, reporter PersonID) ([]PersonID, error) {
 	if len(who) > MaxParticipants {
-		return nil, refuse(TooMany, "audience")
+		return nil, newRefusal(TooMany, "audience")
 	}
 	for _, id := range who {
 		if _, ok := d.state.People[id]; !ok {
-			return nil, refuse(NotFound, "audience")
+			return nil, newRefusal(NotFound, "audience")
 		}
 	}
 	who = slices.Clone(who)
 	if restricted {
 		who = append(who, d.actor.Person)
 	}
-	if p, ok := d.state.People[reporter]; ok && (restricted || p.Has(Guest)) {
+	if p, ok := d.state.People[reporter]; ok && (restricted || p.HasRole(Guest)) {
 		who = append(who, reporter)
 	}
 	return sortedPeople(who), nil
@@ -117,8 +117,8 @@ func (d *decision) cleanAudience(restricted bool, who []PersonID, reporter Perso
 
 // visibleItem returns the item, or NotFound if the actor may not see it.
 func (d *decision) visibleItem(id ItemID) (AgendaItem, error) {
-	if !d.state.MaySee(d.actor.Person, id) {
-		return AgendaItem{}, refuse(NotFound, "item")
+	if !d.state.MaySeeItem(d.actor.Person, id) {
+		return AgendaItem{}, newRefusal(NotFound, "item")
 	}
 	return d.state.Items[id], nil
 }
@@ -128,7 +128,7 @@ func (d *decision) changeItem(c ChangeItem) error {
 	if err != nil {
 		return err
 	}
-	details, err := d.cleanItem(c.Type, c.Details, c.Minutes)
+	details, err := d.normalizeItemDetails(c.Type, c.Details, c.Minutes)
 	if err != nil {
 		return err
 	}
@@ -136,7 +136,7 @@ func (d *decision) changeItem(c ChangeItem) error {
 		return nil
 	}
 	if r := details.Reporter; r != "" && r != d.state.ItemDetails(c.ID).Reporter && item.Restricted {
-		if _, _, err := d.limitToParent(item.Parent, item.Wider, true, []PersonID{r}); err != nil {
+		if _, _, err := d.limitAudienceToParent(item.Parent, item.Wider, true, []PersonID{r}); err != nil {
 			return err
 		}
 	}
@@ -146,8 +146,8 @@ func (d *decision) changeItem(c ChangeItem) error {
 	}
 	d.emit("", e)
 	d.emit(c.ID, ItemDetailsSet{details})
-	// Add a reporter who cannot see the item to its audience.
-	if r := details.Reporter; r != "" && !slices.Contains(item.Audience, r) && (item.Restricted || d.state.People[r].Has(Guest)) {
+	// If the reporter cannot see the item, add the reporter to the item's audience.
+	if r := details.Reporter; r != "" && !slices.Contains(item.Audience, r) && (item.Restricted || d.state.People[r].HasRole(Guest)) {
 		d.emit("", AudienceSet{ID: c.ID, Restricted: item.Restricted, Audience: sortedPeople(append(slices.Clone(item.Audience), r)), Wider: item.Wider, Details: e.Details})
 	}
 	return nil
@@ -159,12 +159,12 @@ func (d *decision) setAudience(c SetAudience) error {
 		return err
 	}
 	details := d.state.ItemDetails(c.ID)
-	audience, err := d.cleanAudience(c.Restricted, c.Audience, details.Reporter)
+	audience, err := d.normalizeAudience(c.Restricted, c.Audience, details.Reporter)
 	if err != nil {
 		return err
 	}
 	wider := c.Wider && item.Parent != ""
-	restricted, audience, err := d.limitToParent(item.Parent, wider, c.Restricted, audience)
+	restricted, audience, err := d.limitAudienceToParent(item.Parent, wider, c.Restricted, audience)
 	if err != nil {
 		return err
 	}
@@ -176,7 +176,7 @@ func (d *decision) setAudience(c SetAudience) error {
 		e.Details = details
 	}
 	d.emit("", e)
-	for _, id := range d.state.Children(c.ID) {
+	for _, id := range d.state.SubItems(c.ID) {
 		if !restricted {
 			break
 		}

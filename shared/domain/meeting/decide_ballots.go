@@ -11,21 +11,21 @@ import (
 
 const maxVoteKeyLen = 1024 // bytes of a base64 public key
 
-func seconds(n int) time.Duration { return time.Duration(n) * time.Second }
+func secondsToDuration(n int) time.Duration { return time.Duration(n) * time.Second }
 
-// emitSealed emits an event to the item's sealed stream.
-func (d *decision) emitSealed(item ItemID, b Body) {
+// emitToSealedStream emits an event to the item's sealed stream, which only the server reads.
+func (d *decision) emitToSealedStream(item ItemID, b Body) {
 	d.emit(item, b)
 	d.events[len(d.events)-1].Sealed = true
 }
 
-// decideOpenedVote decides the commands on a vote that has been opened.
-func (d *decision) decideOpenedVote(c Command) error {
+// decideOpenedVoteCommand decides the commands on a vote that has been opened.
+func (d *decision) decideOpenedVoteCommand(c Command) error {
 	switch c := c.(type) {
 	case RemindVoters:
 		v, err := d.requireMayRunVote(c, c.Item, c.Vote)
 		if err == nil && v.State != Polling {
-			err = refuse(BadState, string(v.State))
+			err = newRefusal(BadState, string(v.State))
 		}
 		if err == nil {
 			d.emit(c.Item, VotersReminded{c.Vote})
@@ -39,7 +39,7 @@ func (d *decision) decideOpenedVote(c Command) error {
 			return err
 		}
 		if v.State != Polling {
-			return refuse(BadState, string(v.State))
+			return newRefusal(BadState, string(v.State))
 		}
 		d.closeVote(d.state, c.Item, v, ClosedManually)
 		return nil
@@ -48,7 +48,7 @@ func (d *decision) decideOpenedVote(c Command) error {
 	case AnnounceVote:
 		return d.announceVote(c)
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
 func (d *decision) extendVote(c ExtendVote) error {
@@ -57,21 +57,21 @@ func (d *decision) extendVote(c ExtendVote) error {
 		return err
 	}
 	if v.State != Polling {
-		return refuse(BadState, string(v.State))
+		return newRefusal(BadState, string(v.State))
 	}
 	c.Until = c.Until.UTC()
 	if v.Deadline.Equal(c.Until) {
 		return nil
 	}
 	if !c.Until.IsZero() && (!c.Until.After(d.now) || c.Until.Sub(d.now) > MaxVoteDuration) {
-		return refuse(Invalid, "until")
+		return newRefusal(Invalid, "until")
 	}
 	d.emit(c.Item, VoteExtended{c.Vote, c.Until})
 	return nil
 }
 
-// closeVote closes voting and tallies an open vote if s has all its ballots, which is always true on the server. A
-// secret vote is tallied by CountVote.
+// closeVote stops accepting ballots. It also tallies a non-secret vote if s contains all ballots, which is always true
+// on the server. A secret vote is tallied later, by the CountVote command.
 func (d *decision) closeVote(s State, item ItemID, v Voting, cause CloseCause) {
 	d.emit(item, VoteClosed{v.ID, cause})
 	votes := poll.Votes{Named: v.Choices.Map()}
@@ -98,27 +98,28 @@ func (d *decision) cancelVote(c CancelVote) error {
 		return err
 	}
 	if v.State == Announced {
-		return refuse(BadState, string(v.State))
+		return newRefusal(BadState, string(v.State))
 	}
 	reason, ok := text.CleanParagraphs(c.Reason, 0, MaxReason)
 	if !ok {
-		return refuse(Invalid, "reason")
+		return newRefusal(Invalid, "reason")
 	}
 	if reason == "" {
-		return refuse(NeedsReason, "reason")
+		return newRefusal(NeedsReason, "reason")
 	}
 	d.emit(c.Item, VoteCancelled{c.Vote, reason})
 	return nil
 }
 
-// announceVote publishes the result. Only the server has it, so a client cannot predict it.
+// announceVote publishes a vote's result. Only the server has the result, so a client cannot apply this command
+// optimistically.
 func (d *decision) announceVote(c AnnounceVote) error {
 	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
 	if err != nil || v.State == Announced {
 		return err
 	}
 	if v.State != Tallied {
-		return refuse(BadState, string(v.State))
+		return newRefusal(BadState, string(v.State))
 	}
 	sealed := d.state.Sealed[c.Item].Votes[c.Vote]
 	e := VoteAnnounced{Vote: c.Vote, Result: sealed.Result, Digest: sealed.Digest}
@@ -147,10 +148,11 @@ func (d *decision) decideServerCommand(c Command) error {
 		d.migrateReasons()
 		return nil
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
-// extendAfterOutage extends a vote's deadline for voters who could not reach the server. It never shortens it.
+// extendAfterOutage extends a vote's deadline for voters who could not reach the server. It never moves the deadline
+// earlier.
 func (d *decision) extendAfterOutage(c ExtendVote) {
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if ok && v.State == Polling && !v.Deadline.IsZero() && v.Deadline.Before(c.Until) {
@@ -190,24 +192,24 @@ func (d *decision) countVote(c CountVote) error {
 	votes := poll.Votes{BallotsIssued: v.Voted.Len()}
 	e := VoteCounted{Vote: c.Vote}
 	list := slices.Clone(c.List)
-	poll.SortList(list)
+	poll.SortBallotsByToken(list)
 	for _, b := range list {
 		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})
 		e.List = append(e.List, ListedBallot{hex.EncodeToString(b.Token[:]), b.Marks})
 	}
 	e.Result = poll.Tally(v.Plan.Poll, v.Roll, votes)
-	e.Digest = poll.Digest(c.Name, list)
+	e.Digest = poll.BallotListDigest(c.Name, list)
 	d.emitTally(c.Item, v, e)
 	d.emit(c.Item, VoteTallied{c.Vote})
 	return nil
 }
 
-// checkVotesFinished refuses to end an item that has an open, untallied or unannounced vote, so that no result is
-// lost.
+// checkVotesFinished returns a refusal if the item has a vote that is still open, not tallied or not announced. Ending
+// the item would lose that vote's result.
 func (d *decision) checkVotesFinished(item ItemID, inAdvance bool) error {
 	for _, v := range d.state.Contents[item].Votes {
 		if v.Plan.InAdvance == inAdvance && (v.State == Polling || v.State == PollClosed || v.State == Tallied) {
-			return refuse(InUse, "vote")
+			return newRefusal(InUse, "vote")
 		}
 	}
 	return nil

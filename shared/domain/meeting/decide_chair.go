@@ -9,8 +9,9 @@ type (
 	ReportChairConnection struct {
 		Away bool `json:"away"`
 	}
-	// Reassign hands over the duties of people who were removed from the roster. A meeting without a secretary goes to
-	// the successor, and a restricted item with no remaining reader goes to one of the meeting's participants.
+	// Reassign transfers the duties of people who were removed from the roster. If the meeting has no secretary left,
+	// the successor becomes its secretary. If a restricted item has no reader left, one of the meeting's participants
+	// gets access to it.
 	Reassign struct {
 		Successor Participant `json:"heir"`
 		// Removed lists the participants who are no longer on the roster.
@@ -34,7 +35,7 @@ func (d *decision) reportChairConnection(c ReportChairConnection) {
 }
 
 func (d *decision) reassign(c Reassign) error {
-	secretary := d.state.firstByPrecedence(func(p Participant) bool { return p.Has(Secretary) && !slices.Contains(c.Removed, p.Person) })
+	secretary := d.state.firstByPrecedence(func(p Participant) bool { return p.HasRole(Secretary) && !slices.Contains(c.Removed, p.Person) })
 	if secretary == "" {
 		secretary = c.Successor.Person
 		if err := d.reassignMeeting(c); err != nil {
@@ -79,7 +80,7 @@ func (d *decision) reassignMeeting(c Reassign) error {
 	if p, ok := d.state.People[successor.Person]; ok {
 		successor = p
 	}
-	if successor.Has(Secretary) {
+	if successor.HasRole(Secretary) {
 		return nil
 	}
 	successor.Roles = append(slices.DeleteFunc(slices.Clone(successor.Roles), func(f Role) bool { return f == Guest || f == Projector }), Secretary)
@@ -90,29 +91,29 @@ func (d *decision) reassignMeeting(c Reassign) error {
 	return nil
 }
 
-// rightsToActForChair reports whether the actor can consent for the chair, may cover for an unreachable chair, and may
-// end the authorization.
+// rightsToActForChair reports what the actor may do with an AllowActing command: give the chair's consent, act for an
+// unreachable chair without consent, or revoke a secretary's right to act for the chair.
 func (d *decision) rightsToActForChair(c AllowActing) (mayConsent, mayActWithoutConsent, mayRevoke bool) {
 	me := d.state.People[d.actor.Person]
 	_, chairs := d.state.chairAuthority(d.actor.Person)
-	mayConsent = me.Has(Chair) || chairs && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person) || me.Has(Secretary) && len(d.state.Sittings) == 0
-	mayActWithoutConsent = me.Has(Secretary) && c.Person == d.actor.Person && (!d.state.ChairAwaySince.IsZero() || d.state.Phase == Adjourned)
+	mayConsent = me.HasRole(Chair) || chairs && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person) || me.HasRole(Secretary) && len(d.state.Sittings) == 0
+	mayActWithoutConsent = me.HasRole(Secretary) && c.Person == d.actor.Person && (!d.state.ChairAwaySince.IsZero() || d.state.Phase == Adjourned)
 	mayRevoke = !c.On && (c.Person == d.actor.Person || chairs)
 	return mayConsent, mayActWithoutConsent, mayRevoke
 }
 
-// allowActing lets a secretary act for the chair. This requires the chair's consent; before the first sitting,
-// secretaries record it for the chair. Either side may end the authorization. If the chair is unreachable, a secretary
-// may take it without consent, which is logged as ActingTaken.
-func (d *decision) allowActing(c AllowActing) error {
+// allowActingForChair lets a secretary act for the chair. The chair must consent; before the first sitting, a
+// secretary may record that consent. The chair or the secretary may end the authorization. If the chair is
+// unreachable, a secretary may act without consent, and an ActingTaken event records that.
+func (d *decision) allowActingForChair(c AllowActing) error {
 	p, ok := d.state.People[c.Person]
 	consents, covers, stops := d.rightsToActForChair(c)
 	acting, covering := slices.Contains(d.state.ActingSecretaries, c.Person), slices.Contains(d.state.ActingWithoutConsent, c.Person)
 	switch {
 	case !consents && !stops && !covers:
-		return refuse(NotAllowed, c.Kind())
-	case c.On && (!ok || !p.Has(Secretary)):
-		return refuse(Invalid, "person")
+		return newRefusal(NotAllowed, c.Kind())
+	case c.On && (!ok || !p.HasRole(Secretary)):
+		return newRefusal(Invalid, "person")
 	case c.On == acting && !(c.On && covering && consents):
 		return nil
 	case c.On && consents:

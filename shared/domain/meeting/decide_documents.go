@@ -6,7 +6,7 @@ import (
 	"phonghop/shared/text"
 )
 
-func (d *decision) decideDocument(c Command) error {
+func (d *decision) decideDocumentCommand(c Command) error {
 	switch c := c.(type) {
 	case AttachDocument:
 		return d.attachDocument(c)
@@ -24,7 +24,7 @@ func (d *decision) decideDocument(c Command) error {
 			return err
 		}
 		if _, ok := content.Document(c.Before); c.Before != "" && !ok {
-			return refuse(NotFound, "before")
+			return newRefusal(NotFound, "before")
 		}
 		moved := DocumentMoved{c.Document, c.Before}
 		if next, _ := content.moveDocument(moved); !slices.EqualFunc(next.Documents, content.Documents, sameDocument) {
@@ -34,7 +34,7 @@ func (d *decision) decideDocument(c Command) error {
 	case RemoveDocument:
 		return d.removeDocument(c)
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
 func (d *decision) document(item ItemID, id DocumentID) (Content, Document, error) {
@@ -44,7 +44,7 @@ func (d *decision) document(item ItemID, id DocumentID) (Content, Document, erro
 	content := d.state.Contents[item]
 	doc, ok := content.Document(id)
 	if !ok {
-		return content, doc, refuse(NotFound, "document")
+		return content, doc, newRefusal(NotFound, "document")
 	}
 	return content, doc, nil
 }
@@ -56,17 +56,17 @@ func (d *decision) attachDocument(c AttachDocument) error {
 		return err
 	}
 	if !text.ValidID(string(c.Document)) {
-		return refuse(Invalid, "document")
+		return newRefusal(Invalid, "document")
 	}
 	content := d.state.Contents[c.Item]
 	if old, ok := content.Document(c.Document); ok {
 		if !slices.ContainsFunc(old.Versions, func(v Version) bool { return v.Hash == c.Hash }) {
-			return refuse(Exists, "document")
+			return newRefusal(Exists, "document")
 		}
 		return nil // a retry: already attached
 	}
 	if len(content.Documents) >= MaxDocuments {
-		return refuse(TooMany, "documents")
+		return newRefusal(TooMany, "documents")
 	}
 	name, err := checkFile(c.Hash, c.Name, c.Pages, c.Bytes)
 	if err != nil {
@@ -85,8 +85,9 @@ func (d *decision) attachDocument(c AttachDocument) error {
 	return nil
 }
 
-// wasAttachedBeforeClose reports whether the document was attached before the meeting closed, and so is part of its
-// record. Later documents can still be removed or renamed; otherwise a wrong file would stay forever.
+// wasAttachedBeforeClose reports whether the document was attached before the meeting closed. Such a document is part
+// of the record. A document attached after closing can still be removed or renamed, so that a wrong upload can be
+// corrected.
 func (d *decision) wasAttachedBeforeClose(item ItemID, id DocumentID) bool {
 	doc, ok := d.state.Contents[item].Document(id)
 	return ok && !doc.AddedAfterClose
@@ -101,11 +102,11 @@ func (d *decision) replaceDocument(c ReplaceDocument) error {
 	if err != nil {
 		return err
 	}
-	if doc.Latest().Hash == c.Hash {
+	if doc.LatestVersion().Hash == c.Hash {
 		return nil
 	}
 	if len(doc.Versions) >= MaxVersions {
-		return refuse(TooMany, "versions")
+		return newRefusal(TooMany, "versions")
 	}
 	d.emit(c.Item, DocumentReplaced{c.Document, c.Hash, name, c.Pages, c.Bytes})
 	return nil
@@ -135,7 +136,7 @@ func (d *decision) removeDocument(c RemoveDocument) error {
 		return nil
 	}
 	if content.Shown.Document == c.Document && d.state.Current == c.Item && d.state.inSitting() {
-		return refuse(InUse, "presented")
+		return newRefusal(InUse, "presented")
 	}
 	d.emit(c.Item, DocumentRemoved{c.Document})
 	return nil
@@ -143,13 +144,13 @@ func (d *decision) removeDocument(c RemoveDocument) error {
 
 func checkFile(hash, name string, pages int, bytes int64) (string, error) {
 	if !validHash(hash) {
-		return "", refuse(Invalid, "hash")
+		return "", newRefusal(Invalid, "hash")
 	}
 	if pages < 1 || pages > MaxPages {
-		return "", refuse(Invalid, "pages")
+		return "", newRefusal(Invalid, "pages")
 	}
 	if bytes < 1 || bytes > MaxBytes {
-		return "", refuse(Invalid, "bytes")
+		return "", newRefusal(Invalid, "bytes")
 	}
 	return cleanLine("name", name, 1, MaxFileName)
 }

@@ -7,8 +7,8 @@ import (
 	"phonghop/shared/domain/floor"
 )
 
-// decideFloor decides the commands on the speakers' list.
-func (d *decision) decideFloor(c Command) error {
+// decideFloorCommand decides the commands on the speakers' list.
+func (d *decision) decideFloorCommand(c Command) error {
 	switch c := c.(type) {
 	case RequestFloor:
 		return d.requestFloor(c)
@@ -33,7 +33,7 @@ func (d *decision) decideFloor(c Command) error {
 		}
 		return nil
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
 // requireChairOfRunningItem checks that the item is running and that the actor may give the chair's commands.
@@ -44,14 +44,14 @@ func (d *decision) requireChairOfRunningItem(c Command, item ItemID) error {
 	return d.requireChair(c)
 }
 
-// requireMayRequestFor checks that the actor may manage the person's request to speak: their own, or anyone's as chair
-// or secretary.
+// requireMayRequestFor checks that the actor may manage the given person's request to speak. People may manage their
+// own request; the chair and secretaries may manage anyone's.
 func (d *decision) requireMayRequestFor(c Command, who PersonID) error {
 	if who == d.actor.Person {
 		return nil
 	}
-	if !d.state.MayChair(d.actor.Person) && !d.state.People[d.actor.Person].Has(Secretary) {
-		return refuse(NotAllowed, c.Kind())
+	if !d.state.MayChair(d.actor.Person) && !d.state.People[d.actor.Person].HasRole(Secretary) {
+		return newRefusal(NotAllowed, c.Kind())
 	}
 	d.onBehalf = who
 	return nil
@@ -69,20 +69,20 @@ func (d *decision) requestFloor(c RequestFloor) error {
 	turn := f.QueuePosition(who)
 	switch {
 	case !c.Type.Valid():
-		return refuse(Invalid, "type")
+		return newRefusal(Invalid, "type")
 	case !d.state.maySpeak(who, c.Item) && who == d.actor.Person:
-		return refuse(NotAllowed, c.Kind())
+		return newRefusal(NotAllowed, c.Kind())
 	case !d.state.maySpeak(who, c.Item):
-		return refuse(NotFound, "person")
+		return newRefusal(NotFound, "person")
 	case f.Speech.Person == who || turn > 0 && f.Requests[turn-1].Kind == c.Type:
 		return nil
 	case f.Closed && c.Type != floor.PointOfOrder && !d.state.MayChair(d.actor.Person):
-		return refuse(ListClosed, "floor")
-	case turn == 0 && len(f.Requests) >= floor.MaxRequests:
-		return refuse(TooMany, "floor")
+		return newRefusal(ListClosed, "floor")
+	case turn == 0 && len(f.Requests) >= floor.MaxRequestsToSpeak:
+		return newRefusal(TooMany, "floor")
 	}
 	ranks := d.speakerComparator(f.Sorted)
-	before := f.RemoveRequest(who).InsertBefore(c.Type, func(of PersonID) bool { return ranks(who, of) < 0 })
+	before := f.RemoveRequest(who).FindInsertPosition(c.Type, func(of PersonID) bool { return ranks(who, of) < 0 })
 	d.emit(c.Item, FloorRequested{who, c.Type, before})
 	return nil
 }
@@ -107,10 +107,10 @@ func (d *decision) moveFloorRequest(c MoveFloorRequest) error {
 	f := d.state.Contents[c.Item].Floor
 	switch {
 	case f.QueuePosition(c.Person) == 0:
-		return refuse(NotFound, "person")
+		return newRefusal(NotFound, "person")
 	case c.Before != "" && f.QueuePosition(c.Before) == 0:
-		return refuse(NotFound, "before")
-	case !slices.Equal(f.Requests, f.Move(c.Person, c.Before).Requests):
+		return newRefusal(NotFound, "before")
+	case !slices.Equal(f.Requests, f.MoveRequest(c.Person, c.Before).Requests):
 		d.emit(c.Item, FloorRequestMoved{c.Person, c.Before})
 	}
 	return nil
@@ -121,10 +121,10 @@ func (d *decision) sortFloorRequests(c SortFloorRequests) error {
 		return err
 	}
 	if !c.By.Valid() {
-		return refuse(Invalid, "by")
+		return newRefusal(Invalid, "by")
 	}
 	f := d.state.Contents[c.Item].Floor
-	people := f.SortedPeople(d.speakerComparator(c.By))
+	people := f.SortedWaitingPeople(d.speakerComparator(c.By))
 	if f.Sorted != c.By || !slices.EqualFunc(f.Requests, people, func(w floor.Request, who PersonID) bool { return w.Person == who }) {
 		d.emit(c.Item, FloorRequestsSorted{c.By, people})
 	}
@@ -138,13 +138,13 @@ func (d *decision) giveFloor(c GiveFloor) error {
 	content := d.state.Contents[c.Item]
 	switch {
 	case d.state.Phase != Open:
-		return refuse(BadState, string(d.state.Phase))
-	case !d.state.MaySee(c.To, c.Item) || !d.state.maySpeak(c.To, c.Item):
-		return refuse(NotFound, "to")
+		return newRefusal(BadState, string(d.state.Phase))
+	case !d.state.MaySeeItem(c.To, c.Item) || !d.state.maySpeak(c.To, c.Item):
+		return newRefusal(NotFound, "to")
 	case c.Seconds < 0 || c.Seconds > floor.MaxSeconds:
-		return refuse(Invalid, "seconds")
+		return newRefusal(Invalid, "seconds")
 	case c.IfWaiting && content.Floor.QueuePosition(c.To) == 0 && content.Floor.Speech.Person != c.To:
-		return refuse(BadState, "person does not wait any more")
+		return newRefusal(BadState, "person does not wait any more")
 	}
 	if content.Floor.Speech.Person != c.To {
 		kind := floor.NewPoint
@@ -166,9 +166,9 @@ func (d *decision) limitSpeech(c LimitSpeech) error {
 	speech := d.state.Contents[c.Item].Floor.Speech
 	switch {
 	case c.Seconds < 0 || c.Seconds > floor.MaxSeconds:
-		return refuse(Invalid, "seconds")
+		return newRefusal(Invalid, "seconds")
 	case c.Person == "" || speech.Person != c.Person:
-		return refuse(BadState, "person does not speak")
+		return newRefusal(BadState, "person does not speak")
 	case speech.Seconds != c.Seconds:
 		d.emit(c.Item, SpeechLimited{c.Seconds})
 	}
@@ -194,7 +194,7 @@ func (d *decision) endSpeech(c EndSpeech) error {
 func (s State) maySpeak(who PersonID, id ItemID) bool {
 	p, ok := s.People[who]
 	i := s.Items[id]
-	return ok && !p.Has(Projector) && (slices.Contains(i.Audience, who) || !i.Restricted && !p.Has(Guest))
+	return ok && !p.HasRole(Projector) && (slices.Contains(i.Audience, who) || !i.Restricted && !p.HasRole(Guest))
 }
 
 // speakerComparator returns a function that compares two people by the given sorting.
@@ -209,9 +209,9 @@ func (d *decision) speakerComparator(by floor.Sorting) func(a, b PersonID) int {
 	return func(PersonID, PersonID) int { return 0 }
 }
 
-// reconcileFloors emits the floor events implied by the events so far. A speech ends in a break or when its item stops
-// running, the list is cleared when the item ends, and ineligible people are dropped. The events go to each item's
-// stream, so that no stream depends on another.
+// reconcileFloors updates the speakers' lists to match the events that this command has emitted. It ends a speech when
+// a break starts or the item stops running, clears the list when the item ends, and removes people who may no longer
+// speak. It emits the events to each item's stream, so that the stream can be replayed on its own.
 func (d *decision) reconcileFloors() {
 	if !slices.ContainsFunc(d.events, mayAffectFloor) {
 		return
@@ -222,7 +222,7 @@ func (d *decision) reconcileFloors() {
 	}
 	for _, id := range after.Agenda {
 		f := after.Contents[id].Floor
-		if f.Idle() {
+		if f.IsIdle() {
 			continue
 		}
 		if after.Phase == Closed || after.Items[id].State.hasEnded() {

@@ -5,7 +5,7 @@ import (
 	"phonghop/shared/text"
 )
 
-const maxCorrections = 20 // per vote
+const maxTallyCorrections = 20 // per vote
 
 // enterManualTally opens, closes and tallies a vote in one step, for a show of hands or paper ballots. The counts may
 // be entered again until the result is announced.
@@ -15,32 +15,32 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	}
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok {
-		return refuse(NotFound, "vote")
+		return newRefusal(NotFound, "vote")
 	}
 	if len(c.Absent) > MaxParticipants {
-		return refuse(Invalid, "absent")
+		return newRefusal(Invalid, "absent")
 	}
 	again := v.State == Tallied && v.Cause == ClosedByManualTally
 	if !again {
 		if v.State != Prepared && v.State != Posed {
-			return refuse(BadState, string(v.State))
+			return newRefusal(BadState, string(v.State))
 		}
 		if err := d.checkVoteCanOpen(c.Item, v); err != nil {
 			return err
 		}
 	}
-	roll := d.state.buildRoll(c.Item, v.Plan, c.Absent)
+	roll := d.state.buildVoterRoll(c.Item, v.Plan, c.Absent)
 	if len(roll.Voters) == 0 {
-		return refuse(NotFound, "voters")
+		return newRefusal(NotFound, "voters")
 	}
-	result, err := tallyManual(v.Plan.Poll, roll, c.Figures)
+	result, err := resultOfManualTally(v.Plan.Poll, roll, c.Figures)
 	if err != nil {
 		return err
 	}
 	if sealed := d.state.Sealed[c.Item].Votes[c.Vote]; again && sealed.Counted && sealed.Result.Equal(result) {
 		return nil
 	}
-	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveVersion(c.Item, v.Plan.About)})
+	d.emit(c.Item, VoteOpened{Vote: c.Vote, Roll: roll, About: d.resolveDocumentVersion(c.Item, v.Plan.About)})
 	d.emit(c.Item, VoteClosed{c.Vote, ClosedByManualTally})
 	v.Roll = roll
 	d.emitTally(c.Item, v, VoteCounted{Vote: c.Vote, Result: result})
@@ -48,9 +48,9 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	return nil
 }
 
-func tallyManual(p poll.Poll, roll poll.Roll, tally poll.ManualTally) (poll.Result, error) {
+func resultOfManualTally(p poll.Poll, roll poll.Roll, tally poll.ManualTally) (poll.Result, error) {
 	if what := tally.Check(p, roll); what != "" {
-		return poll.Result{}, refuse(Invalid, what)
+		return poll.Result{}, newRefusal(Invalid, what)
 	}
 	return poll.Tally(p, roll, poll.Votes{Manual: &tally}), nil
 }
@@ -63,19 +63,19 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 		return err
 	}
 	if v.State != Announced || v.Cause != ClosedByManualTally {
-		return refuse(BadState, string(v.State))
+		return newRefusal(BadState, string(v.State))
 	}
-	if len(v.Corrections) >= maxCorrections {
-		return refuse(TooMany, "corrections")
+	if len(v.Corrections) >= maxTallyCorrections {
+		return newRefusal(TooMany, "corrections")
 	}
 	reason, ok := text.CleanParagraphs(c.Reason, 0, MaxReason)
 	if !ok {
-		return refuse(Invalid, "reason")
+		return newRefusal(Invalid, "reason")
 	}
 	if reason == "" {
-		return refuse(NeedsReason, "reason")
+		return newRefusal(NeedsReason, "reason")
 	}
-	result, err := tallyManual(v.Plan.Poll, v.Roll, c.Figures)
+	result, err := resultOfManualTally(v.Plan.Poll, v.Roll, c.Figures)
 	if err != nil {
 		return err
 	}

@@ -2,7 +2,7 @@ package meeting
 
 import "slices"
 
-func (d *decision) decidePresentation(c Command) error {
+func (d *decision) decidePresentationCommand(c Command) error {
 	switch c := c.(type) {
 	case RecallFollowers:
 		if err := d.requireRunningItem(c.Item); err != nil {
@@ -14,7 +14,7 @@ func (d *decision) decidePresentation(c Command) error {
 		d.emit(c.Item, FollowersRecalled{})
 		return nil
 	case HoldFollowers:
-		return d.holdFollowers(c)
+		return d.setReadAheadLimit(c)
 	case GivePresenter:
 		return d.givePresenter(c)
 	case RequestPresenter:
@@ -24,7 +24,7 @@ func (d *decision) decidePresentation(c Command) error {
 	case ShowPage:
 		return d.showPage(c)
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
 // requireRunningItem checks that the item is running and that the actor may see it.
@@ -33,10 +33,10 @@ func (d *decision) requireRunningItem(id ItemID) error {
 		return err
 	}
 	if d.state.Current != id {
-		return refuse(BadState, "item is not running")
+		return newRefusal(BadState, "item is not running")
 	}
 	if !d.state.inSitting() {
-		return refuse(BadState, string(d.state.Phase))
+		return newRefusal(BadState, string(d.state.Phase))
 	}
 	return nil
 }
@@ -51,8 +51,8 @@ func (d *decision) givePresenter(c GivePresenter) error {
 			return err
 		}
 	}
-	if !d.state.MaySee(c.To, c.Item) || d.state.IsProjector(c.To) {
-		return refuse(NotFound, "to")
+	if !d.state.MaySeeItem(c.To, c.Item) || d.state.IsProjector(c.To) {
+		return newRefusal(NotFound, "to")
 	}
 	if presenter != c.To {
 		d.emit(c.Item, PresenterSet{c.To})
@@ -65,7 +65,7 @@ func (d *decision) requestPresenter(c RequestPresenter) error {
 		return err
 	}
 	if d.state.IsProjector(d.actor.Person) {
-		return refuse(NotAllowed, c.Kind())
+		return newRefusal(NotAllowed, c.Kind())
 	}
 	content := d.state.Contents[c.Item]
 	if content.Presenter == d.actor.Person || slices.Contains(content.PresenterRequests, d.actor.Person) {
@@ -90,8 +90,8 @@ func (d *decision) cancelPresenterRequest(c CancelPresenterRequest) error {
 	return nil
 }
 
-// showPage changes the presented page. The presenter may do so, and so may someone acting for the chair while the
-// chair presents.
+// showPage changes the presented page. The presenter may change it. If the chair is the presenter, a secretary acting
+// for the chair may change it too.
 func (d *decision) showPage(c ShowPage) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
@@ -100,20 +100,20 @@ func (d *decision) showPage(c ShowPage) error {
 	if content.Presenter != d.actor.Person {
 		onBehalf, ok := d.state.chairAuthority(d.actor.Person)
 		if !ok || onBehalf == "" || content.Presenter != onBehalf {
-			return refuse(NotAllowed, c.Kind())
+			return newRefusal(NotAllowed, c.Kind())
 		}
 		d.onBehalf = onBehalf
 	}
 	doc, ok := content.Document(c.Document)
 	if !ok {
-		return refuse(NotFound, "document")
+		return newRefusal(NotFound, "document")
 	}
 	v, ok := doc.Version(c.Version)
 	if !ok {
-		return refuse(NotFound, "version")
+		return newRefusal(NotFound, "version")
 	}
 	if c.Page < 1 || c.Page > v.Pages {
-		return refuse(Invalid, "page")
+		return newRefusal(Invalid, "page")
 	}
 	place := PageRef{doc.ID, v.Number, c.Page}
 	if place != content.Shown {

@@ -8,8 +8,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// decideSitting decides the commands that run a sitting.
-func (d *decision) decideSitting(c Command) error {
+// decideSittingCommand decides the commands that run a sitting.
+func (d *decision) decideSittingCommand(c Command) error {
 	if c, ok := c.(PassChair); ok {
 		return d.passChair(c)
 	}
@@ -24,29 +24,30 @@ func (d *decision) decideSitting(c Command) error {
 		if d.isOtherSitting(c.Sitting) {
 			return nil
 		}
-		return d.pause(c)
+		return d.pauseSitting(c)
 	case ResumeSitting:
 		return d.changePhase(Paused, Open, SittingResumed{})
 	case EndSitting:
 		return d.endSitting(c)
 	case Close:
 		if d.isOtherSitting(c.Sitting) {
-			return refuse(BadState, "another sitting is under way")
+			return newRefusal(BadState, "another sitting is under way")
 		}
-		return d.close()
+		return d.closeMeeting()
 	case SetItemState:
 		return d.setItemState(c)
 	case SetProjectorView:
 		return d.setProjectorView(c)
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
-// requireChair checks that the actor may give the chair's commands and records on whose behalf.
+// requireChair checks that the actor may send the chair's commands. If the actor acts on behalf of the chair, it
+// records the chair in d.
 func (d *decision) requireChair(c Command) error {
 	onBehalf, ok := d.state.chairAuthority(d.actor.Person)
 	if !ok {
-		return refuse(NotAllowed, c.Kind())
+		return newRefusal(NotAllowed, c.Kind())
 	}
 	d.onBehalf = onBehalf
 	return nil
@@ -60,47 +61,47 @@ func (d *decision) changePhase(from, to Phase, b Body) error {
 		d.emit("", b)
 		return nil
 	}
-	return refuse(BadState, string(d.state.Phase))
+	return newRefusal(BadState, string(d.state.Phase))
 }
 
 // openSitting starts a sitting. Anyone with the Chair role, or a secretary acting for the chair, may do so.
 func (d *decision) openSitting(c OpenSitting) error {
 	me := d.state.People[d.actor.Person]
 	instructed, acting := d.state.chairAuthority(d.actor.Person)
-	if !me.Has(Chair) && !acting {
-		return refuse(NotAllowed, c.Kind())
+	if !me.HasRole(Chair) && !acting {
+		return newRefusal(NotAllowed, c.Kind())
 	}
 	if d.state.inSitting() {
 		return nil
 	}
 	if d.state.Phase == Draft {
-		return refuse(BadState, string(Draft))
+		return newRefusal(BadState, string(Draft))
 	}
 	to := c.Presiding
-	if to == "" && me.Has(Chair) {
+	if to == "" && me.HasRole(Chair) {
 		to = d.actor.Person
 	}
-	if to == "" && d.state.People[d.state.Presiding].Has(Chair) {
+	if to == "" && d.state.People[d.state.Presiding].HasRole(Chair) {
 		to = d.state.Presiding
 	}
 	if to == "" {
-		to = d.state.firstChair()
+		to = d.state.defaultChair()
 	}
-	if to == "" || !d.state.People[to].Has(Chair) {
-		return refuse(NoChair, "presiding")
+	if to == "" || !d.state.People[to].HasRole(Chair) {
+		return newRefusal(NoChair, "presiding")
 	}
 	if to != d.actor.Person && (instructed != "" || acting && len(d.state.Sittings) == 0 && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person)) {
 		d.onBehalf = to
 	}
 	e := SittingStarted{Presiding: to, Rule: c.Rule}
 	if c.Rule.Set != "" {
-		e.Quorum = d.state.QuorumOf(d.state.recentAttendance(d.now).With(attendance.Entry{As: attendance.Present}, to), c.Rule)
+		e.Quorum = d.state.QuorumOf(d.state.recentAttendance(d.now).WithEntry(attendance.Entry{As: attendance.Present}, to), c.Rule)
 	}
 	d.emit("", e)
 	return nil
 }
 
-// isOtherSitting reports whether the number names a sitting other than the latest.
+// isOtherSitting reports whether the given sitting number refers to a sitting other than the latest one.
 func (d *decision) isOtherSitting(sitting int) bool {
 	return sitting != 0 && sitting != len(d.state.Sittings)
 }
@@ -110,9 +111,9 @@ func (d *decision) endSitting(c EndSitting) error {
 	case d.state.Phase == Adjourned, d.state.Phase == Published && c.Undo, d.isOtherSitting(c.Sitting):
 		return nil
 	case !d.state.inSitting():
-		return refuse(BadState, string(d.state.Phase))
-	case c.Undo && !d.state.canUndoOpening(d.now):
-		return refuse(BadState, "the sitting has begun")
+		return newRefusal(BadState, string(d.state.Phase))
+	case c.Undo && !d.state.canUndoSittingOpening(d.now):
+		return newRefusal(BadState, "the sitting has begun")
 	}
 	if err := d.checkVotesFinished(d.state.Current, false); err != nil {
 		return err
@@ -122,9 +123,9 @@ func (d *decision) endSitting(c EndSitting) error {
 	return nil
 }
 
-func (d *decision) close() error {
+func (d *decision) closeMeeting() error {
 	if d.state.Phase == Draft || d.state.Phase == Published {
-		return refuse(BadState, string(d.state.Phase))
+		return newRefusal(BadState, string(d.state.Phase))
 	}
 	for _, id := range d.state.Agenda {
 		if err := cmp.Or(d.checkVotesFinished(id, false), d.checkVotesFinished(id, true)); err != nil {
@@ -133,7 +134,7 @@ func (d *decision) close() error {
 	}
 	if d.state.Current != "" {
 		d.emit("", ItemStateSet{d.state.Current, Done})
-		d.finishParent(d.state.Current, "")
+		d.finishParentItem(d.state.Current, "")
 	}
 	d.emit("", MeetingClosed{})
 	return nil
@@ -150,26 +151,26 @@ func (d *decision) suspendRunningItem() {
 func (d *decision) passChair(c PassChair) error {
 	me := d.state.People[d.actor.Person]
 	onBehalf, chairs := d.state.chairAuthority(d.actor.Person)
-	if !chairs && !me.Has(Secretary) && (c.To != d.actor.Person || !me.Has(Chair)) {
-		return refuse(NotAllowed, c.Kind())
+	if !chairs && !me.HasRole(Secretary) && (c.To != d.actor.Person || !me.HasRole(Chair)) {
+		return newRefusal(NotAllowed, c.Kind())
 	}
 	if !d.state.inSitting() {
-		return refuse(BadState, string(d.state.Phase))
+		return newRefusal(BadState, string(d.state.Phase))
 	}
-	if !d.state.People[c.To].Has(Chair) {
-		return refuse(NoChair, "to")
+	if !d.state.People[c.To].HasRole(Chair) {
+		return newRefusal(NoChair, "to")
 	}
 	if d.state.Presiding == c.To {
 		return nil
 	}
 	if c.ExpectedChair != "" && c.ExpectedChair != d.state.Presiding {
-		return refuse(BadState, "somebody else presides by now")
+		return newRefusal(BadState, "somebody else presides by now")
 	}
 	if d.actor.Person != c.To {
 		d.onBehalf = onBehalf
 	}
 	// If the old chair was presenting, the new chair takes over. Any other presenter continues.
-	if cur := d.state.Current; cur != "" && d.state.Contents[cur].Presenter == d.state.Presiding && d.state.MaySee(c.To, cur) {
+	if cur := d.state.Current; cur != "" && d.state.Contents[cur].Presenter == d.state.Presiding && d.state.MaySeeItem(c.To, cur) {
 		d.emit(cur, PresenterSet{c.To})
 	}
 	for _, who := range d.state.ActingWithoutConsent {
@@ -181,25 +182,25 @@ func (d *decision) passChair(c PassChair) error {
 
 func (d *decision) setItemState(c SetItemState) error {
 	if !text.ValidID(string(c.Item)) {
-		return refuse(Invalid, "item")
+		return newRefusal(Invalid, "item")
 	}
 	// Visibility is not checked here: the chair may change the state of any item, even one they may not read.
 	item, ok := d.state.Items[c.Item]
 	if !ok {
-		return refuse(NotFound, "item")
+		return newRefusal(NotFound, "item")
 	}
 	if item.State == c.To {
 		return nil
 	}
-	if d.isStale(c, item) {
-		return refuse(BadState, "the meeting has moved on")
+	if d.isItemCommandStale(c, item) {
+		return newRefusal(BadState, "the meeting has moved on")
 	}
 	switch c.To {
 	case Running:
 		return d.startItem(c)
 	case Suspended, Done:
 		if item.State != Running && (c.To != Done || item.State != Suspended) {
-			return refuse(BadState, string(item.State))
+			return newRefusal(BadState, string(item.State))
 		}
 		if err := d.checkVotesFinished(c.Item, false); err != nil {
 			return err
@@ -208,17 +209,17 @@ func (d *decision) setItemState(c SetItemState) error {
 		return d.postponeOrWithdraw(c, item)
 	case Waiting:
 		if item.State != Postponed && item.State != Withdrawn {
-			return refuse(BadState, string(item.State))
+			return newRefusal(BadState, string(item.State))
 		}
 	default:
-		return refuse(Invalid, "to")
+		return newRefusal(Invalid, "to")
 	}
 	d.emit("", ItemStateSet{c.Item, c.To})
 	switch c.To {
 	case Done:
-		d.finishParent(c.Item, "")
+		d.finishParentItem(c.Item, "")
 	case Waiting:
-		for _, id := range d.state.Children(c.Item) {
+		for _, id := range d.state.SubItems(c.Item) {
 			if d.state.Items[id].State == item.State {
 				d.emit("", ItemStateSet{id, Waiting})
 			}
@@ -227,25 +228,25 @@ func (d *decision) setItemState(c SetItemState) error {
 	return nil
 }
 
-// isStale reports whether the command was based on a state that has since changed.
-func (d *decision) isStale(c SetItemState, item AgendaItem) bool {
+// isItemCommandStale reports whether the command was based on a state that has since changed.
+func (d *decision) isItemCommandStale(c SetItemState, item AgendaItem) bool {
 	another := c.To == Running && d.state.Current != "" && d.state.Current != c.ExpectedCurrent
 	return c.ExpectedState != "" && (c.ExpectedState != item.State || another)
 }
 
 func (d *decision) postponeOrWithdraw(c SetItemState, item AgendaItem) error {
 	if d.state.Phase == Draft {
-		return refuse(BadState, string(Draft))
+		return newRefusal(BadState, string(Draft))
 	}
 	if item.State == Done {
-		return refuse(BadState, string(Done))
+		return newRefusal(BadState, string(Done))
 	}
 	reason, ok := text.CleanParagraphs(c.Reason, 0, MaxReason)
 	if !ok {
-		return refuse(Invalid, "reason")
+		return newRefusal(Invalid, "reason")
 	}
 	if reason == "" {
-		return refuse(NeedsReason, "reason")
+		return newRefusal(NeedsReason, "reason")
 	}
 	return d.postponeOrWithdrawTree(c, reason)
 }
@@ -254,7 +255,7 @@ func (d *decision) postponeOrWithdraw(c SetItemState, item AgendaItem) error {
 // the first page of the first document is shown.
 func (d *decision) startItem(c SetItemState) error {
 	if d.state.Phase != Open {
-		return refuse(BadState, string(d.state.Phase))
+		return newRefusal(BadState, string(d.state.Phase))
 	}
 	if cur := d.state.Current; cur != "" {
 		if err := d.checkVotesFinished(cur, false); err != nil {
@@ -267,23 +268,23 @@ func (d *decision) startItem(c SetItemState) error {
 		switch previous {
 		case "", Done:
 			d.emit("", ItemStateSet{cur, Done})
-			d.finishParent(cur, c.Item)
+			d.finishParentItem(cur, c.Item)
 		case Suspended:
 			d.emit("", ItemStateSet{cur, Suspended})
 		default:
-			return refuse(Invalid, "previous")
+			return newRefusal(Invalid, "previous")
 		}
 	}
 	d.emit("", ItemStateSet{c.Item, Running})
 	content, known := d.state.Contents[c.Item]
-	if !d.state.MaySee(content.Presenter, c.Item) || d.state.IsProjector(content.Presenter) || d.state.isPresenterFormerChair(content) {
-		if d.state.MaySee(d.state.Presiding, c.Item) {
+	if !d.state.MaySeeItem(content.Presenter, c.Item) || d.state.IsProjector(content.Presenter) || d.state.isPresenterFormerChair(content) {
+		if d.state.MaySeeItem(d.state.Presiding, c.Item) {
 			d.emit(c.Item, PresenterSet{d.state.Presiding})
 		}
 	}
 	if known && content.Shown.Page == 0 && len(content.Documents) > 0 {
 		first := content.Documents[0]
-		d.emit(c.Item, PageShown{PageRef{first.ID, first.Latest().Number, 1}})
+		d.emit(c.Item, PageShown{PageRef{first.ID, first.LatestVersion().Number, 1}})
 	}
 	return nil
 }

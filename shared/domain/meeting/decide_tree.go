@@ -6,35 +6,35 @@ import (
 	"strings"
 )
 
-// checkPlacement checks that an item can be placed under parent ("" for the top level) and before the given item. At
-// the top level, before a sub-item means before that sub-item's parent.
+// checkPlacement checks that item id can be placed under parent ("" for the top level), in front of the item before. If
+// parent is "" and before is a sub-item, the position is in front of that sub-item's parent.
 func (d *decision) checkPlacement(parent, id, before ItemID) error {
 	if parent != "" {
 		if _, err := d.visibleItem(parent); err != nil {
-			return refuse(NotFound, "parent")
+			return newRefusal(NotFound, "parent")
 		}
 		if !d.state.canBeParent(parent, id) {
-			return refuse(Invalid, "parent")
+			return newRefusal(Invalid, "parent")
 		}
 	}
 	if before != "" && (!slices.Contains(d.state.Agenda, before) || parent != "" && d.state.Items[before].Parent != parent) {
-		return refuse(NotFound, "before")
+		return newRefusal(NotFound, "before")
 	}
 	return nil
 }
 
-// insertedNumber returns the number for an item added after publication: "7a" after 7, then "7b"; "0a" at the front;
-// "7.1a" after 7.1. An item at the end gets the next free number. It returns "" if no letter is left.
-func (d *decision) insertedNumber(parent, before ItemID) string {
+// numberForInsertedItem returns the number for an item added after publication: "7a" after 7, then "7b"; "0a" at the
+// front; "7.1a" after 7.1. An item at the end gets the next free number. It returns "" if no letter is left.
+func (d *decision) numberForInsertedItem(parent, before ItemID) string {
 	siblings, prefix := d.state.siblings(parent), ""
 	if parent != "" {
-		prefix = d.state.Number(parent) + "."
+		prefix = d.state.ItemNumber(parent) + "."
 	} else if p := d.state.Items[before].Parent; p != "" {
 		before = p
 	}
 	at := slices.Index(siblings, before)
 	taken := make(map[string]bool, len(d.state.Items))
-	for _, n := range d.state.Numbers() {
+	for _, n := range d.state.ItemNumbers() {
 		taken[n] = true
 	}
 	if before == "" || at < 0 {
@@ -46,7 +46,7 @@ func (d *decision) insertedNumber(parent, before ItemID) string {
 	}
 	base := prefix + "0"
 	if at > 0 {
-		base = strings.TrimRight(d.state.Number(siblings[at-1]), "abcdefghijklmnopqrstuvwxyz")
+		base = strings.TrimRight(d.state.ItemNumber(siblings[at-1]), "abcdefghijklmnopqrstuvwxyz")
 	}
 	for c := 'a'; c <= 'z'; c++ {
 		if s := base + string(c); !taken[s] {
@@ -56,16 +56,16 @@ func (d *decision) insertedNumber(parent, before ItemID) string {
 	return ""
 }
 
-// limitToParent limits a sub-item's audience to that of its restricted parent, unless allowWider is set. Naming anyone
-// outside that audience is refused.
-func (d *decision) limitToParent(parent ItemID, allowWider, restricted bool, audience []PersonID) (bool, []PersonID, error) {
+// limitAudienceToParent limits a sub-item's audience to that of its restricted parent, unless allowWider is set.
+// Naming anyone outside that audience is refused.
+func (d *decision) limitAudienceToParent(parent ItemID, allowWider, restricted bool, audience []PersonID) (bool, []PersonID, error) {
 	p := d.state.Items[parent]
 	if parent == "" || allowWider || !p.Restricted {
 		return restricted, audience, nil
 	}
 	for _, who := range audience {
 		if !slices.Contains(p.Audience, who) {
-			return false, nil, refuse(WiderThanParent, "audience")
+			return false, nil, newRefusal(WiderThanParent, "audience")
 		}
 	}
 	if !restricted {
@@ -92,7 +92,7 @@ func (d *decision) narrowAudience(item AgendaItem, audience []PersonID) error {
 	}
 	switch {
 	case len(left) == 0:
-		return refuse(InUse, "children")
+		return newRefusal(InUse, "children")
 	case len(left) < len(item.Audience):
 		d.emit("", AudienceSet{ID: item.ID, Restricted: true, Audience: left})
 	}
@@ -110,11 +110,11 @@ func (d *decision) moveItem(c MoveItem) error {
 	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
 		return err
 	}
-	if c.Parent == item.Parent && slices.Equal(d.state.agendaWith(c.ID, c.Parent, c.Before), d.state.Agenda) {
+	if c.Parent == item.Parent && slices.Equal(d.state.agendaWithItemPlaced(c.ID, c.Parent, c.Before), d.state.Agenda) {
 		return nil
 	}
 	if c.Parent != item.Parent && d.state.Phase != Draft {
-		return refuse(BadState, "numbers are fixed")
+		return newRefusal(BadState, "numbers are fixed")
 	}
 	if p := d.state.Items[c.Parent]; c.Parent != "" && c.Parent != item.Parent && p.Restricted {
 		if err := d.narrowAudience(item, p.Audience); err != nil {
@@ -134,11 +134,11 @@ func (d *decision) removeItem(c RemoveItem) error {
 		return err
 	}
 	if d.state.Phase != Draft {
-		return refuse(BadState, "published items are withdrawn")
+		return newRefusal(BadState, "published items are withdrawn")
 	}
-	for _, id := range d.state.Children(c.ID) {
+	for _, id := range d.state.SubItems(c.ID) {
 		if _, err := d.visibleItem(id); err != nil {
-			return refuse(InUse, "children")
+			return newRefusal(InUse, "children")
 		}
 		d.emit("", ItemRemoved{id})
 	}
@@ -151,15 +151,15 @@ func (d *decision) restoreItem(c RestoreItem) error {
 	if _, ok := d.state.Items[c.ID]; ok {
 		return nil
 	}
-	item, ok := d.state.findRemoved(c.ID)
+	item, ok := d.state.findRemovedItem(c.ID)
 	if !ok || item.Restricted && !slices.Contains(item.Audience, d.actor.Person) {
-		return refuse(NotFound, "item")
+		return newRefusal(NotFound, "item")
 	}
 	if d.state.Phase != Draft {
-		return refuse(BadState, string(d.state.Phase))
+		return newRefusal(BadState, string(d.state.Phase))
 	}
 	if len(d.state.Items) >= MaxItems {
-		return refuse(TooMany, "items")
+		return newRefusal(TooMany, "items")
 	}
 	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
 		return err
@@ -172,13 +172,14 @@ func (d *decision) restoreItem(c RestoreItem) error {
 	return nil
 }
 
-// finishParent marks a suspended parent as done when its last sub-item ends and the meeting moves on to another item.
-func (d *decision) finishParent(current, next ItemID) {
+// finishParentItem marks a suspended parent item as done when its last sub-item ends and the meeting continues with
+// another item.
+func (d *decision) finishParentItem(current, next ItemID) {
 	p := d.state.Items[current].Parent
 	if p == "" || next != "" && (next == p || d.state.Items[next].Parent == p) || d.state.Items[p].State != Suspended {
 		return
 	}
-	for _, id := range d.state.Children(p) {
+	for _, id := range d.state.SubItems(p) {
 		if id != current && !d.state.Items[id].State.hasEnded() {
 			return
 		}
@@ -189,7 +190,7 @@ func (d *decision) finishParent(current, next ItemID) {
 // postponeOrWithdrawTree postpones or withdraws an item together with its unfinished sub-items.
 func (d *decision) postponeOrWithdrawTree(c SetItemState, reason string) error {
 	all := []ItemID{c.Item}
-	for _, id := range d.state.Children(c.Item) {
+	for _, id := range d.state.SubItems(c.Item) {
 		if !d.state.Items[id].State.hasEnded() {
 			all = append(all, id)
 		}

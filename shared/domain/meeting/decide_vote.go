@@ -7,7 +7,7 @@ import (
 	"phonghop/shared/text"
 )
 
-func (d *decision) decideVote(c Command) error {
+func (d *decision) decideVoteCommand(c Command) error {
 	switch c := c.(type) {
 	case PrepareVote:
 		return d.prepareVote(c)
@@ -28,7 +28,7 @@ func (d *decision) decideVote(c Command) error {
 	case OpenVote:
 		return d.openVote(c)
 	default:
-		return d.decideOpenedVote(c)
+		return d.decideOpenedVoteCommand(c)
 	}
 }
 
@@ -37,22 +37,23 @@ func (d *decision) requireMayPrepareVote(c Command, item ItemID) error {
 	if _, err := d.visibleItem(item); err != nil {
 		return err
 	}
-	if d.state.People[d.actor.Person].Has(Secretary) {
+	if d.state.People[d.actor.Person].HasRole(Secretary) {
 		return nil
 	}
 	return d.requireChair(c)
 }
 
-// requireMayRunVote returns the vote after checking that the actor may run it. Secretaries may run advance votes.
+// requireMayRunVote checks that the actor may run the vote, and returns the vote. Secretaries may run advance votes,
+// which are held while their item is not running.
 func (d *decision) requireMayRunVote(c Command, item ItemID, id VoteID) (Voting, error) {
 	if _, err := d.visibleItem(item); err != nil {
 		return Voting{}, err
 	}
 	v, ok := d.state.Contents[item].FindVote(id)
 	if !ok {
-		return v, refuse(NotFound, "vote")
+		return v, newRefusal(NotFound, "vote")
 	}
-	if v.Plan.InAdvance && d.state.People[d.actor.Person].Has(Secretary) {
+	if v.Plan.InAdvance && d.state.People[d.actor.Person].HasRole(Secretary) {
 		return v, nil
 	}
 	return v, d.requireChair(c)
@@ -63,12 +64,12 @@ func (d *decision) prepareVote(c PrepareVote) error {
 		return err
 	}
 	if !text.ValidID(string(c.Vote)) {
-		return refuse(Invalid, "vote")
+		return newRefusal(Invalid, "vote")
 	}
 	if i := d.state.Items[c.Item]; i.State == Postponed || i.State == Withdrawn {
-		return refuse(BadState, string(i.State))
+		return newRefusal(BadState, string(i.State))
 	}
-	plan, err := d.cleanPlan(c.Item, c.Plan)
+	plan, err := d.normalizeVotePlan(c.Item, c.Plan)
 	if err != nil {
 		return err
 	}
@@ -78,26 +79,26 @@ func (d *decision) prepareVote(c PrepareVote) error {
 			return nil
 		}
 		if v.State != Prepared {
-			return refuse(BadState, string(v.State))
+			return newRefusal(BadState, string(v.State))
 		}
 	} else if len(content.Votes) >= MaxVotes {
-		return refuse(TooMany, "votes")
+		return newRefusal(TooMany, "votes")
 	}
 	d.emit(c.Item, VotePrepared{Vote: c.Vote, Plan: plan})
 	return nil
 }
 
-func (d *decision) cleanPlan(item ItemID, p VotePlan) (VotePlan, error) {
+func (d *decision) normalizeVotePlan(item ItemID, p VotePlan) (VotePlan, error) {
 	var ok bool
 	if p.Question, ok = text.CleanParagraphs(p.Question, 1, MaxQuestion); !ok {
-		return p, refuse(Invalid, "question")
+		return p, newRefusal(Invalid, "question")
 	}
 	if p.Template != "" && !text.ValidID(p.Template) {
-		return p, refuse(Invalid, "template")
+		return p, newRefusal(Invalid, "template")
 	}
 	var what string
 	if p.Poll, what = p.Poll.Normalize(); what != "" {
-		return p, refuse(Invalid, what)
+		return p, newRefusal(Invalid, what)
 	}
 	if err := d.checkVotePageRef(item, p.About); err != nil {
 		return p, err
@@ -107,25 +108,25 @@ func (d *decision) cleanPlan(item ItemID, p VotePlan) (VotePlan, error) {
 	}
 	p.Named = sortedPeople(p.Named)
 	if p.Seconds < 0 || p.Seconds > int(MaxVoteDuration.Seconds()) || !isPlausibleTime(p.Until) || p.Seconds > 0 && !p.Until.IsZero() {
-		return p, refuse(Invalid, "seconds")
+		return p, newRefusal(Invalid, "seconds")
 	}
 	p.Until = p.Until.UTC()
 	if p.InAdvance && p.Poll.Mode == poll.Secret && p.AutoClose {
-		return p, refuse(Invalid, "auto_close") // closing on the last ballot would reveal when it was cast
+		return p, newRefusal(Invalid, "auto_close") // closing on the last ballot would reveal when it was cast
 	}
 	return p, nil
 }
 
 func (d *decision) checkElectors(p VotePlan) error {
 	if p.Electors != Members && p.Electors != Everybody && p.Electors != Named {
-		return refuse(Invalid, "electors")
+		return newRefusal(Invalid, "electors")
 	}
 	if (p.Electors == Named) != (len(p.Named) > 0) || len(p.Named) > MaxParticipants {
-		return refuse(Invalid, "named")
+		return newRefusal(Invalid, "named")
 	}
 	for _, who := range p.Named {
 		if _, ok := d.state.People[who]; !ok {
-			return refuse(NotFound, "named")
+			return newRefusal(NotFound, "named")
 		}
 	}
 	return nil
@@ -137,14 +138,14 @@ func (d *decision) checkVotePageRef(item ItemID, ref PageRef) error {
 	}
 	doc, ok := d.state.Contents[item].Document(ref.Document)
 	if !ok {
-		return refuse(NotFound, "document")
+		return newRefusal(NotFound, "document")
 	}
 	v, ok := doc.Version(ref.Version)
 	if !ok {
-		return refuse(NotFound, "version")
+		return newRefusal(NotFound, "version")
 	}
 	if ref.Page < 0 || ref.Page > v.Pages {
-		return refuse(Invalid, "page")
+		return newRefusal(Invalid, "page")
 	}
 	return nil
 }
@@ -158,7 +159,7 @@ func (d *decision) removeVote(c RemoveVote) error {
 		return nil
 	}
 	if v.State != Prepared && v.State != Posed {
-		return refuse(BadState, string(v.State))
+		return newRefusal(BadState, string(v.State))
 	}
 	d.emit(c.Item, VoteRemoved{c.Vote})
 	return nil
@@ -172,22 +173,22 @@ func (d *decision) repeatVote(c RepeatVote) error {
 	content := d.state.Contents[c.Item]
 	v, ok := content.FindVote(c.Vote)
 	if !ok {
-		return refuse(NotFound, "vote")
+		return newRefusal(NotFound, "vote")
 	}
 	if !text.ValidID(string(c.NewID)) || c.NewID == c.Vote {
-		return refuse(Invalid, "as")
+		return newRefusal(Invalid, "as")
 	}
 	if again, ok := content.FindVote(c.NewID); ok {
 		if again.RepeatOf == c.Vote {
 			return nil
 		}
-		return refuse(Exists, "as")
+		return newRefusal(Exists, "as")
 	}
 	if v.State != PollClosed && v.State != Tallied && v.State != Announced && v.State != Cancelled {
-		return refuse(BadState, string(v.State))
+		return newRefusal(BadState, string(v.State))
 	}
 	if len(content.Votes) >= MaxVotes {
-		return refuse(TooMany, "votes")
+		return newRefusal(TooMany, "votes")
 	}
 	plan := v.Plan
 	if c.Openly && plan.Poll.Mode == poll.Secret {
@@ -198,30 +199,31 @@ func (d *decision) repeatVote(c RepeatVote) error {
 	return nil
 }
 
-// checkVoteCanOpen checks that the vote can be posed or opened now.
+// checkVoteCanOpen checks that the vote's question can be shown, or the vote opened, now.
 func (d *decision) checkVoteCanOpen(item ItemID, v Voting) error {
 	if v.Plan.InAdvance {
 		if d.state.Phase == Draft {
-			return refuse(BadState, string(Draft))
+			return newRefusal(BadState, string(Draft))
 		}
 	} else {
 		if d.state.Phase != Open {
-			return refuse(BadState, string(d.state.Phase))
+			return newRefusal(BadState, string(d.state.Phase))
 		}
 		if d.state.Current != item {
-			return refuse(BadState, "item is not running")
+			return newRefusal(BadState, "item is not running")
 		}
 	}
 	if _, ok := d.state.Contents[item].ActiveVote(); ok {
-		return refuse(InUse, "vote")
+		return newRefusal(InUse, "vote")
 	}
 	if !v.Plan.InAdvance && d.state.itemWithOpenRoomVote() != "" {
-		return refuse(InUse, "vote")
+		return newRefusal(InUse, "vote")
 	}
 	return nil
 }
 
-// itemWithOpenRoomVote returns the item that has an open vote other than an advance vote, or "".
+// itemWithOpenRoomVote returns the item that has an open vote, or "". It ignores advance votes, which are held while
+// their item is not running.
 func (s State) itemWithOpenRoomVote() ItemID {
 	for id, c := range s.Contents {
 		if v, ok := c.ActiveVote(); ok && !v.Plan.InAdvance {
@@ -237,7 +239,7 @@ func (d *decision) showVoteQuestion(c PoseVote) error {
 		return err
 	}
 	if v.State != Prepared {
-		return refuse(BadState, string(v.State))
+		return newRefusal(BadState, string(v.State))
 	}
 	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
 		return err
@@ -252,22 +254,22 @@ func (d *decision) openVote(c OpenVote) error {
 		return err
 	}
 	if v.State != Prepared && v.State != Posed {
-		return refuse(BadState, string(v.State))
+		return newRefusal(BadState, string(v.State))
 	}
 	if err := d.checkVoteCanOpen(c.Item, v); err != nil {
 		return err
 	}
 	if len(c.Absent) > MaxParticipants || len(c.Key) > maxVoteKeyLen {
-		return refuse(Invalid, "absent, key")
+		return newRefusal(Invalid, "absent, key")
 	}
-	e := VoteOpened{Vote: c.Vote, Roll: d.state.buildRoll(c.Item, v.Plan, c.Absent), About: d.resolveVersion(c.Item, v.Plan.About), Deadline: v.Plan.Until}
+	e := VoteOpened{Vote: c.Vote, Roll: d.state.buildVoterRoll(c.Item, v.Plan, c.Absent), About: d.resolveDocumentVersion(c.Item, v.Plan.About), Deadline: v.Plan.Until}
 	if len(e.Roll.Voters) == 0 {
-		return refuse(NotFound, "voters")
+		return newRefusal(NotFound, "voters")
 	}
 	if v.Plan.Seconds > 0 {
-		e.Deadline = d.now.Add(seconds(v.Plan.Seconds)).UTC()
+		e.Deadline = d.now.Add(secondsToDuration(v.Plan.Seconds)).UTC()
 	} else if !e.Deadline.IsZero() && !d.now.Before(e.Deadline) {
-		return refuse(BadState, "until")
+		return newRefusal(BadState, "until")
 	}
 	if v.Plan.Poll.Mode == poll.Secret {
 		e.Key = c.Key
@@ -276,8 +278,8 @@ func (d *decision) openVote(c OpenVote) error {
 	return nil
 }
 
-// resolveVersion replaces version 0 in a page reference with the document's latest version.
-func (d *decision) resolveVersion(item ItemID, ref PageRef) PageRef {
+// resolveDocumentVersion replaces version 0 in a page reference with the document's latest version.
+func (d *decision) resolveDocumentVersion(item ItemID, ref PageRef) PageRef {
 	doc, _ := d.state.Contents[item].Document(ref.Document)
 	if v, ok := doc.Version(ref.Version); ok {
 		ref.Version = v.Number
@@ -285,20 +287,20 @@ func (d *decision) resolveVersion(item ItemID, ref PageRef) PageRef {
 	return ref
 }
 
-// requireMayCast returns the vote after checking that the person may cast a ballot in it now.
-func (d *decision) requireMayCast(item ItemID, id VoteID, who PersonID) (Voting, error) {
+// requireMayCastVote returns the vote after checking that the person may cast a ballot in it now.
+func (d *decision) requireMayCastVote(item ItemID, id VoteID, who PersonID) (Voting, error) {
 	v, ok := d.state.Contents[item].FindVote(id)
 	if !ok {
-		return v, refuse(NotFound, "vote")
+		return v, newRefusal(NotFound, "vote")
 	}
 	if v.State != Polling {
-		return v, refuse(BadState, string(v.State))
+		return v, newRefusal(BadState, string(v.State))
 	}
 	if !v.Deadline.IsZero() && !d.now.Before(v.Deadline) && !v.Plan.WaitForOffline {
-		return v, refuse(BadState, "late")
+		return v, newRefusal(BadState, "late")
 	}
 	if !d.state.MayVote(who, item, v) {
-		return v, refuse(NotAllowed, "roll")
+		return v, newRefusal(NotAllowed, "roll")
 	}
 	return v, nil
 }
@@ -315,34 +317,34 @@ func (d *decision) castVote(c CastVote) error {
 	}
 	who := d.actor.Person
 	if c.Person != "" && c.Person != who {
-		if !d.state.People[who].Has(Secretary) {
-			return refuse(NotAllowed, "person")
+		if !d.state.People[who].HasRole(Secretary) {
+			return newRefusal(NotAllowed, "person")
 		}
 		who, d.onBehalf = c.Person, c.Person
 	}
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok {
-		return refuse(NotFound, "vote")
+		return newRefusal(NotFound, "vote")
 	}
 	if v.Plan.Poll.Mode == poll.Secret {
-		return refuse(Invalid, "mode")
+		return newRefusal(Invalid, "mode")
 	}
 	ballot, what := v.Plan.Poll.NormalizeBallot(c.Ballot)
 	if what != "" {
-		return refuse(Invalid, what)
+		return newRefusal(Invalid, what)
 	}
-	// Treat a repeated ballot as a no-op only if the actor may know it; otherwise they could guess another person's
-	// hidden choice.
+	// Treat a repeated ballot as a no-op only if the actor is allowed to know the earlier ballot. Otherwise the
+	// response would reveal whether the actor guessed another person's hidden choice.
 	knows := who == d.actor.Person || v.Plan.Poll.Mode == poll.NamedLive || v.State == Announced
-	old, voted := d.state.Choice(c.Item, c.Vote, who)
+	old, voted := d.state.BallotOf(c.Item, c.Vote, who)
 	if voted && knows && old.Equal(ballot) {
 		return nil
 	}
-	if _, err := d.requireMayCast(c.Item, c.Vote, who); err != nil {
+	if _, err := d.requireMayCastVote(c.Item, c.Vote, who); err != nil {
 		return err
 	}
 	if v.Voted.Has(who) && !v.Plan.Poll.AllowChanges {
-		return refuse(Exists, "ballot")
+		return newRefusal(Exists, "ballot")
 	}
 	d.admitLateVoter(c.Item, v, who)
 	if v.Plan.Poll.Mode == poll.NamedLive {
@@ -351,16 +353,16 @@ func (d *decision) castVote(c CastVote) error {
 		if !v.Voted.Has(who) {
 			d.emit(c.Item, VoterParticipated{c.Vote, who})
 		}
-		d.emitSealed(c.Item, BallotSealed{c.Vote, who, ballot})
+		d.emitToSealedStream(c.Item, BallotSealed{c.Vote, who, ballot})
 	}
 	if v.Plan.AutoClose && !v.hasOtherPendingVoter(who) {
-		d.autoClose(c.Item, c.Vote)
+		d.autoCloseVote(c.Item, c.Vote)
 	}
 	return nil
 }
 
-// autoClose closes a vote whose last ballot is among the events just decided.
-func (d *decision) autoClose(item ItemID, id VoteID) {
+// autoCloseVote closes the vote if the current command cast its last missing ballot.
+func (d *decision) autoCloseVote(item ItemID, id VoteID) {
 	next := d.state
 	for _, e := range d.events {
 		next = Apply(next, e)
@@ -373,17 +375,18 @@ func (d *decision) autoClose(item ItemID, id VoteID) {
 	d.actor.Person, d.onBehalf = by, onBehalf
 }
 
-// takeBallot records that the actor takes part in a secret vote. Whether they then cast the ballot is not known.
+// takeBallot records that the actor was issued a ballot for a secret vote. The server cannot know whether the actor
+// later casts that ballot.
 func (d *decision) takeBallot(c TakeBallot) error {
 	if _, err := d.visibleItem(c.Item); err != nil {
 		return err
 	}
-	v, err := d.requireMayCast(c.Item, c.Vote, d.actor.Person)
+	v, err := d.requireMayCastVote(c.Item, c.Vote, d.actor.Person)
 	if err != nil {
 		return err
 	}
 	if v.Plan.Poll.Mode != poll.Secret {
-		return refuse(Invalid, "mode")
+		return newRefusal(Invalid, "mode")
 	}
 	if !v.Voted.Has(d.actor.Person) {
 		d.admitLateVoter(c.Item, v, d.actor.Person)

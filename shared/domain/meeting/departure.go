@@ -6,8 +6,9 @@ import (
 	"phonghop/shared/domain/attendance"
 )
 
-// departingPeople returns who leaves the room according to the events so far: guests of the running item and people
-// who leave the sitting or are marked absent. Marking the current speaker absent is taken as a mistake.
+// departingPeople returns the people who leave the room because of the current command: guests who leave the running
+// item, and people who leave the sitting or are marked absent. If the current speaker is marked absent, that is treated
+// as a mistake and ignored.
 func (d *decision) departingPeople() (out []PersonID) {
 	for _, e := range d.events {
 		switch b := e.Body.(type) {
@@ -27,8 +28,8 @@ func (d *decision) departingPeople() (out []PersonID) {
 	return out
 }
 
-// handleDepartures takes the floor, the request to speak and the presenter role in the running item from people who
-// leave.
+// handleDepartures updates the running item for each person who leaves: it ends their speech, cancels their request to
+// speak, and removes them as presenter.
 func (d *decision) handleDepartures() {
 	cur := d.state.Current
 	f := d.state.Contents[cur].Floor
@@ -55,13 +56,13 @@ func (d *decision) handleDepartures() {
 	}
 }
 
-// returnPresenterToChair passes the presenter role in the running item from who to the chair and cancels that person's
-// request to present. It uses s to check that the chair may see the item.
+// returnPresenterToChair makes the chair the presenter of the running item in place of the given person, and cancels
+// that person's request to present. It uses s to check that the chair may see the item.
 func (d *decision) returnPresenterToChair(s State, who PersonID) {
 	cur := d.state.Current
 	if d.state.Contents[cur].Presenter == who {
 		to := d.state.Presiding
-		if to == who || !s.MaySee(to, cur) {
+		if to == who || !s.MaySeeItem(to, cur) {
 			to = ""
 		}
 		d.emit(cur, PresenterSet{to})

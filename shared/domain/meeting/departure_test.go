@@ -13,8 +13,8 @@ func TestLeavingEndsSpeechAndPresenting(t *testing.T) { // [E11]
 		who  meeting.PersonID
 		goes func(w *fixture)
 	}{
-		"a guest is dismissed": {invited, func(w *fixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left, invited)) }},
-		"all guests are":       {invited, func(w *fixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left)) }},
+		"a guest is dismissed": {invitedPerson, func(w *fixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left, invitedPerson)) }},
+		"all guests are":       {invitedPerson, func(w *fixture) { w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left)) }},
 		"a member leaves":      {member, func(w *fixture) { w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left}) }},
 		"a secretary notes it": {member, func(w *fixture) {
 			w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Present})
@@ -38,7 +38,7 @@ func TestLeavingEndsSpeechAndPresenting(t *testing.T) { // [E11]
 func TestLeavingCancelsFloorRequest(t *testing.T) {
 	w := newMeetingWithSpeaker(t) // the member and the guest wait
 	w.mustDo(t, secretary, setGuestPresence("alpha", attendance.Present))
-	w.mustDo(t, invited, meeting.RequestPresenter{Item: "alpha"})
+	w.mustDo(t, invitedPerson, meeting.RequestPresenter{Item: "alpha"})
 	w.mustDo(t, chair, setGuestPresence("alpha", attendance.Left))
 	wantWaitingSpeakers(t, w, member)
 	if wishes := w.state.Contents["alpha"].PresenterRequests; len(wishes) != 0 {
@@ -59,8 +59,8 @@ func TestLeavingCancelsFloorRequest(t *testing.T) {
 func TestPresenterRolePassesWithChair(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, meeting.RecordPresence{As: attendance.Left})
-	w.mustDo(t, vice, meeting.PassChair{To: vice})
-	if got := w.state.Contents["alpha"].Presenter; got != vice {
+	w.mustDo(t, viceChair, meeting.PassChair{To: viceChair})
+	if got := w.state.Contents["alpha"].Presenter; got != viceChair {
 		t.Errorf("%q presents", got)
 	}
 }
@@ -72,10 +72,10 @@ func TestLosingAccessRevokesPresenter(t *testing.T) {
 		"not for the chair either":       meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{secretary, member}},
 	} {
 		w := newOpenMeeting(t)
-		w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: invited})
+		w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: invitedPerson})
 		w.mustDo(t, secretary, change)
 		want := chair
-		if !w.state.MaySee(chair, "alpha") {
+		if !w.state.MaySeeItem(chair, "alpha") {
 			want = ""
 		}
 		if got := w.state.Contents["alpha"].Presenter; got != want {
@@ -86,12 +86,12 @@ func TestLosingAccessRevokesPresenter(t *testing.T) {
 
 // If an item continues in a later sitting under another chair, the new chair replaces the old one as presenter.
 func TestNextSittingsChairBecomesPresenter(t *testing.T) {
-	for presenter, want := range map[meeting.PersonID]meeting.PersonID{chair: vice, member: member} {
+	for presenter, want := range map[meeting.PersonID]meeting.PersonID{chair: viceChair, member: member} {
 		w := newOpenMeeting(t)
 		w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: presenter})
 		w.mustDo(t, chair, meeting.EndSitting{})
-		w.mustDo(t, vice, meeting.OpenSitting{})
-		w.mustDo(t, vice, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+		w.mustDo(t, viceChair, meeting.OpenSitting{})
+		w.mustDo(t, viceChair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 		if got := w.state.Contents["alpha"].Presenter; got != want {
 			t.Errorf("%q presented in the morning, %q in the afternoon, want %q", presenter, got, want)
 		}
@@ -101,15 +101,15 @@ func TestNextSittingsChairBecomesPresenter(t *testing.T) {
 func TestMarkingAbsentCancelsFloorRequest(t *testing.T) {
 	w := newMeetingWithSpeaker(t) // the member and the guest wait
 	w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Phone})
-	wantWaitingSpeakers(t, w, member, invited)
+	wantWaitingSpeakers(t, w, member, invitedPerson)
 	w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Absent})
-	wantWaitingSpeakers(t, w, invited)
+	wantWaitingSpeakers(t, w, invitedPerson)
 }
 
 func TestChairAndSpeakerArePresentWithoutCheckIn(t *testing.T) {
 	register := newMeetingWithSpeaker(t).state.EffectiveAttendance(0)
 	for who, want := range map[meeting.PersonID]attendance.Presence{chair: attendance.Present, delegate: attendance.Present, member: ""} {
-		if got := register.Latest(who).As; got != want {
+		if got := register.LatestEntry(who).As; got != want {
 			t.Errorf("presence of %s = %q, want %q", who, got, want)
 		}
 	}

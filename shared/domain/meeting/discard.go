@@ -35,7 +35,7 @@ type Discarded struct {
 // IsDiscarded reports whether the draft was deleted.
 func (s State) IsDiscarded() bool { return !s.Discarded.At.IsZero() }
 
-func (s State) applyDiscarded(e Event, b MeetingDiscarded) State {
+func (s State) applyMeetingDiscarded(e Event, b MeetingDiscarded) State {
 	if s.Discarded = (Discarded{}); !b.Undo {
 		s.Discarded = Discarded{b.Reason, e.By, e.At}
 	}
@@ -44,7 +44,7 @@ func (s State) applyDiscarded(e Event, b MeetingDiscarded) State {
 
 func (d *decision) discard(c Discard) error {
 	if d.state.Phase != Draft {
-		return refuse(BadState, string(d.state.Phase))
+		return newRefusal(BadState, string(d.state.Phase))
 	}
 	if c.Undo == !d.state.IsDiscarded() {
 		return nil
@@ -55,7 +55,7 @@ func (d *decision) discard(c Discard) error {
 	}
 	reason, ok := text.CleanParagraphs(c.Reason, 1, MaxReason)
 	if !ok {
-		return refuse(Invalid, "reason")
+		return newRefusal(Invalid, "reason")
 	}
 	d.emit("", MeetingDiscarded{Reason: reason})
 	return nil

@@ -8,13 +8,13 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// A deleted draft accepts only the undo, which restores it unchanged.
+// A discarded draft accepts only the command that undoes the discard. That command restores the draft unchanged.
 func TestDiscardAndRestoreDraft(t *testing.T) { // [C36]
 	w := newDraftMeeting(t)
 	requestSubmissions(t, w)
 	before := w.state
 	for _, bad := range []string{"", " \n ", strings.Repeat("a", meeting.MaxReason+1), "\xff"} {
-		if _, err := meeting.Decide(w.state, actor(secretary), meeting.Discard{Reason: bad}, start); refusalCode(err) != meeting.Invalid {
+		if _, err := meeting.Decide(w.state, actor(secretary), meeting.Discard{Reason: bad}, meetingStartTime); refusalCode(err) != meeting.Invalid {
 			t.Errorf("%.10q is a reason: %v", bad, err)
 		}
 	}
@@ -25,16 +25,16 @@ func TestDiscardAndRestoreDraft(t *testing.T) { // [C36]
 	if w.state.AcceptsSubmissions("alpha") || !w.state.MaySeeMeeting(secretary) || w.state.MaySeeMeeting(chair) {
 		t.Error("documents are still handed in, or others see it")
 	}
-	for _, c := range append(sampleCommands(), inkSamples()...) {
+	for _, c := range append(sampleCommands(), sampleInkCommands()...) {
 		switch c.(type) {
 		case meeting.Create, meeting.TakeOver, meeting.Discard:
 			continue
 		}
-		if _, err := meeting.Decide(w.state, actor(secretary), c, start); refusalCode(err) != meeting.BadState {
+		if _, err := meeting.Decide(w.state, actor(secretary), c, meetingStartTime); refusalCode(err) != meeting.BadState {
 			t.Errorf("%s in a deleted draft: %v", c.Kind(), err)
 		}
 	}
-	if events, err := meeting.Decide(w.state, actor(secretary), meeting.Discard{Reason: "Lần nữa"}, start); err != nil || len(events) > 0 {
+	if events, err := meeting.Decide(w.state, actor(secretary), meeting.Discard{Reason: "Lần nữa"}, meetingStartTime); err != nil || len(events) > 0 {
 		t.Errorf("deleted twice: %v, %v", events, err)
 	}
 	w.mustDo(t, secretary, meeting.Discard{Undo: true})

@@ -11,15 +11,17 @@ import (
 type Event struct {
 	// Item is the item whose stream holds the event, or empty for the meeting stream.
 	Item ItemID
-	// Document, together with Item, selects the stream of that document's shared annotation layer.
+	// Document is set, together with Item, if the event belongs to the stream of that document's shared annotation
+	// layer.
 	Document DocumentID
-	// Sealed selects the item's sealed stream, which only the server reads.
+	// Sealed is true if the event belongs to the item's sealed stream, which only the server reads.
 	Sealed bool
-	// Secretariat selects the secretariat stream of the item or, if Item is empty, of the meeting.
+	// Secretariat is true if the event belongs to a stream for secretaries: that of Item or, if Item is empty, that of
+	// the meeting.
 	Secretariat bool
-	// Absence is set for an event of the absence stream.
+	// Absence is true if the event belongs to the stream that holds the reasons for absence.
 	Absence bool
-	// To selects that person's inbox stream.
+	// To is set if the event belongs to an inbox stream. It is the owner of the inbox.
 	To PersonID
 	// By is the actor. For is the person on whose behalf they acted, if any.
 	By, For PersonID
@@ -69,7 +71,7 @@ type (
 		Details ItemDetails `json:"brief,omitzero"`
 		Minutes int         `json:"minutes,omitempty"`
 	}
-	// ItemMoved moves an item and its sub-items. Fixed numbers do not change.
+	// ItemMoved moves an item and its sub-items. Item numbers that were fixed at publication do not change.
 	ItemMoved struct {
 		ID     ItemID `json:"id"`
 		Parent ItemID `json:"parent,omitempty"`
@@ -79,7 +81,7 @@ type (
 	ItemRemoved struct {
 		ID ItemID `json:"id"`
 	}
-	// AudienceSet sets who may see an item. Details is what the meeting stream shows from now on; it is empty for a
+	// AudienceSet sets who may see an item. Details holds the item's details for the meeting stream; it is empty for a
 	// restricted item.
 	AudienceSet struct {
 		ID         ItemID      `json:"id"`
@@ -92,7 +94,7 @@ type (
 	MeetingPublished struct {
 		Numbers map[ItemID]string `json:"numbers"`
 	}
-	// SittingStarted opens a sitting and records the quorum and the rule behind it.
+	// SittingStarted opens a sitting. It records the quorum and the rule from which the quorum was computed.
 	SittingStarted struct {
 		Presiding PersonID          `json:"presiding"`
 		Quorum    attendance.Quorum `json:"quorum,omitzero"`
@@ -157,7 +159,7 @@ type (
 		Name     string     `json:"name"`
 		Pages    int        `json:"pages"`
 		Bytes    int64      `json:"bytes"`
-		// Afterwards is true if the meeting was already closed.
+		// Afterwards is true if the document was attached after the meeting closed.
 		Afterwards bool `json:"afterwards,omitempty"`
 	}
 	// DocumentReplaced adds a version. The presented page does not change.
@@ -199,7 +201,7 @@ type (
 	PageShown struct {
 		PageRef
 	}
-	// FollowersRecalled brings everyone back to the presented page.
+	// FollowersRecalled makes every device return to the page that the presenter shows.
 	FollowersRecalled struct{}
 )
 

@@ -16,7 +16,7 @@ import (
 
 func TestDecideHandlesEveryCommand(t *testing.T) {
 	_, states := statesByPhase(t)
-	for _, c := range append(sampleCommands(), inkSamples()...) { // TestPermissionMatrix checks that every kind has a sample
+	for _, c := range append(sampleCommands(), sampleInkCommands()...) { // TestPermissionMatrix checks that every kind has a sample
 		switch c.(type) {
 		case meeting.SaveReadingPosition, meeting.BookmarkPage, meeting.MarkMeetingSeen:
 			continue // decided on the private notes stream
@@ -52,14 +52,14 @@ func TestApplyHandlesEveryEvent(t *testing.T) {
 		}
 	}
 	for _, kind := range meeting.EventKinds() {
-		if typ := reflect.TypeOf(bodyOf(kind, sampleValue)); !handled[typ.String()] {
+		if typ := reflect.TypeOf(newEventBodyOfKind(kind, sampleValue)); !handled[typ.String()] {
 			t.Errorf("no apply function has a case for %s", typ)
 		}
 	}
 }
 
-// collectHandledTypes adds the types in f's cases and type assertions to handled. A case that lists several types and
-// only returns a call forwards them to another switch, and does not count.
+// collectHandledTypes adds to handled the types that appear in f's switch cases and type assertions. It skips a case
+// that lists several types and only returns a call, because such a case just forwards to another switch.
 func collectHandledTypes(f *ast.FuncDecl, pkg string, handled map[string]bool) {
 	ast.Inspect(f, func(n ast.Node) bool {
 		var types []ast.Expr

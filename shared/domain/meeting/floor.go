@@ -8,8 +8,9 @@ import (
 
 // Commands on the speakers' list of the running item.
 type (
-	// RequestFloor asks to speak. Person is empty or the actor, or someone whose raised hand the chair or a secretary
-	// enters. A person has at most one request; a new one of another type replaces it.
+	// RequestFloor adds a request to speak. Person is empty or the actor; the chair or a secretary may also name
+	// someone who raised a hand. A person has at most one request, so a new request of another type replaces the old
+	// one.
 	RequestFloor struct {
 		Item   ItemID     `json:"item"`
 		Type   floor.Kind `json:"type"`
@@ -31,15 +32,15 @@ type (
 		Item ItemID        `json:"item"`
 		By   floor.Sorting `json:"by,omitempty"`
 	}
-	// GiveFloor gives someone the floor, with or without a request, and ends the current speech. Seconds limits the
-	// speech. With Present, the speaker also becomes the presenter.
+	// GiveFloor lets a person speak, with or without a request, and ends the current speech. Seconds is the time limit.
+	// If Present is true, the speaker also becomes the presenter.
 	GiveFloor struct {
 		Item    ItemID   `json:"item"`
 		To      PersonID `json:"to"`
 		Seconds int      `json:"seconds,omitempty"`
 		Present bool     `json:"present,omitempty"`
-		// IfWaiting refuses the command if the person is no longer on the list, so that a stale command interrupts
-		// nobody.
+		// If IfWaiting is true, the command is refused when the person is no longer on the speakers' list. This
+		// prevents a delayed command from interrupting the current speaker.
 		IfWaiting bool `json:"waits,omitempty"`
 	}
 	// LimitSpeech sets the time limit of the current speech, counted from its start. 0 means no limit.
@@ -48,7 +49,7 @@ type (
 		Person  PersonID `json:"person"`
 		Seconds int      `json:"seconds,omitempty"`
 	}
-	// EndSpeech ends a speech. The chair or the speaker may give it.
+	// EndSpeech ends a speech. The chair or the speaker may send this command.
 	EndSpeech struct {
 		Item   ItemID   `json:"item"`
 		Person PersonID `json:"person"`
@@ -60,7 +61,7 @@ type (
 	}
 )
 
-// Floor events, in the item's stream.
+// Events of the speakers' list, in the item's stream.
 type (
 	// FloorRequested adds a request to speak, before another person's or at the end.
 	FloorRequested struct {
@@ -123,15 +124,15 @@ func (SpeechEnded) Kind() string           { return "floor.ended" }
 func (SpeakerListClosed) Kind() string     { return "floor.closed" }
 func (FloorCleared) Kind() string          { return "floor.cleared" }
 
-// floorBodies returns the floor and question events, for the codec.
-func floorBodies() []Body {
+// floorEventBodies lists the event types for the speakers' list and questions, for the codec.
+func floorEventBodies() []Body {
 	return []Body{
 		FloorRequested{}, FloorRequestCancelled{}, FloorRequestMoved{}, FloorRequestsSorted{}, FloorGiven{}, SpeechLimited{}, SpeechEnded{}, SpeakerListClosed{}, FloorCleared{},
 		QuestionsEnabled{}, QuestionAsked{}, QuestionStateSet{},
 	}
 }
 
-// floorCommands returns the floor and question commands, for the codec.
+// floorCommands lists the command types for the speakers' list and questions, for the codec.
 func floorCommands() []Command {
 	return []Command{
 		RequestFloor{}, CancelFloorRequest{}, MoveFloorRequest{}, SortFloorRequests{}, GiveFloor{}, LimitSpeech{}, EndSpeech{}, CloseSpeakerList{},
@@ -139,7 +140,7 @@ func floorCommands() []Command {
 	}
 }
 
-// applyFloor applies a floor or question event.
+// applyFloor applies an event that changes the speakers' list or a question.
 func (c Content) applyFloor(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
 	case FloorRequested:
@@ -147,15 +148,15 @@ func (c Content) applyFloor(e Event) (Content, bool) {
 	case FloorRequestCancelled:
 		c.Floor = c.Floor.RemoveRequest(b.Person)
 	case FloorRequestMoved:
-		c.Floor = c.Floor.Move(b.Person, b.Before)
+		c.Floor = c.Floor.MoveRequest(b.Person, b.Before)
 	case FloorRequestsSorted:
-		c.Floor = c.Floor.Sort(b.By, b.People)
+		c.Floor = c.Floor.SortRequests(b.By, b.People)
 	case FloorGiven:
-		c.Floor = c.Floor.Give(floor.Speech{Person: b.Person, Kind: b.Type, Since: e.At, Seconds: b.Seconds})
+		c.Floor = c.Floor.StartSpeech(floor.Speech{Person: b.Person, Kind: b.Type, Since: e.At, Seconds: b.Seconds})
 	case SpeechLimited:
-		c.Floor = c.Floor.Limit(b.Seconds)
+		c.Floor = c.Floor.SetSpeechTimeLimit(b.Seconds)
 	case SpeechEnded:
-		c.Floor = c.Floor.End(e.At)
+		c.Floor = c.Floor.EndSpeech(e.At)
 	case SpeakerListClosed:
 		c.Floor.Closed = b.On
 	case QuestionAsked:
@@ -163,7 +164,7 @@ func (c Content) applyFloor(e Event) (Content, bool) {
 	case QuestionStateSet:
 		c.Floor = c.Floor.SetQuestionState(b.Question, b.State)
 	case FloorCleared:
-		c.Floor = c.Floor.Clear(e.At)
+		c.Floor = c.Floor.ClearSpeechAndQueue(e.At)
 	default:
 		return c, false
 	}
@@ -175,7 +176,7 @@ func (c Content) applyFloor(e Event) (Content, bool) {
 func (s State) SpeakingStats(now time.Time) map[PersonID]floor.SpeakingStats {
 	out := map[PersonID]floor.SpeakingStats{}
 	for _, c := range s.Contents {
-		c.Floor.AddStats(now, out)
+		c.Floor.AddSpeakingStats(now, out)
 	}
 	return out
 }

@@ -33,7 +33,7 @@ func wantWaitingSpeakers(t *testing.T, w *fixture, want ...meeting.PersonID) {
 // guest wait.
 func newMeetingWithSpeaker(t testing.TB) *fixture {
 	w := newOpenMeeting(t)
-	for _, who := range []meeting.PersonID{delegate, member, invited} {
+	for _, who := range []meeting.PersonID{delegate, member, invitedPerson} {
 		w.mustDo(t, who, requestFloor("", floor.NewPoint))
 	}
 	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: delegate, Seconds: 300})
@@ -47,19 +47,19 @@ func TestFloorRequestsAreQueuedInOrder(t *testing.T) { // [C19]
 	if events := w.mustDo(t, member, requestFloor("", floor.NewPoint)); len(events) != 0 {
 		t.Error("a second device asked once more")
 	}
-	e := w.mustDo(t, secretary, requestFloor(invited, floor.NewPoint)) // a raised hand
-	if e[0].By != secretary || e[0].For != invited {
+	e := w.mustDo(t, secretary, requestFloor(invitedPerson, floor.NewPoint)) // a raised hand
+	if e[0].By != secretary || e[0].For != invitedPerson {
 		t.Errorf("by %s for %s", e[0].By, e[0].For)
 	}
-	w.mustDo(t, vice, requestFloor("", floor.PointOfOrder))
-	wantWaitingSpeakers(t, w, vice, member, delegate, invited)
+	w.mustDo(t, viceChair, requestFloor("", floor.PointOfOrder))
+	wantWaitingSpeakers(t, w, viceChair, member, delegate, invitedPerson)
 	w.mustDo(t, chair, meeting.SortFloorRequests{Item: "alpha", By: floor.ByPrecedence})
-	wantWaitingSpeakers(t, w, vice, member, delegate, invited)
-	w.mustDo(t, chair, meeting.MoveFloorRequest{Item: "alpha", Person: invited, Before: member})
-	wantWaitingSpeakers(t, w, vice, invited, member, delegate)
+	wantWaitingSpeakers(t, w, viceChair, member, delegate, invitedPerson)
+	w.mustDo(t, chair, meeting.MoveFloorRequest{Item: "alpha", Person: invitedPerson, Before: member})
+	wantWaitingSpeakers(t, w, viceChair, invitedPerson, member, delegate)
 	w.mustDo(t, typist, meeting.CancelFloorRequest{Item: "alpha", Person: delegate})
-	w.mustDo(t, invited, meeting.CancelFloorRequest{Item: "alpha", Person: invited})
-	wantWaitingSpeakers(t, w, vice, member)
+	w.mustDo(t, invitedPerson, meeting.CancelFloorRequest{Item: "alpha", Person: invitedPerson})
+	wantWaitingSpeakers(t, w, viceChair, member)
 }
 
 // People who have spoken queue behind those who have not, regardless of when they ask.
@@ -70,10 +70,10 @@ func TestQueueSortedByLeastSpeakingTime(t *testing.T) {
 		w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: who})
 		w.mustDo(t, who, meeting.EndSpeech{Item: "alpha", Person: who})
 	}
-	for _, who := range []meeting.PersonID{member, delegate, vice, invited} {
+	for _, who := range []meeting.PersonID{member, delegate, viceChair, invitedPerson} {
 		w.mustDo(t, who, requestFloor("", floor.NewPoint))
 	}
-	wantWaitingSpeakers(t, w, vice, invited, delegate, member)
+	wantWaitingSpeakers(t, w, viceChair, invitedPerson, delegate, member)
 	if got := w.state.SpeakingStats(w.now)[member]; got.Times != 2 || got.Total != 2*time.Second {
 		t.Errorf("the member spoke %+v", got)
 	}
@@ -98,14 +98,14 @@ func TestFloorPassesToNextSpeaker(t *testing.T) {
 	if c.Floor.Speech.Person != member || c.Presenter != member || len(c.Floor.History) != 1 || c.Floor.History[0].Person != delegate {
 		t.Errorf("%+v, presented by %s", c.Floor, c.Presenter)
 	}
-	wantWaitingSpeakers(t, w, invited)
+	wantWaitingSpeakers(t, w, invitedPerson)
 	if events := w.mustDo(t, chair, meeting.EndSpeech{Item: "alpha", Person: delegate}); len(events) != 0 {
 		t.Error("the end of one speech ended the next")
 	}
 	wantRefusal(t, w, chair, meeting.LimitSpeech{Item: "alpha", Person: delegate, Seconds: 600}, meeting.BadState)
 }
 
-// Every command that takes the floor from someone emits an event in the item's stream.
+// Every command that ends someone's speech emits an event in the item's stream.
 func TestSpeechEndsWhenItemOrSittingStops(t *testing.T) { // [E11]
 	for name, c := range map[string]struct {
 		who    meeting.PersonID
@@ -116,17 +116,17 @@ func TestSpeechEndsWhenItemOrSittingStops(t *testing.T) { // [E11]
 		"done":      {chair, meeting.SetItemState{Item: "alpha", To: meeting.Done}, "", nil},
 		"next":      {chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}, "", nil},
 		"withdrawn": {chair, meeting.SetItemState{Item: "alpha", To: meeting.Withdrawn, Reason: "Chưa đủ hồ sơ"}, "", nil},
-		"suspended": {chair, meeting.SetItemState{Item: "alpha", To: meeting.Suspended}, "", []meeting.PersonID{member, invited}},
-		"break":     {chair, meeting.PauseSitting{}, "", []meeting.PersonID{member, invited}},
-		"sitting":   {chair, meeting.EndSitting{}, "", []meeting.PersonID{member, invited}},
+		"suspended": {chair, meeting.SetItemState{Item: "alpha", To: meeting.Suspended}, "", []meeting.PersonID{member, invitedPerson}},
+		"break":     {chair, meeting.PauseSitting{}, "", []meeting.PersonID{member, invitedPerson}},
+		"sitting":   {chair, meeting.EndSitting{}, "", []meeting.PersonID{member, invitedPerson}},
 		"closed":    {chair, meeting.Close{}, "", nil},
-		"removed":   {secretary, meeting.RemoveParticipant{Person: delegate}, "", []meeting.PersonID{member, invited}},
-		"gone":      {secretary, meeting.RemoveParticipant{Person: member}, delegate, []meeting.PersonID{invited}},
+		"removed":   {secretary, meeting.RemoveParticipant{Person: delegate}, "", []meeting.PersonID{member, invitedPerson}},
+		"gone":      {secretary, meeting.RemoveParticipant{Person: member}, delegate, []meeting.PersonID{invitedPerson}},
 		"not asked": {secretary, meeting.SetAudience{ID: "alpha"}, delegate, []meeting.PersonID{member}},
 		"secret":    {secretary, meeting.SetAudience{ID: "alpha", Restricted: true, Audience: []meeting.PersonID{member}}, "", []meeting.PersonID{member}},
 		"a screen": {secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Màn hình",
-			Roles: []meeting.Role{meeting.Projector}}}, "", []meeting.PersonID{member, invited}},
-		"renamed": {secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Tên khác"}}, delegate, []meeting.PersonID{member, invited}},
+			Roles: []meeting.Role{meeting.Projector}}}, "", []meeting.PersonID{member, invitedPerson}},
+		"renamed": {secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Tên khác"}}, delegate, []meeting.PersonID{member, invitedPerson}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newMeetingWithSpeaker(t)
@@ -142,7 +142,7 @@ func TestSpeechEndsWhenItemOrSittingStops(t *testing.T) { // [E11]
 	for _, does := range []meeting.Command{meeting.SetItemState{Item: "alpha", To: meeting.Postponed, Reason: "Hết giờ"}, meeting.Close{}} {
 		w := newMeetingWithSpeaker(t)
 		w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running, Previous: meeting.Suspended})
-		wantWaitingSpeakers(t, w, member, invited)
+		wantWaitingSpeakers(t, w, member, invitedPerson)
 		w.mustDo(t, chair, does)
 		wantWaitingSpeakers(t, w)
 	}
@@ -151,11 +151,11 @@ func TestSpeechEndsWhenItemOrSittingStops(t *testing.T) { // [E11]
 func TestClosedListAcceptsPointsOfOrder(t *testing.T) {
 	w := newMeetingWithSpeaker(t)
 	w.mustDo(t, chair, meeting.CloseSpeakerList{Item: "alpha", On: true})
-	wantRefusal(t, w, vice, requestFloor("", floor.NewPoint), meeting.ListClosed)
-	wantRefusal(t, w, secretary, requestFloor(vice, floor.Reply), meeting.ListClosed)
-	w.mustDo(t, vice, requestFloor("", floor.PointOfOrder))
+	wantRefusal(t, w, viceChair, requestFloor("", floor.NewPoint), meeting.ListClosed)
+	wantRefusal(t, w, secretary, requestFloor(viceChair, floor.Reply), meeting.ListClosed)
+	w.mustDo(t, viceChair, requestFloor("", floor.PointOfOrder))
 	w.mustDo(t, chair, requestFloor(secretary, floor.NewPoint))
-	wantWaitingSpeakers(t, w, vice, member, invited, secretary)
+	wantWaitingSpeakers(t, w, viceChair, member, invitedPerson, secretary)
 	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	w.mustDo(t, member, requestFloor("", floor.NewPoint)) // the item starts afresh
@@ -163,26 +163,26 @@ func TestClosedListAcceptsPointsOfOrder(t *testing.T) {
 
 func TestFloorLimits(t *testing.T) {
 	w := newDraftMeeting(t)
-	for n := range floor.MaxRequests + 1 {
+	for n := range floor.MaxRequestsToSpeak + 1 {
 		w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(fmt.Sprintf("p-%d", n)), Name: "Đại biểu"}})
 	}
 	w.mustDo(t, secretary, meeting.Publish{})
 	w.mustDo(t, chair, meeting.OpenSitting{})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
-	for n := range floor.MaxRequests {
+	for n := range floor.MaxRequestsToSpeak {
 		w.mustDo(t, meeting.PersonID(fmt.Sprintf("p-%d", n)), requestFloor("", floor.NewPoint))
 	}
-	wantRefusal(t, w, meeting.PersonID(fmt.Sprintf("p-%d", floor.MaxRequests)), requestFloor("", floor.NewPoint), meeting.TooMany)
+	wantRefusal(t, w, meeting.PersonID(fmt.Sprintf("p-%d", floor.MaxRequestsToSpeak)), requestFloor("", floor.NewPoint), meeting.TooMany)
 	w.mustDo(t, "p-7", requestFloor("", floor.PointOfOrder)) // an existing request may change its type
 	for _, seconds := range []int{-1, floor.MaxSeconds + 1} {
 		wantRefusal(t, w, chair, meeting.GiveFloor{Item: "alpha", To: "p-7", Seconds: seconds}, meeting.Invalid)
 		wantRefusal(t, w, chair, meeting.LimitSpeech{Item: "alpha", Person: "p-7", Seconds: seconds}, meeting.Invalid)
 	}
 	wantRefusal(t, w, member, requestFloor("", "odd"), meeting.Invalid)
-	wantRefusal(t, w, chair, requestFloor(screen, floor.NewPoint), meeting.NotFound)
+	wantRefusal(t, w, chair, requestFloor(meetingProjector, floor.NewPoint), meeting.NotFound)
 	wantRefusal(t, w, chair, meeting.GiveFloor{Item: "alpha", To: outsider}, meeting.NotFound)
 	wantRefusal(t, w, chair, meeting.SortFloorRequests{Item: "alpha", By: "odd"}, meeting.Invalid)
 	wantRefusal(t, w, chair, meeting.MoveFloorRequest{Item: "alpha", Person: member}, meeting.NotFound)
 	wantRefusal(t, w, chair, meeting.MoveFloorRequest{Item: "alpha", Person: "p-7", Before: member}, meeting.NotFound)
-	wantRefusal(t, w, member, requestFloor(vice, floor.NewPoint), meeting.NotAllowed)
+	wantRefusal(t, w, member, requestFloor(viceChair, floor.NewPoint), meeting.NotAllowed)
 }

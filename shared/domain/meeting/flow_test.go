@@ -47,18 +47,18 @@ func TestItemTimerStopsDuringBreaks(t *testing.T) {
 	wait(time.Hour)
 	w.mustDo(t, chair, meeting.ResumeSitting{})
 	wait(5 * time.Minute)
-	if got := w.state.Items["alpha"].Elapsed(w.now.Add(time.Second)); got != 15*time.Minute {
+	if got := w.state.Items["alpha"].ElapsedTime(w.now.Add(time.Second)); got != 15*time.Minute {
 		t.Errorf("%v used, since %v", got, began)
 	}
 	w.mustDo(t, chair, meeting.EndSitting{})
-	if got := w.state.Items["alpha"]; got.Elapsed(w.now.Add(24*time.Hour)) != 15*time.Minute || got.State != meeting.Suspended {
+	if got := w.state.Items["alpha"]; got.ElapsedTime(w.now.Add(24*time.Hour)) != 15*time.Minute || got.State != meeting.Suspended {
 		t.Errorf("%v used, %s", got.TimeSpent, got.State)
 	}
 }
 
 func TestItemTimerIgnoresClockSetBack(t *testing.T) {
-	i := meeting.AgendaItem{TimeSpent: time.Minute, RunningSince: start}
-	if got := i.Elapsed(start.Add(-time.Hour)); got != time.Minute {
+	i := meeting.AgendaItem{TimeSpent: time.Minute, RunningSince: meetingStartTime}
+	if got := i.ElapsedTime(meetingStartTime.Add(-time.Hour)); got != time.Minute {
 		t.Errorf("%v used", got)
 	}
 }
@@ -67,7 +67,7 @@ func TestItemNumbersAfterPublication(t *testing.T) {
 	w := newOpenMeeting(t)
 	add := func(id, before meeting.ItemID) string {
 		w.mustDo(t, secretary, meeting.AddItem{ID: id, Before: before, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Thêm"}})
-		return w.state.Number(id)
+		return w.state.ItemNumber(id)
 	}
 	for _, c := range []struct{ id, before, want string }{
 		{"first", "alpha", "0a"}, {"second", "beta", "1a"}, {"third", "second", "1b"}, {"last", "", "7"},
@@ -77,7 +77,7 @@ func TestItemNumbersAfterPublication(t *testing.T) {
 		}
 	}
 	w.mustDo(t, secretary, meeting.MoveItem{ID: "gamma", Before: "first"})
-	if got := w.state.Number("gamma"); got != "3" {
+	if got := w.state.ItemNumber("gamma"); got != "3" {
 		t.Errorf("a moved item became %s", got)
 	}
 	if got := w.state.Agenda[0]; got != "gamma" {
@@ -90,7 +90,7 @@ func TestDraftItemNumbersFollowAgendaOrder(t *testing.T) {
 	w.mustDo(t, secretary, meeting.MoveItem{ID: "gamma", Before: "alpha"})
 	w.mustDo(t, secretary, meeting.Publish{})
 	for id, want := range map[meeting.ItemID]string{"gamma": "1", "alpha": "2", "beta": "3"} {
-		if got := w.state.Number(id); got != want {
+		if got := w.state.ItemNumber(id); got != want {
 			t.Errorf("%s is number %s, want %s", id, got, want)
 		}
 	}
@@ -110,8 +110,8 @@ func TestSecretaryActsOnBehalfOfChair(t *testing.T) {
 
 func TestPassingTheChair(t *testing.T) {
 	w := newOpenMeeting(t)
-	events := w.mustDo(t, typist, meeting.PassChair{To: vice})
-	if w.state.Presiding != vice || w.state.Contents["alpha"].Presenter != vice || events[0].For != chair {
+	events := w.mustDo(t, typist, meeting.PassChair{To: viceChair})
+	if w.state.Presiding != viceChair || w.state.Contents["alpha"].Presenter != viceChair || events[0].For != chair {
 		t.Errorf("presided by %s, presented by %s, for %s", w.state.Presiding, w.state.Contents["alpha"].Presenter, events[0].For)
 	}
 	if _, err := w.do(chair, meeting.EndSitting{}); refusalCode(err) != meeting.NotAllowed {
@@ -132,7 +132,7 @@ func TestRemovingParticipantClearsPresenter(t *testing.T) {
 	if c := w.state.Contents["alpha"]; c.Presenter != "" || len(c.PresenterRequests) > 0 {
 		t.Errorf("presented by %q, wished by %v", c.Presenter, c.PresenterRequests)
 	}
-	if w.state.MaySee(member, "beta") {
+	if w.state.MaySeeItem(member, "beta") {
 		t.Error("a removed person sees a restricted item")
 	}
 }
@@ -140,11 +140,11 @@ func TestRemovingParticipantClearsPresenter(t *testing.T) {
 func TestReporterIsAddedToAudience(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, meeting.ChangeItem{ID: "beta", Type: meeting.ItemDecision, Details: meeting.ItemDetails{Title: "Beta", Reporter: delegate}})
-	if !w.state.MaySee(delegate, "beta") {
+	if !w.state.MaySeeItem(delegate, "beta") {
 		t.Error("the reporter of a restricted item does not see it")
 	}
 	w.mustDo(t, secretary, meeting.ChangeItem{ID: "gamma", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Gamma", Reporter: guest}})
-	if !w.state.MaySee(guest, "gamma") || w.state.Items["gamma"].Details.Title != "Gamma" {
+	if !w.state.MaySeeItem(guest, "gamma") || w.state.Items["gamma"].Details.Title != "Gamma" {
 		t.Error("a guest who reports does not see his item, or the others lost its title")
 	}
 }
@@ -154,8 +154,8 @@ func TestTextLimits(t *testing.T) {
 	for _, c := range []meeting.Command{
 		meeting.Describe{Description: meeting.Description{Title: strings.Repeat("ộ", meeting.MaxTitle+1)}},
 		meeting.Describe{Description: meeting.Description{Title: "\u202e\u200b "}},
-		meeting.Describe{Description: meeting.Description{Title: "x", Starts: start, Ends: start.Add(-time.Second)}},
-		meeting.Describe{Description: meeting.Description{Title: "x", Starts: start.AddDate(500, 0, 0)}},
+		meeting.Describe{Description: meeting.Description{Title: "x", Starts: meetingStartTime, Ends: meetingStartTime.Add(-time.Second)}},
+		meeting.Describe{Description: meeting.Description{Title: "x", Starts: meetingStartTime.AddDate(500, 0, 0)}},
 		meeting.AddItem{ID: "a/b", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "x"}},
 		meeting.AddItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "x"}, Minutes: meeting.MaxMinutes + 1},
 		meeting.AttachDocument{Item: "alpha", Document: "draft", Hash: strings.ToUpper(fakeHash("a")), Name: "x", Pages: 1, Bytes: 1},

@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// drawFloor generates floor values, mostly valid ones.
-func drawFloor(t *rapid.T, typ reflect.Type, field string) (v any) {
+// genFloorField generates a random, usually valid, value for a field of a speakers' list command or event.
+func genFloorField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	switch typ {
 	case reflect.TypeFor[floor.Kind]():
 		v = rapid.SampledFrom([]floor.Kind{floor.NewPoint, floor.NewPoint, floor.Reply, floor.PointOfOrder, "odd", ""}).Draw(t, field)
@@ -25,21 +25,21 @@ func drawFloor(t *rapid.T, typ reflect.Type, field string) (v any) {
 	return v
 }
 
-// floorSamples returns one valid command of each kind for the speakers' list of the item "alpha", where the member
-// speaks and the guest waits.
-func floorSamples() []meeting.Command {
+// sampleFloorCommands returns one valid command of each kind for the speakers' list of the item "alpha", where the
+// member speaks and the guest waits.
+func sampleFloorCommands() []meeting.Command {
 	return []meeting.Command{
 		meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint},
-		meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint, Person: vice},
-		meeting.CancelFloorRequest{Item: "alpha", Person: invited},
-		meeting.MoveFloorRequest{Item: "alpha", Person: invited},
+		meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint, Person: viceChair},
+		meeting.CancelFloorRequest{Item: "alpha", Person: invitedPerson},
+		meeting.MoveFloorRequest{Item: "alpha", Person: invitedPerson},
 		meeting.SortFloorRequests{Item: "alpha", By: floor.ByPrecedence},
 		meeting.GiveFloor{Item: "alpha", To: delegate, Seconds: 300},
 		meeting.LimitSpeech{Item: "alpha", Person: member, Seconds: 600},
 		meeting.EndSpeech{Item: "alpha", Person: member},
 		meeting.CloseSpeakerList{Item: "alpha", On: true},
 		meeting.EnableQuestions{},
-		meeting.AskQuestion{Item: "alpha", Question: "new", To: vice, Text: "Vì sao chậm?"},
+		meeting.AskQuestion{Item: "alpha", Question: "new", To: viceChair, Text: "Vì sao chậm?"},
 		meeting.AskQuestion{Item: "alpha", Question: "new", To: member, Text: "Vì sao chậm?"},
 		meeting.WithdrawQuestion{Item: "alpha", Question: "q1"},
 		meeting.CallQuestion{Item: "alpha", Question: "q1", Seconds: 300},
@@ -47,8 +47,8 @@ func floorSamples() []meeting.Command {
 	}
 }
 
-// floorViolation returns the first floor invariant that the state violates, or "".
-func floorViolation(s meeting.State) string {
+// findFloorViolation returns the first invariant of the speakers' list that the state violates, or "".
+func findFloorViolation(s meeting.State) string {
 	for id, c := range s.Contents {
 		f, waits := c.Floor, map[meeting.PersonID]bool{}
 		if who := f.Speech.Person; who != "" {
@@ -69,10 +69,10 @@ func floorViolation(s meeting.State) string {
 		}
 		for who := range waits {
 			i, p := s.Items[id], s.People[who]
-			if p.Person == "" || p.Has(meeting.Projector) {
+			if p.Person == "" || p.HasRole(meeting.Projector) {
 				return "the floor has somebody who does not take part"
 			}
-			if !slices.Contains(i.Audience, who) && (i.Restricted || p.Has(meeting.Guest)) {
+			if !slices.Contains(i.Audience, who) && (i.Restricted || p.HasRole(meeting.Guest)) {
 				return "the floor has somebody of another audience"
 			}
 		}

@@ -15,28 +15,28 @@ import (
 	"phonghop/shared/domain/seating"
 )
 
-// Test participants. All take part except the outsider and the room's projector.
+// People in the tests. All are participants of the meeting, except the outsider and the room's projector.
 const (
-	secretary     = meeting.PersonID("secretary")
-	typist        = meeting.PersonID("typist") // a second secretary
-	chair         = meeting.PersonID("chair")  // the Chairman
-	vice          = meeting.PersonID("vice")   // may preside too
-	member        = meeting.PersonID("member")
-	delegate      = meeting.PersonID("delegate")
-	invited       = meeting.PersonID("invited")
-	guest         = meeting.PersonID("guest") // invited to nothing
-	screen        = meeting.PersonID("screen")
-	roomProjector = meeting.PersonID("wall")
-	outsider      = meeting.PersonID("outsider")
+	secretary        = meeting.PersonID("secretary")
+	typist           = meeting.PersonID("typist") // a second secretary
+	chair            = meeting.PersonID("chair")  // the Chairman
+	viceChair        = meeting.PersonID("vice")   // may preside too
+	member           = meeting.PersonID("member")
+	delegate         = meeting.PersonID("delegate")
+	invitedPerson    = meeting.PersonID("invited")
+	guest            = meeting.PersonID("guest") // invited to nothing
+	meetingProjector = meeting.PersonID("screen")
+	roomProjector    = meeting.PersonID("wall")
+	outsider         = meeting.PersonID("outsider")
 )
 
-var allPeople = []meeting.PersonID{secretary, typist, chair, vice, member, delegate, invited, guest, screen, roomProjector, outsider}
+var allPeople = []meeting.PersonID{secretary, typist, chair, viceChair, member, delegate, invitedPerson, guest, meetingProjector, roomProjector, outsider}
 
 var itemIDs = []meeting.ItemID{"alpha", "beta", "gamma", "delta"}
 
 var documentIDs = []meeting.DocumentID{"report", "annex", "draft"}
 
-var start = time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC)
+var meetingStartTime = time.Date(2026, 11, 24, 1, 0, 0, 0, time.UTC)
 
 func fakeHash(c string) string { return strings.Repeat(c, 64) }
 
@@ -44,12 +44,12 @@ func participants() []meeting.Participant {
 	return []meeting.Participant{
 		{Person: typist, Name: "Thư ký Hai", Roles: []meeting.Role{meeting.Secretary}},
 		{Person: chair, Name: "Chủ tịch", Order: 1, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}},
-		{Person: vice, Name: "Phó Chủ tịch", Order: 2, Member: true, Roles: []meeting.Role{meeting.Chair}},
+		{Person: viceChair, Name: "Phó Chủ tịch", Order: 2, Member: true, Roles: []meeting.Role{meeting.Chair}},
 		{Person: member, Name: "Ủy viên", Order: 3, Member: true},
 		{Person: delegate, Name: "Đại biểu", Order: 4},
-		{Person: invited, Name: "Khách mời", Order: 5, Roles: []meeting.Role{meeting.Guest}},
+		{Person: invitedPerson, Name: "Khách mời", Order: 5, Roles: []meeting.Role{meeting.Guest}},
 		{Person: guest, Name: "Khách khác", Order: 6, Roles: []meeting.Role{meeting.Guest}},
-		{Person: screen, Name: "Màn hình chung", Roles: []meeting.Role{meeting.Projector}},
+		{Person: meetingProjector, Name: "Màn hình chung", Roles: []meeting.Role{meeting.Projector}},
 	}
 }
 
@@ -88,22 +88,23 @@ func actor(who meeting.PersonID) meeting.Actor {
 	return meeting.Actor{Person: who, IsAdmin: who == secretary}
 }
 
-// newDraftMeeting returns a draft with participants and an agenda: alpha is open to all and to the guest "invited",
-// beta is restricted to the secretary, the vice and the member, and gamma is open to all but guests.
+// newDraftMeeting returns a draft meeting with participants and three agenda items. Item "alpha" is visible to all
+// participants and to the invited guest. Item "beta" is restricted to the secretary, the vice chair and the member.
+// Item "gamma" is visible to everyone except guests.
 func newDraftMeeting(t testing.TB) *fixture {
-	w := &fixture{now: start}
+	w := &fixture{now: meetingStartTime}
 	w.state.RoomProjectors = []meeting.PersonID{roomProjector}
 	w.mustDo(t, secretary, meeting.Create{
-		Description: meeting.Description{Title: "Phiên họp thường kỳ", Starts: start, Ends: start.Add(8 * time.Hour)},
+		Description: meeting.Description{Title: "Phiên họp thường kỳ", Starts: meetingStartTime, Ends: meetingStartTime.Add(8 * time.Hour)},
 		Creator:     meeting.Participant{Name: "Thư ký Một"},
 	})
 	for _, p := range participants() {
 		w.mustDo(t, secretary, meeting.SetParticipant{Participant: p})
 	}
 	w.mustDo(t, secretary, meeting.AddItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Alpha"},
-		Audience: []meeting.PersonID{invited}})
+		Audience: []meeting.PersonID{invitedPerson}})
 	w.mustDo(t, secretary, meeting.AddItem{ID: "beta", Type: meeting.ItemDecision, Restricted: true,
-		Details: meeting.ItemDetails{Title: "Beta", Reporter: member}, Audience: []meeting.PersonID{vice}})
+		Details: meeting.ItemDetails{Title: "Beta", Reporter: member}, Audience: []meeting.PersonID{viceChair}})
 	w.mustDo(t, secretary, meeting.AddItem{ID: "gamma", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Gamma"}})
 	for _, item := range []meeting.ItemID{"alpha", "beta"} {
 		w.mustDo(t, secretary, meeting.AttachDocument{Item: item, Document: "report", Hash: fakeHash("a"), Name: "a.pdf", Pages: 5, Bytes: 100})
@@ -123,11 +124,11 @@ func newOpenMeeting(t testing.TB) *fixture {
 	return w
 }
 
-// drawMeeting generates a meeting in a random phase.
-func drawMeeting(t *rapid.T, tb testing.TB) *fixture {
+// genMeeting generates a meeting in a random phase.
+func genMeeting(t *rapid.T, tb testing.TB) *fixture {
 	switch rapid.IntRange(0, 3).Draw(t, "start") {
 	case 0:
-		return &fixture{now: start}
+		return &fixture{now: meetingStartTime}
 	case 1:
 		return newDraftMeeting(tb)
 	default:
@@ -135,31 +136,31 @@ func drawMeeting(t *rapid.T, tb testing.TB) *fixture {
 	}
 }
 
-// drawActor generates an actor, preferring privileged ones.
-func drawActor(t *rapid.T, s meeting.State) meeting.PersonID {
+// genActor generates an actor, preferring privileged ones.
+func genActor(t *rapid.T, s meeting.State) meeting.PersonID {
 	if s.Presiding != "" && rapid.Bool().Draw(t, "presiding") {
 		return s.Presiding
 	}
 	return rapid.SampledFrom(append([]meeting.PersonID{secretary, secretary, typist, chair}, allPeople...)).Draw(t, "actor")
 }
 
-// drawCommand generates a command of any kind, with mostly valid fields.
-func drawCommand(t *rapid.T) meeting.Command {
+// genCommand generates a command of any kind, with mostly valid fields.
+func genCommand(t *rapid.T) meeting.Command {
 	kind := rapid.SampledFrom(meeting.CommandKinds()).Draw(t, "kind")
-	return commandOf(kind, func(typ reflect.Type) reflect.Value { return drawValue(t, typ, "") })
+	return newCommandOfKind(kind, func(typ reflect.Type) reflect.Value { return genValue(t, typ, "") })
 }
 
-// drawEvent generates an arbitrary event of any stream.
-func drawEvent(t *rapid.T) meeting.Event {
-	return drawEventOf(t, rapid.SampledFrom(meeting.EventKinds()).Draw(t, "kind"))
+// genEvent generates an arbitrary event of any stream.
+func genEvent(t *rapid.T) meeting.Event {
+	return genEventOfKind(t, rapid.SampledFrom(meeting.EventKinds()).Draw(t, "kind"))
 }
 
-func drawEventOf(t *rapid.T, kind string) meeting.Event {
+func genEventOfKind(t *rapid.T, kind string) meeting.Event {
 	e := meeting.Event{
 		By: rapid.SampledFrom(allPeople).Draw(t, "by"),
-		At: start.Add(time.Duration(rapid.IntRange(-1000, 1000).Draw(t, "at")) * time.Second),
+		At: meetingStartTime.Add(time.Duration(rapid.IntRange(-1000, 1000).Draw(t, "at")) * time.Second),
 	}
-	e.Body = bodyOf(kind, func(typ reflect.Type) reflect.Value { return drawValue(t, typ, "") })
+	e.Body = newEventBodyOfKind(kind, func(typ reflect.Type) reflect.Value { return genValue(t, typ, "") })
 	if rapid.Bool().Draw(t, "of an item") {
 		e.Item = rapid.SampledFrom(itemIDs).Draw(t, "item")
 	}
@@ -170,7 +171,7 @@ func drawEventOf(t *rapid.T, kind string) meeting.Event {
 	return e
 }
 
-func commandOf(kind string, value func(reflect.Type) reflect.Value) meeting.Command {
+func newCommandOfKind(kind string, value func(reflect.Type) reflect.Value) meeting.Command {
 	empty, err := meeting.DecodeCommand(fmt.Appendf(nil, `{"kind":%q}`, kind))
 	if err != nil {
 		panic(err)
@@ -178,7 +179,7 @@ func commandOf(kind string, value func(reflect.Type) reflect.Value) meeting.Comm
 	return value(reflect.TypeOf(empty)).Interface().(meeting.Command)
 }
 
-func bodyOf(kind string, value func(reflect.Type) reflect.Value) meeting.Body {
+func newEventBodyOfKind(kind string, value func(reflect.Type) reflect.Value) meeting.Body {
 	empty, err := meeting.DecodeBody(fmt.Appendf(nil, `{"kind":%q,"v":1}`, kind))
 	if err != nil {
 		panic(err)
@@ -186,25 +187,25 @@ func bodyOf(kind string, value func(reflect.Type) reflect.Value) meeting.Body {
 	return value(reflect.TypeOf(empty)).Interface().(meeting.Body)
 }
 
-// drawValue generates a value of the type, using the field name to pick plausible values.
-func drawValue(t *rapid.T, typ reflect.Type, field string) reflect.Value {
-	if pick := drawKnownType(t, typ, field); pick.IsValid() {
+// genValue generates a value of the type, using the field name to pick plausible values.
+func genValue(t *rapid.T, typ reflect.Type, field string) reflect.Value {
+	if pick := genValueOfKnownType(t, typ, field); pick.IsValid() {
 		return pick
 	}
 	v := reflect.New(typ).Elem()
 	switch typ.Kind() {
 	case reflect.Struct:
 		for i := range typ.NumField() {
-			v.Field(i).Set(drawValue(t, typ.Field(i).Type, typ.Field(i).Name))
+			v.Field(i).Set(genValue(t, typ.Field(i).Type, typ.Field(i).Name))
 		}
 	case reflect.Slice:
 		for range rapid.IntRange(0, 3).Draw(t, field) {
-			v = reflect.Append(v, drawValue(t, typ.Elem(), field))
+			v = reflect.Append(v, genValue(t, typ.Elem(), field))
 		}
 	case reflect.Map:
 		v = reflect.MakeMap(typ)
 		for range rapid.IntRange(0, 3).Draw(t, field) {
-			v.SetMapIndex(drawValue(t, typ.Key(), field), drawValue(t, typ.Elem(), field))
+			v.SetMapIndex(genValue(t, typ.Key(), field), genValue(t, typ.Elem(), field))
 		}
 	case reflect.Bool:
 		v.SetBool(rapid.Bool().Draw(t, field))
@@ -218,7 +219,7 @@ func drawValue(t *rapid.T, typ reflect.Type, field string) reflect.Value {
 	return v
 }
 
-func drawKnownType(t *rapid.T, typ reflect.Type, field string) reflect.Value {
+func genValueOfKnownType(t *rapid.T, typ reflect.Type, field string) reflect.Value {
 	var v any
 	switch typ {
 	case reflect.TypeFor[meeting.PersonID]():
@@ -237,19 +238,19 @@ func drawKnownType(t *rapid.T, typ reflect.Type, field string) reflect.Value {
 	case reflect.TypeFor[attendance.Presence]():
 		v = rapid.SampledFrom([]attendance.Presence{"", attendance.Present, attendance.Present, attendance.Left, attendance.Absent, attendance.Phone, attendance.Called, attendance.Called, "odd"}).Draw(t, field)
 	case reflect.TypeFor[seating.Shape]():
-		v = rapid.SampledFrom([]seating.Shape{seating.None, seating.U, seating.U, seating.Round, seating.Hall, "odd"}).Draw(t, field)
+		v = rapid.SampledFrom([]seating.Shape{seating.None, seating.UShape, seating.UShape, seating.Round, seating.Hall, "odd"}).Draw(t, field)
 	case reflect.TypeFor[meeting.FormOfAddress]():
 		v = rapid.SampledFrom([]meeting.FormOfAddress{"", meeting.Comrade, meeting.Deputy, "odd"}).Draw(t, field)
 	case reflect.TypeFor[time.Time]():
-		v = rapid.SampledFrom([]time.Time{{}, start, start.Add(time.Hour)}).Draw(t, field)
+		v = rapid.SampledFrom([]time.Time{{}, meetingStartTime, meetingStartTime.Add(time.Hour)}).Draw(t, field)
 	default:
-		if v := drawFloor(t, typ, field); v != nil {
+		if v := genFloorField(t, typ, field); v != nil {
 			return reflect.ValueOf(v)
 		}
-		if v := drawSecretariat(t, typ, field); v != nil {
+		if v := genSecretariatField(t, typ, field); v != nil {
 			return reflect.ValueOf(v)
 		}
-		if v := drawVote(t, typ, field); v != nil {
+		if v := genVoteField(t, typ, field); v != nil {
 			return reflect.ValueOf(v)
 		}
 		switch field {

@@ -20,8 +20,8 @@ const (
 )
 
 func approvalPoll(mode poll.Mode) poll.Poll {
-	r, _ := poll.BuiltinRule(poll.SetCommittee)
-	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: r}
+	r, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: r}
 }
 
 func newVotePlan(mode poll.Mode) meeting.VotePlan {
@@ -52,8 +52,8 @@ func prepareVotes(t testing.TB, w *fixture) {
 // ballotFor returns a ballot with a single mark.
 func ballotFor(mark int) poll.Ballot { return poll.Ballot{Marks: []int{mark}} }
 
-// drawVote generates vote values, mostly valid ones.
-func drawVote(t *rapid.T, typ reflect.Type, field string) (v any) {
+// genVoteField generates a random, usually valid, value for a field of a vote command or event.
+func genVoteField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	switch typ {
 	case reflect.TypeFor[meeting.VoteID]():
 		v = rapid.SampledFrom([]meeting.VoteID{"", liveVoteID, liveVoteID, hiddenVoteID, hiddenVoteID, secretVoteID, secretVoteID, advanceVoteID, "new", "newer"}).Draw(t, field)
@@ -63,11 +63,11 @@ func drawVote(t *rapid.T, typ reflect.Type, field string) (v any) {
 		if rapid.IntRange(0, 4).Draw(t, field) == 0 {
 			return nil // arbitrary values in every field
 		}
-		v = drawPlan(t)
+		v = genVotePlan(t)
 	case reflect.TypeFor[poll.Ballot]():
 		v = rapid.SampledFrom([]poll.Ballot{ballotFor(0), ballotFor(0), ballotFor(1), ballotFor(1), ballotFor(2), ballotFor(3), {}, {Marks: []int{0, 1}}, {Marks: []int{1}, Remark: "Lý do"}}).Draw(t, field)
 	case reflect.TypeFor[poll.ManualTally]():
-		v = rapid.SampledFrom([]poll.ManualTally{showOfHands(2, 1, 0), showOfHands(1, 2, 0), showOfHands(3, 0, 0), showOfHands(9, 9, 9), {}}).Draw(t, field)
+		v = rapid.SampledFrom([]poll.ManualTally{newShowOfHandsTally(2, 1, 0), newShowOfHandsTally(1, 2, 0), newShowOfHandsTally(3, 0, 0), newShowOfHandsTally(9, 9, 9), {}}).Draw(t, field)
 	case reflect.TypeFor[meeting.Electors]():
 		v = rapid.SampledFrom([]meeting.Electors{"", meeting.Members, meeting.Everybody, meeting.Named, "odd"}).Draw(t, field)
 	case reflect.TypeFor[meeting.CloseCause]():
@@ -80,7 +80,7 @@ func drawVote(t *rapid.T, typ reflect.Type, field string) (v any) {
 	return v
 }
 
-func drawPlan(t *rapid.T) meeting.VotePlan {
+func genVotePlan(t *rapid.T) meeting.VotePlan {
 	p := testVotePlans()[rapid.SampledFrom([]meeting.VoteID{liveVoteID, hiddenVoteID, secretVoteID, advanceVoteID}).Draw(t, "like")]
 	p.Electors = rapid.SampledFrom([]meeting.Electors{meeting.Members, meeting.Members, meeting.Everybody, meeting.Named}).Draw(t, "electors")
 	if p.Electors == meeting.Named {
@@ -91,8 +91,8 @@ func drawPlan(t *rapid.T) meeting.VotePlan {
 	return p
 }
 
-// showOfHands returns a manual tally in which every voter chose an answer.
-func showOfHands(counts ...int) poll.ManualTally {
+// newShowOfHandsTally returns a manual tally in which every voter chose an answer.
+func newShowOfHandsTally(counts ...int) poll.ManualTally {
 	f := poll.ManualTally{Counts: counts, Chairman: -1}
 	for _, n := range counts {
 		f.Cast += n
@@ -100,23 +100,23 @@ func showOfHands(counts ...int) poll.ManualTally {
 	return f
 }
 
-// voteSamples returns one valid command of each kind for a vote on the test item "alpha".
-func voteSamples(id meeting.VoteID) []meeting.Command {
+// sampleVoteCommands returns one valid command of each kind for a vote on the test item "alpha".
+func sampleVoteCommands(id meeting.VoteID) []meeting.Command {
 	return []meeting.Command{
 		meeting.PrepareVote{Item: "alpha", Vote: id, Plan: newVotePlan(poll.NamedAfterResult)},
 		meeting.RemoveVote{Item: "alpha", Vote: id},
 		meeting.PoseVote{Item: "alpha", Vote: id},
 		meeting.OpenVote{Item: "alpha", Vote: id},
 		meeting.CastVote{Item: "alpha", Vote: id, Ballot: ballotFor(0)},
-		meeting.CastVote{Item: "alpha", Vote: id, Ballot: ballotFor(0), Person: vice},
+		meeting.CastVote{Item: "alpha", Vote: id, Ballot: ballotFor(0), Person: viceChair},
 		meeting.TakeBallot{Item: "alpha", Vote: id},
 		meeting.RemindVoters{Item: "alpha", Vote: id},
-		meeting.ExtendVote{Item: "alpha", Vote: id, Until: start.Add(24 * time.Hour)},
+		meeting.ExtendVote{Item: "alpha", Vote: id, Until: meetingStartTime.Add(24 * time.Hour)},
 		meeting.CloseVote{Item: "alpha", Vote: id},
 		meeting.CancelVote{Item: "alpha", Vote: id, Reason: "Chưa đủ hồ sơ"},
 		meeting.RepeatVote{Item: "alpha", Vote: id, NewID: "again"},
 		meeting.AnnounceVote{Item: "alpha", Vote: id},
-		meeting.EnterManualTally{Item: "alpha", Vote: id, Figures: showOfHands(2, 1, 0)},
-		meeting.CorrectManualTally{Item: "alpha", Vote: id, Figures: showOfHands(1, 2, 0), Reason: "Đếm lại"},
+		meeting.EnterManualTally{Item: "alpha", Vote: id, Figures: newShowOfHandsTally(2, 1, 0)},
+		meeting.CorrectManualTally{Item: "alpha", Vote: id, Figures: newShowOfHandsTally(1, 2, 0), Reason: "Đếm lại"},
 	}
 }

@@ -15,8 +15,8 @@ type SetGuestPresence struct {
 	As     attendance.Presence `json:"as"` // Called, Present or Left
 }
 
-// GuestPresenceSet records the presence of an item's guests, in the meeting stream. It names only people whom that
-// stream already lists in the item's audience.
+// GuestPresenceSet records the presence of an item's guests. It is in the meeting stream, and reveals nothing new
+// there: the stream already lists these people in the item's audience.
 type GuestPresenceSet struct {
 	ID     ItemID              `json:"id"`
 	People []PersonID          `json:"people"` // sorted
@@ -32,7 +32,7 @@ func (GuestPresenceSet) Kind() string { return "guests.noted" }
 // GuestsOf returns the guests invited to the item, sorted by ID.
 func (s State) GuestsOf(item ItemID) (out []PersonID) {
 	for _, who := range s.Items[item].Audience {
-		if s.People[who].Has(Guest) {
+		if s.People[who].HasRole(Guest) {
 			out = append(out, who)
 		}
 	}
@@ -43,21 +43,21 @@ func isCalledOrPresent(presence attendance.Presence) bool {
 	return presence == attendance.Called || presence == attendance.Present
 }
 
-// decidePresence decides the attendance commands for a sitting and for an item's guests.
-func (d *decision) decidePresence(c Command) error {
+// decidePresenceCommand decides the attendance commands for a sitting and for an item's guests.
+func (d *decision) decidePresenceCommand(c Command) error {
 	switch c := c.(type) {
 	case RecordPresence:
 		return d.recordPresence(c)
 	case SetGuestPresence:
 		return d.setGuestPresence(c)
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
 func (d *decision) setGuestPresence(c SetGuestPresence) error {
 	item, ok := d.state.Items[c.Item]
 	if !ok {
-		return refuse(NotFound, "item")
+		return newRefusal(NotFound, "item")
 	}
 	isSelf := c.As == attendance.Present && len(c.People) == 1 && c.People[0] == d.actor.Person
 	if err := d.checkSetGuestPresence(c, isSelf); err != nil {
@@ -72,16 +72,16 @@ func (d *decision) setGuestPresence(c SetGuestPresence) error {
 	case err != nil || len(changed) == 0:
 		return err
 	case !runs:
-		return refuse(BadState, "item is not running")
-	case isSelf && !isCalledOrPresent(item.Guests.Latest(d.actor.Person).As):
-		return refuse(BadState, "not called")
+		return newRefusal(BadState, "item is not running")
+	case isSelf && !isCalledOrPresent(item.Guests.LatestEntry(d.actor.Person).As):
+		return newRefusal(BadState, "not called")
 	}
 	d.emit("", GuestPresenceSet{c.Item, changed, c.As})
 	return nil
 }
 
 func (d *decision) checkSetGuestPresence(c SetGuestPresence, isSelf bool) error {
-	secretary := c.As == attendance.Present && d.state.People[d.actor.Person].Has(Secretary)
+	secretary := c.As == attendance.Present && d.state.People[d.actor.Person].HasRole(Secretary)
 	if !isSelf && !secretary {
 		if err := d.requireChair(c); err != nil {
 			return err
@@ -89,9 +89,9 @@ func (d *decision) checkSetGuestPresence(c SetGuestPresence, isSelf bool) error 
 	}
 	switch {
 	case c.As != attendance.Left && !isCalledOrPresent(c.As):
-		return refuse(Invalid, "as")
+		return newRefusal(Invalid, "as")
 	case len(c.People) > MaxParticipants:
-		return refuse(TooMany, "people")
+		return newRefusal(TooMany, "people")
 	}
 	return nil
 }
@@ -104,14 +104,14 @@ func (d *decision) filterGuestChanges(item AgendaItem, c SetGuestPresence) (out 
 		people = guests
 	}
 	for _, who := range people {
-		last, why := item.Guests.Latest(who).As, error(nil)
+		last, why := item.Guests.LatestEntry(who).As, error(nil)
 		switch {
 		case !slices.Contains(guests, who):
-			why = refuse(NotFound, "person")
+			why = newRefusal(NotFound, "person")
 		case last == c.As, c.As == attendance.Called && last == attendance.Present, c.As == attendance.Left && !isCalledOrPresent(last):
 			continue
 		case c.As != attendance.Left && len(item.Guests[who]) >= attendance.MaxPresences:
-			why = refuse(TooMany, "people")
+			why = newRefusal(TooMany, "people")
 		}
 		if why == nil {
 			out = append(out, who)
@@ -122,8 +122,8 @@ func (d *decision) filterGuestChanges(item AgendaItem, c SetGuestPresence) (out 
 	return out, nil
 }
 
-// reconcileGuests dismisses the guests of an item that ends for any reason, and people who are no longer its guests.
-// Guests of the next item keep their state, so they are not sent out and called in again.
+// reconcileGuests dismisses guests when their item ends, and dismisses people who are no longer guests of the item.
+// Guests who are also invited to the next item stay, so they need not be called in again.
 func (d *decision) reconcileGuests() {
 	cur := d.state.Current
 	if len(d.state.Items[cur].Guests) == 0 || !slices.ContainsFunc(d.events, mayAffectFloor) {
@@ -137,7 +137,7 @@ func (d *decision) reconcileGuests() {
 	stay := map[attendance.Presence][]PersonID{}
 	still, next := after.GuestsOf(cur), after.GuestsOf(after.Current)
 	for who := range d.state.Items[cur].Guests {
-		as := d.state.Items[cur].Guests.Latest(who).As
+		as := d.state.Items[cur].Guests.LatestEntry(who).As
 		if !isCalledOrPresent(as) || after.Current == cur && slices.Contains(still, who) {
 			continue
 		}
@@ -157,13 +157,13 @@ func (d *decision) reconcileGuests() {
 	}
 }
 
-// applyGuests records guest presence, ignoring unknown people.
-func (s State) applyGuests(b GuestPresenceSet, e Event) State {
+// applyGuestPresence records guest presence, ignoring unknown people.
+func (s State) applyGuestPresence(b GuestPresenceSet, e Event) State {
 	i, ok := s.Items[b.ID]
 	people := slices.DeleteFunc(slices.Clone(b.People), func(who PersonID) bool { _, known := s.Person(who); return !known })
 	if !ok || len(people) == 0 {
 		return s
 	}
-	i.Guests = i.Guests.With(attendance.Entry{As: b.As, At: e.At, By: e.By}, people...)
+	i.Guests = i.Guests.WithEntry(attendance.Entry{As: b.As, At: e.At, By: e.By}, people...)
 	return s.withItem(i)
 }

@@ -37,7 +37,7 @@ func wantGuestHistory(t *testing.T, w *fixture, item meeting.ItemID, who meeting
 func TestGuestIsCalledArrivesAndLeavesWithItem(t *testing.T) { // [C23]
 	w := newOpenMeeting(t)
 	events := w.mustDo(t, chair, callGuestsIn("alpha"))
-	want := meeting.GuestPresenceSet{ID: "alpha", People: []meeting.PersonID{invited}, As: attendance.Called}
+	want := meeting.GuestPresenceSet{ID: "alpha", People: []meeting.PersonID{invitedPerson}, As: attendance.Called}
 	if len(events) != 1 || events[0].Item != "" || !cmp.Equal(events[0].Body, meeting.Body(want)) {
 		t.Errorf("called: %+v", events)
 	}
@@ -45,19 +45,19 @@ func TestGuestIsCalledArrivesAndLeavesWithItem(t *testing.T) { // [C23]
 		t.Errorf("called twice: %+v", again)
 	}
 	w.now = w.now.Add(2 * time.Minute)
-	w.mustDo(t, invited, setGuestPresence("alpha", attendance.Present, invited))
+	w.mustDo(t, invitedPerson, setGuestPresence("alpha", attendance.Present, invitedPerson))
 	came := w.now
-	if again := w.mustDo(t, chair, callGuestsIn("alpha", invited)); len(again) != 0 {
+	if again := w.mustDo(t, chair, callGuestsIn("alpha", invitedPerson)); len(again) != 0 {
 		t.Errorf("called while he is in: %+v", again)
 	}
 	w.now = w.now.Add(20 * time.Minute)
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done})
-	wantGuestHistory(t, w, "alpha", invited, attendance.Called, attendance.Present, attendance.Left)
-	marks := w.state.Items["alpha"].Guests[invited]
+	wantGuestHistory(t, w, "alpha", invitedPerson, attendance.Called, attendance.Present, attendance.Left)
+	marks := w.state.Items["alpha"].Guests[invitedPerson]
 	if !marks[1].At.Equal(came) || !marks[2].At.Equal(w.now) {
 		t.Errorf("in at %v and out at %v, want %v and %v", marks[1].At, marks[2].At, came, w.now)
 	}
-	if late, err := w.do(invited, setGuestPresence("alpha", attendance.Present, invited)); err != nil || len(late) != 0 {
+	if late, err := w.do(invitedPerson, setGuestPresence("alpha", attendance.Present, invitedPerson)); err != nil || len(late) != 0 {
 		t.Errorf("a tap that was on its way: %v, %v", late, err)
 	}
 }
@@ -70,7 +70,7 @@ func TestGuestDismissal(t *testing.T) {
 		"the next item":    func(w *fixture) { w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running}) },
 		"the sitting":      func(w *fixture) { w.mustDo(t, chair, meeting.EndSitting{}) },
 		"the meeting":      func(w *fixture) { w.mustDo(t, chair, meeting.Close{}) },
-		"being taken off":  func(w *fixture) { w.mustDo(t, secretary, meeting.RemoveParticipant{Person: invited}) },
+		"being taken off":  func(w *fixture) { w.mustDo(t, secretary, meeting.RemoveParticipant{Person: invitedPerson}) },
 		"another audience": func(w *fixture) { w.mustDo(t, secretary, meeting.SetAudience{ID: "alpha"}) },
 		"postponing": func(w *fixture) {
 			w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"})
@@ -79,27 +79,27 @@ func TestGuestDismissal(t *testing.T) {
 		w := newOpenMeeting(t)
 		w.mustDo(t, secretary, setGuestPresence("alpha", attendance.Present))
 		do(w)
-		if got := guestHistory(w, "alpha", invited); !slices.Equal(got, []attendance.Presence{attendance.Present, attendance.Left}) {
+		if got := guestHistory(w, "alpha", invitedPerson); !slices.Equal(got, []attendance.Presence{attendance.Present, attendance.Left}) {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, setGuestPresence("alpha", attendance.Present))
 	w.mustDo(t, chair, meeting.PauseSitting{})
-	wantGuestHistory(t, w, "alpha", invited, attendance.Present)
+	wantGuestHistory(t, w, "alpha", invitedPerson, attendance.Present)
 }
 
 func TestGuestOfConsecutiveItemsStays(t *testing.T) {
 	w := newOpenMeeting(t)
-	both := []meeting.PersonID{guest, invited}
+	both := []meeting.PersonID{guest, invitedPerson}
 	for _, item := range []meeting.ItemID{"alpha", "gamma"} {
 		w.mustDo(t, secretary, meeting.SetAudience{ID: item, Audience: both})
 	}
 	w.mustDo(t, chair, callGuestsIn("alpha"))
-	w.mustDo(t, invited, setGuestPresence("alpha", attendance.Present, invited))
+	w.mustDo(t, invitedPerson, setGuestPresence("alpha", attendance.Present, invitedPerson))
 	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
-	wantGuestHistory(t, w, "alpha", invited, attendance.Called, attendance.Present, attendance.Left)
-	wantGuestHistory(t, w, "gamma", invited, attendance.Present)
+	wantGuestHistory(t, w, "alpha", invitedPerson, attendance.Called, attendance.Present, attendance.Left)
+	wantGuestHistory(t, w, "gamma", invitedPerson, attendance.Present)
 	wantGuestHistory(t, w, "gamma", guest, attendance.Called)
 }
 
@@ -112,21 +112,21 @@ func TestInvalidGuestCallsAreRefused(t *testing.T) {
 	}{
 		"by a member":               {member, callGuestsIn("alpha"), meeting.NotAllowed},
 		"by a secretary, unallowed": {secretary, callGuestsIn("alpha"), meeting.NotAllowed},
-		"by the guest himself":      {invited, callGuestsIn("alpha", invited), meeting.NotAllowed},
-		"in without being called":   {invited, setGuestPresence("alpha", attendance.Present, invited), meeting.BadState},
-		"in for another":            {invited, setGuestPresence("alpha", attendance.Present, guest), meeting.NotAllowed},
+		"by the guest himself":      {invitedPerson, callGuestsIn("alpha", invitedPerson), meeting.NotAllowed},
+		"in without being called":   {invitedPerson, setGuestPresence("alpha", attendance.Present, invitedPerson), meeting.BadState},
+		"in for another":            {invitedPerson, setGuestPresence("alpha", attendance.Present, guest), meeting.NotAllowed},
 		"no such item":              {chair, callGuestsIn("nothing"), meeting.NotFound},
 		"no such person":            {chair, callGuestsIn("alpha", "nobody"), meeting.NotFound},
 		"a member called in":        {chair, callGuestsIn("alpha", member), meeting.NotFound},
 		"a guest of nothing":        {chair, callGuestsIn("alpha", guest), meeting.NotFound},
 		"on the telephone":          {chair, setGuestPresence("alpha", attendance.Phone), meeting.Invalid},
-		"too many":                  {chair, callGuestsIn("alpha", slices.Repeat([]meeting.PersonID{invited}, meeting.MaxParticipants+1)...), meeting.TooMany},
+		"too many":                  {chair, callGuestsIn("alpha", slices.Repeat([]meeting.PersonID{invitedPerson}, meeting.MaxParticipants+1)...), meeting.TooMany},
 	} {
 		if events, err := w.do(c.who, c.c); refusalCode(err) != c.want || len(events) > 0 {
 			t.Errorf("%s: %v, %v, want %s", name, events, err, c.want)
 		}
 	}
-	w.mustDo(t, secretary, meeting.SetAudience{ID: "gamma", Audience: []meeting.PersonID{invited}})
+	w.mustDo(t, secretary, meeting.SetAudience{ID: "gamma", Audience: []meeting.PersonID{invitedPerson}})
 	if _, err := w.do(chair, callGuestsIn("gamma")); refusalCode(err) != meeting.BadState {
 		t.Errorf("to an item that does not run: %v", err)
 	}
@@ -138,11 +138,11 @@ func TestInvalidGuestCallsAreRefused(t *testing.T) {
 	}
 }
 
-// guestViolation returns the first guest invariant that the state violates, or "".
-func guestViolation(s meeting.State) string {
+// findGuestViolation returns the first guest invariant that the state violates, or "".
+func findGuestViolation(s meeting.State) string {
 	for id, i := range s.Items {
 		for who, marks := range i.Guests {
-			switch last := i.Guests.Latest(who).As; {
+			switch last := i.Guests.LatestEntry(who).As; {
 			case marks[0].As == attendance.Left:
 				return "a guest left who never came"
 			case len(marks) > attendance.MaxPresences+1:

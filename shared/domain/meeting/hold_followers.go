@@ -2,7 +2,8 @@ package meeting
 
 import "slices"
 
-// HoldFollowers lets the chair ask everyone not to read ahead of the presenter. It ends with the item.
+// HoldFollowers is the chair's request that nobody reads beyond the pages that the presenter has shown. The restriction
+// ends when the item ends.
 type HoldFollowers struct {
 	Item ItemID `json:"item"`
 	On   bool   `json:"on"`
@@ -19,13 +20,13 @@ func (HoldFollowers) Kind() string { return "followers.hold" }
 // Kind implements Body. The value is persisted and must never change.
 func (FollowersHeld) Kind() string { return "followers.held" }
 
-// PageLimit returns the last page of the document that the person should open while reading ahead is restricted: the
-// furthest page presented. It returns 0 (no limit) if no page of it was presented, or if the person is the presenter,
-// the chair or a secretary. The limit is advisory, not access control: someone reading on their own may read
-// everything.
-func (s State) PageLimit(who PersonID, item ItemID, doc DocumentID) int {
+// LastReadablePage returns the last page of the document that the person should open while reading ahead is
+// restricted: the furthest page presented. It returns 0 (no limit) if no page of it was presented, or if the person is
+// the presenter, the chair or a secretary. The limit is advisory, not access control: someone reading on their own may
+// read everything.
+func (s State) LastReadablePage(who PersonID, item ItemID, doc DocumentID) int {
 	c := s.Contents[item]
-	if !c.FollowersHeld || s.Current != item || c.Presenter == who || s.MayChair(who) || s.People[who].Has(Secretary) {
+	if !c.FollowersHeld || s.Current != item || c.Presenter == who || s.MayChair(who) || s.People[who].HasRole(Secretary) {
 		return 0
 	}
 	for _, p := range c.FurthestPages {
@@ -36,7 +37,7 @@ func (s State) PageLimit(who PersonID, item ItemID, doc DocumentID) int {
 	return 0
 }
 
-func (d *decision) holdFollowers(c HoldFollowers) error {
+func (d *decision) setReadAheadLimit(c HoldFollowers) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
@@ -49,15 +50,15 @@ func (d *decision) holdFollowers(c HoldFollowers) error {
 	return nil
 }
 
-// releaseFollowers ends HoldFollowers when the item ends. The event goes to the item's stream, so that no stream
-// depends on another.
-func (d *decision) releaseFollowers() {
+// removeReadAheadLimit removes the restriction on reading ahead when the item ends. It emits the event to the item's
+// stream, so that the stream can be replayed on its own.
+func (d *decision) removeReadAheadLimit() {
 	if cur := d.state.Current; cur != "" && d.state.Contents[cur].FollowersHeld && d.endsItem(cur) {
 		d.emit(cur, FollowersHeld{})
 	}
 }
 
-// endsItem reports whether the events so far stop the item.
+// endsItem reports whether the events that this command has emitted stop the item.
 func (d *decision) endsItem(item ItemID) bool {
 	return slices.ContainsFunc(d.events, func(e Event) bool {
 		b, ok := e.Body.(ItemStateSet)
@@ -65,9 +66,9 @@ func (d *decision) endsItem(item ItemID) bool {
 	})
 }
 
-// withFollowersHeld turns the restriction on reading ahead on or off, and resets the furthest pages to the presented
+// withReadAheadLimit turns the restriction on reading ahead on or off, and resets the furthest pages to the presented
 // page.
-func (c Content) withFollowersHeld(held bool) Content {
+func (c Content) withReadAheadLimit(held bool) Content {
 	c.FollowersHeld, c.FurthestPages = held, nil
 	return c.trackFurthestPage()
 }

@@ -10,9 +10,9 @@ func showPageCommand(document string, page int) meeting.ShowPage {
 	return meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: meeting.DocumentID(document), Page: page}}
 }
 
-// newMeetingWithHeldFollowers returns an open meeting in which the member presents page 2 of the report and reading
+// newMeetingWithReadAheadLimit returns an open meeting in which the member presents page 2 of the report and reading
 // ahead is restricted.
-func newMeetingWithHeldFollowers(t testing.TB) *fixture {
+func newMeetingWithReadAheadLimit(t testing.TB) *fixture {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
 	w.mustDo(t, member, showPageCommand("report", 2))
@@ -23,10 +23,10 @@ func newMeetingWithHeldFollowers(t testing.TB) *fixture {
 // While reading ahead is restricted, the page limit is the furthest presented page of each document. The limit never
 // decreases and applies only to delegates.
 func TestPageLimitWhileFollowersHeld(t *testing.T) {
-	w := newMeetingWithHeldFollowers(t)
+	w := newMeetingWithReadAheadLimit(t)
 	want := func(report, annex int) {
 		t.Helper()
-		if r, a := w.state.PageLimit(delegate, "alpha", "report"), w.state.PageLimit(delegate, "alpha", "annex"); r != report || a != annex {
+		if r, a := w.state.LastReadablePage(delegate, "alpha", "report"), w.state.LastReadablePage(delegate, "alpha", "annex"); r != report || a != annex {
 			t.Errorf("bounds %d and %d, want %d and %d", r, a, report, annex)
 		}
 	}
@@ -37,14 +37,14 @@ func TestPageLimitWhileFollowersHeld(t *testing.T) {
 	w.mustDo(t, member, showPageCommand("annex", 1))
 	want(4, 1)
 	for _, free := range []meeting.PersonID{member, chair, typist, secretary} {
-		if n := w.state.PageLimit(free, "alpha", "report"); n != 0 {
+		if n := w.state.LastReadablePage(free, "alpha", "report"); n != 0 {
 			t.Errorf("%s is held at %d", free, n)
 		}
 	}
-	if n := w.state.PageLimit(vice, "alpha", "report"); n != 4 {
+	if n := w.state.LastReadablePage(viceChair, "alpha", "report"); n != 4 {
 		t.Errorf("who does not preside is held at %d", n)
 	}
-	if n := w.state.PageLimit(delegate, "gamma", "report"); n != 0 {
+	if n := w.state.LastReadablePage(delegate, "gamma", "report"); n != 0 {
 		t.Errorf("another item is held at %d", n)
 	}
 	w.mustDo(t, secretary, meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("d"), Name: "d.pdf", Pages: 5, Bytes: 9})
@@ -64,15 +64,15 @@ func TestReadAheadLimitEndsWithItem(t *testing.T) {
 		"done": meeting.SetItemState{Item: "alpha", To: meeting.Done}, "another": meeting.SetItemState{Item: "gamma", To: meeting.Running},
 		"sitting": meeting.EndSitting{}, "closed": meeting.Close{},
 	} {
-		w := newMeetingWithHeldFollowers(t)
+		w := newMeetingWithReadAheadLimit(t)
 		w.mustDo(t, chair, end)
-		if c := w.state.Contents["alpha"]; c.FollowersHeld || len(c.FurthestPages) > 0 || w.state.PageLimit(delegate, "alpha", "report") != 0 {
+		if c := w.state.Contents["alpha"]; c.FollowersHeld || len(c.FurthestPages) > 0 || w.state.LastReadablePage(delegate, "alpha", "report") != 0 {
 			t.Errorf("%s: %+v", name, c)
 		}
 	}
-	w := newMeetingWithHeldFollowers(t)
+	w := newMeetingWithReadAheadLimit(t)
 	w.mustDo(t, chair, meeting.PauseSitting{})
-	if w.state.PageLimit(delegate, "alpha", "report") != 2 {
+	if w.state.LastReadablePage(delegate, "alpha", "report") != 2 {
 		t.Error("a break let everybody go")
 	}
 	wantRefusal(t, w, delegate, meeting.HoldFollowers{Item: "alpha"}, meeting.NotAllowed)

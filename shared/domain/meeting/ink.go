@@ -86,19 +86,19 @@ func (CloseInk) Kind() string       { return "ink.close" }
 func (InkOpened) Kind() string      { return "ink.opened" }
 func (InkClosed) Kind() string      { return "ink.closed" }
 
-func inkBodies() []Body {
+func inkEventBodies() []Body {
 	out := []Body{InkOpened{}, InkClosed{}}
-	for _, b := range ink.Bodies() {
+	for _, b := range ink.EventBodies() {
 		out = append(out, b)
 	}
 	return out
 }
 
 // MayAnnotate reports whether the person may draw on the item's shared layers now. The presenter of the running item
-// may, as may someone acting for a presenting chair, and after OpenInk the whole audience. A layer may still be
-// locked.
+// may draw. If the chair presents, a secretary acting for the chair may draw too. After OpenInk, the whole audience may
+// draw. MayAnnotate does not check whether a layer is locked.
 func (s State) MayAnnotate(who PersonID, id ItemID) bool {
-	if s.Current != id || !s.inSitting() || !s.MaySee(who, id) || s.IsProjector(who) {
+	if s.Current != id || !s.inSitting() || !s.MaySeeItem(who, id) || s.IsProjector(who) {
 		return false
 	}
 	c := s.Contents[id]
@@ -109,8 +109,8 @@ func (s State) MayAnnotate(who PersonID, id ItemID) bool {
 	return ok && onBehalf != "" && c.Presenter == onBehalf
 }
 
-// decideInk decides the commands on shared layers.
-func (d *decision) decideInk(c Command) error {
+// decideInkCommand decides the commands on shared layers.
+func (d *decision) decideInkCommand(c Command) error {
 	switch c := c.(type) {
 	case OpenInk:
 		return d.setSharedInk(c, c.Item, true)
@@ -129,15 +129,15 @@ func (d *decision) decideInk(c Command) error {
 	case EraseStrokes:
 		return d.eraseStrokes(c)
 	case AddStroke:
-		return d.decideDrawing(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
+		return d.decideDrawingCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
 			return l.Add(on, c.Stroke, string(d.actor.Person))
 		})
 	case ReplaceStrokes:
-		return d.decideDrawing(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
+		return d.decideDrawingCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
 			return l.Replace(on, c.IDs, c.Strokes, string(d.actor.Person))
 		})
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
 func eventIf(condition bool, b ink.Body) (ink.Body, error) {
@@ -193,7 +193,7 @@ func (d *decision) eraseStrokes(c EraseStrokes) error {
 	layer := d.state.Layers[id]
 	onBehalf, chairs := d.state.chairAuthority(d.actor.Person)
 	if !chairs && (layer.Locked || layer.Hidden) {
-		return refuse(BadState, "layer")
+		return newRefusal(BadState, "layer")
 	}
 	b, err := layer.Remove(c.IDs, string(d.actor.Person), chairs)
 	if erased, ok := b.(ink.StrokesErased); ok && chairs {
@@ -206,21 +206,21 @@ func (d *decision) eraseStrokes(c EraseStrokes) error {
 	return d.emitInk(id, b, err)
 }
 
-// decideDrawing decides a command that adds strokes.
-func (d *decision) decideDrawing(c Command, id LayerID, decide func(ink.Layer, ink.PageBounds) (ink.Body, error)) error {
+// decideDrawingCommand decides a command that adds strokes.
+func (d *decision) decideDrawingCommand(c Command, id LayerID, decide func(ink.Layer, ink.PageBounds) (ink.Body, error)) error {
 	doc, err := d.layerDocument(id)
 	if err != nil {
 		return err
 	}
 	if !d.state.MayAnnotate(d.actor.Person, id.Item) {
 		if d.state.Current != id.Item || !d.state.inSitting() {
-			return refuse(BadState, "item is not running")
+			return newRefusal(BadState, "item is not running")
 		}
-		return refuse(NotAllowed, c.Kind())
+		return newRefusal(NotAllowed, c.Kind())
 	}
 	layer := d.state.Layers[id]
 	if _, chairs := d.state.chairAuthority(d.actor.Person); (layer.Locked || layer.Hidden) && !chairs {
-		return refuse(BadState, "layer")
+		return newRefusal(BadState, "layer")
 	}
 	b, err := decide(layer, ink.PageBounds{Pages: func(version int) (int, bool) {
 		if version < 1 {
@@ -237,7 +237,7 @@ func (d *decision) emitInk(id LayerID, b ink.Body, err error) error {
 	var refused *ink.Refusal
 	switch {
 	case errors.As(err, &refused):
-		return refuse(Code(refused.Code), refused.What)
+		return newRefusal(Code(refused.Code), refused.What)
 	case err != nil:
 		return err
 	case b != nil:
@@ -246,8 +246,8 @@ func (d *decision) emitInk(id LayerID, b ink.Body, err error) error {
 	return nil
 }
 
-// endSharedInk ends shared annotation when the item ends. The event goes to the item's stream, so that no stream
-// depends on another.
+// endSharedInk stops the audience from annotating when the item ends. It emits the event to the item's stream, so that
+// the stream can be replayed on its own.
 func (d *decision) endSharedInk() {
 	cur := d.state.Current
 	if cur == "" || !d.state.Contents[cur].InkOpen {
@@ -281,7 +281,7 @@ func (s State) RestoreLayer(id LayerID, snapshot []byte) (State, error) {
 	return s.withLayer(id, l), nil
 }
 
-// EvictLayer removes a layer that is no longer subscribed to.
+// EvictLayer removes an annotation layer from the state. It is used when the layer's stream is no longer subscribed to.
 func (s State) EvictLayer(id LayerID) State {
 	if _, ok := s.Layers[id]; !ok {
 		return s
@@ -300,8 +300,8 @@ func (s State) withLayer(id LayerID, l ink.Layer) State {
 	return s
 }
 
-// applyLayer applies an event of a layer's stream.
-func (s State) applyLayer(e Event) State {
+// applyInkLayerEvent applies an event of a layer's stream.
+func (s State) applyInkLayerEvent(e Event) State {
 	id := LayerID{e.Item, e.Document}
 	if !id.valid() {
 		return s

@@ -11,14 +11,14 @@ import (
 
 // layerEventKinds are the event kinds of a shared layer's stream.
 var layerEventKinds = func() (kinds []string) {
-	for _, b := range ink.Bodies() {
+	for _, b := range ink.EventBodies() {
 		kinds = append(kinds, b.Kind())
 	}
 	return kinds
 }()
 
-// inkSamples returns one valid command of each ink kind.
-func inkSamples() []meeting.Command {
+// sampleInkCommands returns one valid command of each ink kind.
+func sampleInkCommands() []meeting.Command {
 	return []meeting.Command{
 		addStroke("alpha", "stroke"),
 		meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"of-member"}},
@@ -58,7 +58,7 @@ func wantRefusal(t *testing.T, w *fixture, who meeting.PersonID, c meeting.Comma
 	}
 }
 
-// The presenter may annotate. Everyone else may from OpenInk until the item ends.
+// The presenter may always annotate. Other participants may annotate only after OpenInk, until the item ends.
 func TestAnnotationPermissions(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
@@ -72,8 +72,8 @@ func TestAnnotationPermissions(t *testing.T) {
 
 	w.mustDo(t, typist, meeting.OpenInk{Item: "alpha"})
 	w.mustDo(t, delegate, addStroke("alpha", "d1"))
-	w.mustDo(t, invited, addStroke("alpha", "i1"))
-	wantRefusal(t, w, screen, addStroke("alpha", "s1"), meeting.NotAllowed)
+	w.mustDo(t, invitedPerson, addStroke("alpha", "i1"))
+	wantRefusal(t, w, meetingProjector, addStroke("alpha", "s1"), meeting.NotAllowed)
 	if countStrokes(w.state, "alpha") != 3 {
 		t.Fatalf("%d strokes", countStrokes(w.state, "alpha"))
 	}
@@ -129,7 +129,7 @@ func TestLockedAndHiddenLayers(t *testing.T) {
 		if countStrokes(w.state, "alpha") != 0 {
 			t.Errorf("%d strokes after clearing", countStrokes(w.state, "alpha"))
 		}
-		// A stroke that was in progress during the clear is added afterwards.
+		// If someone is drawing while the layer is cleared, their stroke is still added afterwards.
 		w.mustDo(t, chair, addStroke("alpha", "c2"))
 		if countStrokes(w.state, "alpha") != 1 {
 			t.Errorf("%d strokes", countStrokes(w.state, "alpha"))
@@ -168,7 +168,7 @@ func TestStrokesSurviveNewVersion(t *testing.T) {
 	late.Stroke.ID, late.Stroke.Version = "odd", 3
 	wantRefusal(t, w, chair, late, meeting.Invalid)
 	versions := ""
-	for _, s := range w.state.Layers[meeting.LayerID{Item: "alpha", Document: "report"}].Page(0) {
+	for _, s := range w.state.Layers[meeting.LayerID{Item: "alpha", Document: "report"}].StrokesOnPage(0) {
 		versions += s.ID + string(rune('0'+s.Version)) + s.Author + " "
 	}
 	if versions != "old1chair new2chair late1chair " {
@@ -207,7 +207,7 @@ func TestLayerEventsApplyOnlyToLayers(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, addStroke("alpha", "s"))
 	for _, kind := range meeting.EventKinds() {
-		e := meeting.Event{Item: "alpha", By: chair, At: start, Body: bodyOf(kind, sampleValue)}
+		e := meeting.Event{Item: "alpha", By: chair, At: meetingStartTime, Body: newEventBodyOfKind(kind, sampleValue)}
 		if slices.Contains(layerEventKinds, kind) {
 			wantEqualStates(t, w.state, meeting.Apply(w.state, e))
 			e.Item = ""

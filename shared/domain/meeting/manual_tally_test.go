@@ -14,20 +14,20 @@ func TestShowOfHands(t *testing.T) {
 		return err
 	}
 	for name, f := range map[string]poll.ManualTally{
-		"more hands than people": showOfHands(3, 1, 0), "two rows": showOfHands(2, 1), "fewer than none": showOfHands(2, -1, 0),
+		"more hands than people": newShowOfHandsTally(3, 1, 0), "two rows": newShowOfHandsTally(2, 1), "fewer than none": newShowOfHandsTally(2, -1, 0),
 		"sums": {Counts: []int{1, 1, 0}, Cast: 3, Chairman: -1}, "the Chairman nowhere": {Counts: []int{1, 1, 0}, Cast: 2, Chairman: 2},
 	} {
 		if err := enter(f); refusalCode(err) != meeting.Invalid {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if err := enter(showOfHands(3, 0, 0), member); refusalCode(err) != meeting.Invalid {
+	if err := enter(newShowOfHandsTally(3, 0, 0), member); refusalCode(err) != meeting.Invalid {
 		t.Errorf("three hands of two who are there: %v", err)
 	}
-	if err := enter(showOfHands(1, 1, 0), member); err != nil {
+	if err := enter(newShowOfHandsTally(1, 1, 0), member); err != nil {
 		t.Fatal(err)
 	}
-	v := w.voting(liveVoteID)
+	v := w.voteByID(liveVoteID)
 	if v.State != meeting.Tallied || v.Cause != meeting.ClosedByManualTally || v.Plan.About.Version != 1 || v.Result.Verdict != "" {
 		t.Fatalf("%+v", v)
 	}
@@ -38,18 +38,18 @@ func TestShowOfHands(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
-	if r := w.voting(liveVoteID).Result; r.Reason != poll.ChairmanFor || !r.NeedsConfirmation {
+	if r := w.voteByID(liveVoteID).Result; r.Reason != poll.ChairmanVotedFor || !r.NeedsConfirmation {
 		t.Errorf("%+v", r)
 	}
-	if err := enter(showOfHands(2, 0, 0)); refusalCode(err) != meeting.BadState {
+	if err := enter(newShowOfHandsTally(2, 0, 0)); refusalCode(err) != meeting.BadState {
 		t.Errorf("entered after the announcement: %v", err)
 	}
-	correct := meeting.CorrectManualTally{Item: "alpha", Vote: liveVoteID, Figures: showOfHands(2, 0, 0), Reason: "Đếm lại"}
+	correct := meeting.CorrectManualTally{Item: "alpha", Vote: liveVoteID, Figures: newShowOfHandsTally(2, 0, 0), Reason: "Đếm lại"}
 	if _, err := w.do(secretary, correct); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("corrected by the secretary alone: %v", err)
 	}
 	w.mustDo(t, typist, correct) // on the chair's instruction
-	v = w.voting(liveVoteID)
+	v = w.voteByID(liveVoteID)
 	if v.Result.For != 2 || v.Result.Reason != poll.Majority || len(v.Corrections) != 1 || v.Corrections[0].Result.For != 1 || v.Corrections[0].Reason != "Đếm lại" {
 		t.Errorf("%+v", v)
 	}
@@ -62,8 +62,8 @@ func TestShowOfHands(t *testing.T) {
 
 func TestManualTallyCannotOverwriteElectronicBallots(t *testing.T) {
 	w := newMeetingWithOpenVote(t, liveVoteID)
-	w.cast(t, chair, liveVoteID, 0)
-	enter := meeting.EnterManualTally{Item: "alpha", Vote: liveVoteID, Figures: showOfHands(0, 3, 0)}
+	w.castVote(t, chair, liveVoteID, 0)
+	enter := meeting.EnterManualTally{Item: "alpha", Vote: liveVoteID, Figures: newShowOfHandsTally(0, 3, 0)}
 	if _, err := w.do(secretary, enter); refusalCode(err) != meeting.BadState {
 		t.Errorf("while it is open: %v", err)
 	}
@@ -72,7 +72,7 @@ func TestManualTallyCannotOverwriteElectronicBallots(t *testing.T) {
 		t.Errorf("when it is counted: %v", err)
 	}
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
-	if _, err := w.do(chair, meeting.CorrectManualTally{Item: "alpha", Vote: liveVoteID, Figures: showOfHands(0, 3, 0), Reason: "Khác"}); refusalCode(err) != meeting.BadState {
+	if _, err := w.do(chair, meeting.CorrectManualTally{Item: "alpha", Vote: liveVoteID, Figures: newShowOfHandsTally(0, 3, 0), Reason: "Khác"}); refusalCode(err) != meeting.BadState {
 		t.Errorf("when it is announced: %v", err)
 	}
 }
@@ -80,14 +80,14 @@ func TestManualTallyCannotOverwriteElectronicBallots(t *testing.T) {
 // A secret vote on paper has counts but no ballot list.
 func TestPaperBallots(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: secretVoteID, Figures: showOfHands(2, 1, 0)})
+	w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: secretVoteID, Figures: newShowOfHandsTally(2, 1, 0)})
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: secretVoteID})
-	if v := w.voting(secretVoteID); v.Result.Verdict != poll.Passed || v.Digest != "" || v.Key != "" {
+	if v := w.voteByID(secretVoteID); v.Result.Verdict != poll.Passed || v.Digest != "" || v.Key != "" {
 		t.Errorf("%+v", v)
 	}
 }
 
-// Paper ballots of confidence are counted and corrected per grade.
+// In a vote of confidence with paper ballots, the counts are entered and corrected for each grade.
 func TestConfidenceVoteWithPaperBallots(t *testing.T) {
 	w := newOpenMeeting(t)
 	plan, _ := meeting.VoteTemplate(meeting.TemplateConfidence)
@@ -108,7 +108,7 @@ func TestConfidenceVoteWithPaperBallots(t *testing.T) {
 	correct := meeting.CorrectManualTally{Item: "alpha", Vote: "paper", Figures: figures([]int{3, 0, 0}, []int{1, 1, 1}), Reason: "Đếm lại"}
 	w.mustDo(t, chair, correct)
 	w.mustDo(t, chair, correct) // repeating it is a no-op
-	v := w.voting("paper")
+	v := w.voteByID("paper")
 	if len(v.Corrections) != 1 || v.Corrections[0].Result.Options[1].Mark != "removal_vote" || v.Result.Options[1].Mark != "" || v.Result.Options[1].Grades[2] != 1 {
 		t.Errorf("%+v", v)
 	}

@@ -35,7 +35,7 @@ type (
 
 // Events of the secretariat streams.
 type (
-	// NoteTaken adds a note. Speaker is who had the floor, if anyone.
+	// NoteTaken adds a note. Speaker is the person who was speaking at that time, if any.
 	NoteTaken struct {
 		Note    secretariat.NoteID `json:"note"`
 		At      time.Time          `json:"at"`
@@ -63,8 +63,8 @@ func (NoteTaken) Kind() string   { return "note.taken" }
 func (NoteEdited) Kind() string  { return "note.mended" }
 func (NoteRemoved) Kind() string { return "note.removed" }
 
-// secretariatBodies returns the secretariat events, for the codec.
-func secretariatBodies() []Body {
+// secretariatEventBodies returns the secretariat events, for the codec.
+func secretariatEventBodies() []Body {
 	return []Body{NoteTaken{}, NoteEdited{}, NoteRemoved{}, ServiceRequested{}, ServiceStateSet{}, AnnouncementMade{}, SubmissionRequested{}, SubmitterReminded{}, Submitted{}, SubmissionResolved{}}
 }
 
@@ -74,26 +74,27 @@ func secretariatCommands() []Command {
 		RequestSubmission{}, RemindSubmitter{}, Submit{}, WithdrawSubmission{}, AcceptSubmission{}, ReturnSubmission{}}
 }
 
-// MaySeeSecretariat reports whether the person may read the secretariat stream of an item, or of the meeting if id is
-// "". Secretaries may read those of the items they can see, and the meeting's after publication.
-func (s State) MaySeeSecretariat(who PersonID, id ItemID) bool {
-	return s.People[who].Has(Secretary) && (id == "" && s.Phase != Draft || id != "" && s.MaySee(who, id))
+// MaySeeSecretariatStream reports whether the person may read the secretariat stream of an item, or of the meeting if
+// id is "". A secretary may read an item's stream if they can see the item, and may read the meeting's stream after
+// publication.
+func (s State) MaySeeSecretariatStream(who PersonID, id ItemID) bool {
+	return s.People[who].HasRole(Secretary) && (id == "" && s.Phase != Draft || id != "" && s.MaySeeItem(who, id))
 }
 
 // SecretariatSnapshot encodes the state of one secretariat stream.
 func (s State) SecretariatSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Secretariat[id]) }
 
-// RestoreSecretariat replaces the state of one secretariat stream with a snapshot.
-func (s State) RestoreSecretariat(id ItemID, snapshot []byte) (State, error) {
+// RestoreSecretariatStream replaces the state of one secretariat stream with a snapshot.
+func (s State) RestoreSecretariatStream(id ItemID, snapshot []byte) (State, error) {
 	var d secretariat.State
 	if err := json.Unmarshal(snapshot, &d); err != nil {
 		return s, err
 	}
-	return s.withSecretariat(id, d), nil
+	return s.withSecretariatState(id, d), nil
 }
 
-// EvictSecretariat removes one secretariat stream from the state.
-func (s State) EvictSecretariat(id ItemID) State {
+// EvictSecretariatStream removes one secretariat stream from the state.
+func (s State) EvictSecretariatStream(id ItemID) State {
 	if _, ok := s.Secretariat[id]; ok {
 		s.Secretariat = maps.Clone(s.Secretariat)
 		delete(s.Secretariat, id)
@@ -101,7 +102,7 @@ func (s State) EvictSecretariat(id ItemID) State {
 	return s
 }
 
-func (s State) withSecretariat(id ItemID, d secretariat.State) State {
+func (s State) withSecretariatState(id ItemID, d secretariat.State) State {
 	s.Secretariat = maps.Clone(s.Secretariat)
 	if s.Secretariat == nil {
 		s.Secretariat = map[ItemID]secretariat.State{}
@@ -110,8 +111,8 @@ func (s State) withSecretariat(id ItemID, d secretariat.State) State {
 	return s
 }
 
-// applySecretariat applies an event of a secretariat stream.
-func (s State) applySecretariat(e Event) State {
+// applySecretariatEvent applies an event of a secretariat stream.
+func (s State) applySecretariatEvent(e Event) State {
 	d := s.Secretariat[e.Item]
 	switch b := e.Body.(type) {
 	case NoteTaken:
@@ -130,10 +131,10 @@ func (s State) applySecretariat(e Event) State {
 	default:
 		return s
 	}
-	return s.withSecretariat(e.Item, d)
+	return s.withSecretariatState(e.Item, d)
 }
 
-func (d *decision) decideNote(c Command) error {
+func (d *decision) decideNoteCommand(c Command) error {
 	switch c := c.(type) {
 	case TakeNote:
 		return d.takeNote(c)
@@ -144,14 +145,14 @@ func (d *decision) decideNote(c Command) error {
 			return err
 		}
 		if _, there := d.state.Secretariat[c.Item].Note(c.Note); there {
-			d.emitSecretariat(c.Item, NoteRemoved{c.Note})
+			d.emitToSecretariatStream(c.Item, NoteRemoved{c.Note})
 		}
 		return nil
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
-func (d *decision) emitSecretariat(item ItemID, b Body) {
+func (d *decision) emitToSecretariatStream(item ItemID, b Body) {
 	d.emit(item, b)
 	d.events[len(d.events)-1].Secretariat = true
 }
@@ -159,15 +160,15 @@ func (d *decision) emitSecretariat(item ItemID, b Body) {
 // requireMayTakeNotes checks that the meeting is published and that the actor is a secretary who may see the item.
 func (d *decision) requireMayTakeNotes(c Command, item ItemID) error {
 	switch {
-	case !d.state.People[d.actor.Person].Has(Secretary):
-		if item != "" && !d.state.MaySee(d.actor.Person, item) {
-			return refuse(NotFound, "item")
+	case !d.state.People[d.actor.Person].HasRole(Secretary):
+		if item != "" && !d.state.MaySeeItem(d.actor.Person, item) {
+			return newRefusal(NotFound, "item")
 		}
-		return refuse(NotAllowed, c.Kind())
+		return newRefusal(NotAllowed, c.Kind())
 	case d.state.Phase == Draft:
-		return refuse(BadState, string(Draft))
-	case !d.state.MaySeeSecretariat(d.actor.Person, item):
-		return refuse(NotFound, "item")
+		return newRefusal(BadState, string(Draft))
+	case !d.state.MaySeeSecretariatStream(d.actor.Person, item):
+		return newRefusal(NotFound, "item")
 	}
 	return nil
 }
@@ -179,11 +180,11 @@ func (d *decision) takeNote(c TakeNote) error {
 	body, ok := text.CleanParagraphs(c.Text, 1, secretariat.MaxNoteText)
 	switch {
 	case !ok:
-		return refuse(Invalid, "text")
+		return newRefusal(Invalid, "text")
 	case !text.ValidID(string(c.Note)):
-		return refuse(Invalid, "note")
+		return newRefusal(Invalid, "note")
 	case !isPlausibleTime(c.At):
-		return refuse(Invalid, "at")
+		return newRefusal(Invalid, "at")
 	}
 	at := c.At.UTC().Truncate(time.Millisecond)
 	if c.At.IsZero() || at.After(d.now) {
@@ -193,13 +194,13 @@ func (d *decision) takeNote(c TakeNote) error {
 		if old.By == d.actor.Person && old.Text == body {
 			return nil
 		}
-		return refuse(Exists, "note")
+		return newRefusal(Exists, "note")
 	}
 	taken := NoteTaken{c.Note, at, d.state.Contents[c.Item].Floor.SpeakerAt(at), body}
-	if d.state.countNotes() >= secretariat.MaxNotes || !d.state.Secretariat[c.Item].HasRoomFor(secretariat.Note{ID: c.Note, At: at, Speaker: taken.Speaker, By: d.actor.Person, Text: body}) {
-		return refuse(TooMany, "notes")
+	if d.state.countNotes() >= secretariat.MaxNotes || !d.state.Secretariat[c.Item].HasSpaceForNote(secretariat.Note{ID: c.Note, At: at, Speaker: taken.Speaker, By: d.actor.Person, Text: body}) {
+		return newRefusal(TooMany, "notes")
 	}
-	d.emitSecretariat(c.Item, taken)
+	d.emitToSecretariatStream(c.Item, taken)
 	return nil
 }
 
@@ -219,16 +220,16 @@ func (d *decision) editNote(c EditNote) error {
 	old, there := d.state.Secretariat[c.Item].Note(c.Note)
 	switch {
 	case !ok:
-		return refuse(Invalid, "text")
+		return newRefusal(Invalid, "text")
 	case !there:
-		return refuse(NotFound, "note")
+		return newRefusal(NotFound, "note")
 	case old.Text == body:
 		return nil
 	}
 	old.Text, old.EditedAt, old.EditedBy = body, d.now, d.actor.Person
-	if !d.state.Secretariat[c.Item].HasRoomFor(old) {
-		return refuse(TooMany, "notes")
+	if !d.state.Secretariat[c.Item].HasSpaceForNote(old) {
+		return newRefusal(TooMany, "notes")
 	}
-	d.emitSecretariat(c.Item, NoteEdited{c.Note, body})
+	d.emitToSecretariatStream(c.Item, NoteEdited{c.Note, body})
 	return nil
 }

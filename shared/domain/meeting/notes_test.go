@@ -15,8 +15,8 @@ import (
 
 var noteCommandKinds = []string{meeting.TakeNote{}.Kind(), meeting.EditNote{}.Kind(), meeting.RemoveNote{}.Kind()}
 
-// noteSamples returns one valid command of each kind for the notes on the test item "alpha".
-func noteSamples() []meeting.Command {
+// sampleNoteCommands returns one valid command of each kind for the notes on the test item "alpha".
+func sampleNoteCommands() []meeting.Command {
 	return []meeting.Command{
 		meeting.TakeNote{Item: "alpha", Note: "n2", Text: "Thống nhất phương án 1"},
 		meeting.TakeNote{Note: "n2", Text: "Chào cờ"},
@@ -108,8 +108,8 @@ func TestNotesAreBounded(t *testing.T) {
 	wantRefusal(t, w, secretary, meeting.TakeNote{Item: "alpha", Note: "more", Text: "Hai"}, meeting.TooMany)
 }
 
-// drawSecretariat generates note and service request values, mostly valid ones.
-func drawSecretariat(t *rapid.T, typ reflect.Type, field string) (v any) {
+// genSecretariatField generates a random, usually valid, value for a field of a note or service request.
+func genSecretariatField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	switch typ {
 	case reflect.TypeFor[secretariat.NoteID]():
 		v = rapid.SampledFrom([]secretariat.NoteID{"", "n1", "n1", "n2", "n2", "no such"}).Draw(t, field)

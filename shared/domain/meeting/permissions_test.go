@@ -46,27 +46,27 @@ func sampleCommands() []meeting.Command {
 		meeting.ResumeSitting{},
 		meeting.EndSitting{},
 		meeting.Close{},
-		meeting.PassChair{To: vice},
+		meeting.PassChair{To: viceChair},
 		meeting.SetItemState{Item: "gamma", To: meeting.Running},
 		meeting.SetProjectorView{Show: meeting.ProjectorAgenda},
 		meeting.RecallFollowers{Item: "alpha"},
 		meeting.HoldFollowers{Item: "alpha", On: true},
 		meeting.GivePresenter{Item: "alpha", To: delegate},
 		meeting.RequestPresenter{Item: "alpha"},
-		meeting.CancelPresenterRequest{Item: "alpha", Person: invited},
+		meeting.CancelPresenterRequest{Item: "alpha", Person: invitedPerson},
 		meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 3}},
-		meeting.GiveRSVP{Person: invited, Reply: meeting.Absent, Reason: "Đi công tác"},
+		meeting.GiveRSVP{Person: invitedPerson, Reply: meeting.Absent, Reason: "Đi công tác"},
 		meeting.RemindInvited{},
-		meeting.RecordPresence{People: []meeting.PersonID{invited}, As: attendance.Present},
-		meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true},
-		meeting.AssignSeat{Person: invited},
+		meeting.RecordPresence{People: []meeting.PersonID{invitedPerson}, As: attendance.Present},
+		meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true},
+		meeting.AssignSeat{Person: invitedPerson},
 		meeting.SetGuestPresence{Item: "alpha", As: attendance.Left},
-		meeting.SetGuestPresence{Item: "alpha", People: []meeting.PersonID{invited}, As: attendance.Present},
-	}, slices.Concat(floorSamples(), conclusionSamples(), noteSamples(), submissionSamples(), serviceSamples(), voteSamples(liveVoteID))...)
+		meeting.SetGuestPresence{Item: "alpha", People: []meeting.PersonID{invitedPerson}, As: attendance.Present},
+	}, slices.Concat(sampleFloorCommands(), sampleConclusionCommands(), sampleNoteCommands(), sampleSubmissionCommands(), sampleServiceCommands(), sampleVoteCommands(liveVoteID))...)
 }
 
-// restrictedItemSamples returns the item commands, applied to the restricted item.
-func restrictedItemSamples() []meeting.Command {
+// sampleRestrictedItemCommands returns the item commands, applied to the restricted item.
+func sampleRestrictedItemCommands() []meeting.Command {
 	return []meeting.Command{
 		meeting.ChangeItem{ID: "beta", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Beta khác"}},
 		meeting.MoveItem{ID: "beta"},
@@ -78,9 +78,9 @@ func restrictedItemSamples() []meeting.Command {
 		meeting.SetItemState{Item: "beta", To: meeting.Withdrawn, Reason: "Chưa đủ hồ sơ"},
 		meeting.RecallFollowers{Item: "beta"},
 		meeting.HoldFollowers{Item: "beta", On: true},
-		meeting.GivePresenter{Item: "beta", To: vice},
+		meeting.GivePresenter{Item: "beta", To: viceChair},
 		meeting.RequestPresenter{Item: "beta"},
-		meeting.CancelPresenterRequest{Item: "beta", Person: vice},
+		meeting.CancelPresenterRequest{Item: "beta", Person: viceChair},
 		meeting.ShowPage{Item: "beta", PageRef: meeting.PageRef{Document: "report", Page: 3}},
 		meeting.RequestFloor{Item: "beta", Type: floor.NewPoint},
 		meeting.GiveFloor{Item: "beta", To: member},
@@ -120,14 +120,14 @@ func statesByPhase(t *testing.T) (names []string, states map[string]meeting.Stat
 	w.mustDo(t, chair, meeting.OpenSitting{})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	w.mustDo(t, chair, meeting.GivePresenter{Item: "alpha", To: member})
-	w.mustDo(t, invited, meeting.RequestPresenter{Item: "alpha"})
+	w.mustDo(t, invitedPerson, meeting.RequestPresenter{Item: "alpha"})
 	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member})
-	w.mustDo(t, invited, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint})
+	w.mustDo(t, invitedPerson, meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint})
 	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
-	w.mustDo(t, invited, meeting.AskQuestion{Item: "alpha", Question: "q1", To: vice, Text: "Bao giờ xong?"})
+	w.mustDo(t, invitedPerson, meeting.AskQuestion{Item: "alpha", Question: "q1", To: viceChair, Text: "Bao giờ xong?"})
 	w.mustDo(t, chair, meeting.SetGuestPresence{Item: "alpha", As: attendance.Called})
 	w.mustDo(t, secretary, meeting.TakeNote{Item: "alpha", Note: "n1", Text: "Đề nghị làm rõ số liệu"})
-	w.mustDo(t, invited, meeting.RequestService{Call: "c1", Type: secretariat.Water})
+	w.mustDo(t, invitedPerson, meeting.RequestService{Call: "c1", Type: secretariat.Water})
 	w.mustDo(t, secretary, meeting.RecordConclusion{Item: "alpha", Text: "Thống nhất phương án 1"})
 	note("open", w.state)
 	w.mustDo(t, chair, meeting.PauseSitting{}) // it ends the speech
@@ -141,7 +141,7 @@ func statesByPhase(t *testing.T) (names []string, states map[string]meeting.Stat
 }
 
 func commandOutcome(s meeting.State, who meeting.PersonID, c meeting.Command) string {
-	events, err := meeting.Decide(s, actor(who), c, start)
+	events, err := meeting.Decide(s, actor(who), c, meetingStartTime)
 	switch {
 	case err != nil:
 		return string(refusalCode(err))
@@ -151,13 +151,14 @@ func commandOutcome(s meeting.State, who meeting.PersonID, c meeting.Command) st
 	return fmt.Sprintf("ok%d", len(events))
 }
 
-// The permission matrix by command, actor and phase. In the open meeting the chair presides, the member presents, and
-// the typist, but not the secretary, may act for the chair. "okN" means N events and "=" a no-op.
+// This test checks the outcome of every command for every actor and phase. In the open meeting, the chair presides and
+// the member presents. The typist may act for the chair; the secretary may not. In the table, "okN" means N events and
+// "=" means a no-op.
 func TestPermissionMatrix(t *testing.T) {
 	var out strings.Builder
 	names, states := statesByPhase(t)
 	seen := []string{}
-	for _, c := range append(sampleCommands(), inkSamples()...) {
+	for _, c := range append(sampleCommands(), sampleInkCommands()...) {
 		seen = append(seen, c.Kind())
 		fmt.Fprintf(&out, "SPEC.md: for %s\n", specPermission(t, c.Kind()))
 		writeTable(&out, c.Kind(), names, func(who meeting.PersonID, phase string) string {
@@ -176,14 +177,14 @@ func TestPermissionMatrix(t *testing.T) {
 	checkGolden(t, "permissions.txt", out.String())
 }
 
-// Permissions on a restricted item (audience: secretary, vice and member, but not the chair) while it waits and while
-// it runs.
+// This test checks the permissions on a restricted item, before and while the item runs. Its audience is the secretary,
+// the vice chair and the member, but not the chair.
 func TestRestrictedItemPermissions(t *testing.T) {
 	waiting := newOpenMeeting(t)
 	running := newOpenMeeting(t)
 	waiting.mustDo(t, secretary, meeting.PrepareVote{Item: "beta", Vote: secretVoteID, Plan: newVotePlan(poll.Secret)})
 	running.mustDo(t, chair, meeting.SetItemState{Item: "beta", To: meeting.Running})
-	running.mustDo(t, chair, meeting.PassChair{To: vice})
+	running.mustDo(t, chair, meeting.PassChair{To: viceChair})
 	for _, w := range []*fixture{waiting, running} {
 		w.mustDo(t, secretary, meeting.TakeNote{Item: "beta", Note: "n1", Text: "Đồng ý"})
 		w.mustDo(t, secretary, meeting.RecordConclusion{Item: "beta", Text: "Thống nhất phương án 1"})
@@ -192,10 +193,10 @@ func TestRestrictedItemPermissions(t *testing.T) {
 	}
 	states := map[string]meeting.State{"waits": waiting.state, "runs": running.state}
 	running.mustDo(t, secretary, meeting.PrepareVote{Item: "beta", Vote: liveVoteID, Plan: newVotePlan(poll.NamedLive)})
-	running.mustDo(t, vice, meeting.OpenVote{Item: "beta", Vote: liveVoteID})
+	running.mustDo(t, viceChair, meeting.OpenVote{Item: "beta", Vote: liveVoteID})
 	states["votes"] = running.state
 	var out strings.Builder
-	for _, c := range restrictedItemSamples() {
+	for _, c := range sampleRestrictedItemCommands() {
 		writeTable(&out, c.Kind(), []string{"waits", "runs", "votes"}, func(who meeting.PersonID, phase string) string {
 			return commandOutcome(states[phase], who, c)
 		})
@@ -240,7 +241,7 @@ func generalRuleOutcome(who meeting.PersonID, phase string, c meeting.Command) (
 		return "=", "[C12]"
 	case slices.Contains(noteCommandKinds, c.Kind()) && phase != "draft":
 		return "", "[C30]"
-	case phase == "closed" && slices.Contains(allowedAfterClose, c.Kind()):
+	case phase == "closed" && slices.Contains(commandKindsAllowedAfterClose, c.Kind()):
 		return "", "[C33]"
 	case phase == "closed":
 		return string(meeting.BadState), "[C12]"

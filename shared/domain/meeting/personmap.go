@@ -13,8 +13,8 @@ import (
 // all memory with the original, so a thousand people can vote while others read. The zero value is empty. It is
 // encoded as a JSON object keyed by person ID.
 type PersonMap[V any] struct {
-	// pages are sorted. Page boundaries depend only on the IDs, so equal content has the same layout regardless of
-	// insertion order.
+	// pages holds the entries in sorted chunks. The chunk boundaries depend only on the IDs, so equal maps have the
+	// same layout regardless of insertion order.
 	pages [][]mapEntry[V]
 	count int
 }
@@ -24,19 +24,19 @@ type mapEntry[V any] struct {
 	value V
 }
 
-// avgPageSize is the average number of entries per page.
-const avgPageSize = 32
+// avgMapPageEntries is the average number of entries in one page (chunk) of a PersonMap.
+const avgMapPageEntries = 32
 
-func isPageBoundary(who PersonID) bool {
+func isMapPageBoundary(who PersonID) bool {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(who))
-	return h.Sum32()%avgPageSize == 0
+	return h.Sum32()%avgMapPageEntries == 0
 }
 
 // NewPersonMap creates a PersonMap from a map.
 func NewPersonMap[V any](values map[PersonID]V) (m PersonMap[V]) {
 	for _, who := range slices.Sorted(maps.Keys(values)) {
-		if m.count == 0 || isPageBoundary(who) {
+		if m.count == 0 || isMapPageBoundary(who) {
 			m.pages = append(m.pages, nil)
 		}
 		last := &m.pages[len(m.pages)-1]
@@ -106,9 +106,9 @@ func (m PersonMap[V]) With(who PersonID, v V) PersonMap[V] {
 	} else {
 		m.count++
 		page = slices.Concat(page[:at], e, page[at:])
-		if at == 0 && isPageBoundary(page[1].who) {
+		if at == 0 && isMapPageBoundary(page[1].who) {
 			cut = 1
-		} else if isPageBoundary(who) {
+		} else if isMapPageBoundary(who) {
 			cut = at
 		}
 	}

@@ -22,12 +22,12 @@ const (
 	ProjectorConclusion ProjectorView = "conclusion"
 )
 
-// MaxBreak is the maximum planned length of a break.
-const MaxBreak = 48 * time.Hour
+// MaxBreakDuration is the maximum planned length of a break.
+const MaxBreakDuration = 48 * time.Hour
 
 type (
-	// SetProjectorView selects what the projectors show until the next item, vote on the running item, or break
-	// starts. The chair gives it during a sitting.
+	// SetProjectorView selects what the projectors show. The chair sends it during a sitting. The selection lasts until
+	// the next item starts, a vote on the running item starts, or a break starts.
 	SetProjectorView struct {
 		Show ProjectorView `json:"show,omitempty"`
 	}
@@ -45,16 +45,16 @@ func (ProjectorViewSet) Kind() string { return "wall.chosen" }
 
 func (d *decision) setProjectorView(c SetProjectorView) error {
 	if !slices.Contains([]ProjectorView{ProjectorAuto, ProjectorAgenda, ProjectorPage, ProjectorSeats, ProjectorTitle, ProjectorConclusion}, c.Show) {
-		return refuse(Invalid, "show")
+		return newRefusal(Invalid, "show")
 	}
 	if c.Show == ProjectorSeats && d.state.Seating.Shape == seating.None {
-		return refuse(NotFound, "seats")
+		return newRefusal(NotFound, "seats")
 	}
 	if _, written := d.state.Contents[d.state.Current].Conclusion(); c.Show == ProjectorConclusion && written == 0 {
-		return refuse(NotFound, "conclusion")
+		return newRefusal(NotFound, "conclusion")
 	}
 	if d.state.Phase != Open {
-		return refuse(BadState, string(d.state.Phase))
+		return newRefusal(BadState, string(d.state.Phase))
 	}
 	if d.state.ProjectorView != c.Show {
 		d.emit("", ProjectorViewSet(c))
@@ -62,16 +62,16 @@ func (d *decision) setProjectorView(c SetProjectorView) error {
 	return nil
 }
 
-// resetProjectorView returns to ProjectorAuto when something starts that the room should see. Otherwise a forgotten
-// selection would hide it.
+// resetProjectorView switches back to ProjectorAuto when an item, vote or break starts. Otherwise a view that the chair
+// selected earlier would hide the new content.
 func (d *decision) resetProjectorView() {
 	if d.state.ProjectorView != ProjectorAuto && slices.ContainsFunc(d.events, d.resetsProjectorView) {
 		d.emit("", ProjectorViewSet{})
 	}
 }
 
-// resetsProjectorView reports whether the event starts something that ProjectorAuto shows. Votes on other items do not
-// count, nor do written opinions before their result is announced.
+// resetsProjectorView reports whether the event starts something that ProjectorAuto shows. It returns false for votes
+// on other items, and for advance votes until their result is announced.
 func (d *decision) resetsProjectorView(e Event) bool {
 	switch b := e.Body.(type) {
 	case ItemStateSet:
@@ -91,11 +91,11 @@ func (d *decision) resetsProjectorView(e Event) bool {
 	return false
 }
 
-// pause starts a break or changes its planned end. A planned end that has already passed, because the command was
-// delayed, is ignored.
-func (d *decision) pause(c PauseSitting) error {
-	if !isPlausibleTime(c.Until) || c.Until.Sub(d.now) > MaxBreak {
-		return refuse(Invalid, "until")
+// pauseSitting starts a break or changes its planned end. A planned end that has already passed, because the command
+// was delayed, is ignored.
+func (d *decision) pauseSitting(c PauseSitting) error {
+	if !isPlausibleTime(c.Until) || c.Until.Sub(d.now) > MaxBreakDuration {
+		return newRefusal(Invalid, "until")
 	}
 	paused := SittingPaused{}
 	if c.Until.After(d.now) {

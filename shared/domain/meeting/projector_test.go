@@ -76,10 +76,11 @@ func TestProjectorViewResetsAutomatically(t *testing.T) {
 	}
 }
 
-// Removing the seating plan resets the view, so that a later plan does not appear by itself.
+// Removing the seating plan resets the projector view. Otherwise the projector would show the next seating plan as soon
+// as someone created it.
 func TestRemovingSeatingPlanResetsProjectorView(t *testing.T) {
 	w := newOpenMeeting(t)
-	w.mustDo(t, secretary, meeting.ArrangeSeats{Shape: seating.U})
+	w.mustDo(t, secretary, meeting.ArrangeSeats{Shape: seating.UShape})
 	w.mustDo(t, chair, meeting.SetProjectorView{Show: meeting.ProjectorSeats})
 	w.mustDo(t, secretary, meeting.ArrangeSeats{Shape: seating.Round})
 	if w.state.ProjectorView != meeting.ProjectorSeats {
@@ -91,7 +92,7 @@ func TestRemovingSeatingPlanResetsProjectorView(t *testing.T) {
 	}
 }
 
-// The projector view is set only in an open sitting, and a planned end only during a break.
+// The projector view is set only during an open sitting. The planned end of a break is set only during that break.
 func TestProjectorViewAndBreakEndWithSitting(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		s := runRandomCommands(rt, t, nil).state
@@ -142,7 +143,7 @@ func TestBecomingProjectorRevokesPresenter(t *testing.T) { // [A1a]
 func TestProjectorCannotPresent(t *testing.T) { // [A1a]
 	w := newOpenMeeting(t)
 	w.state.RoomProjectors = []meeting.PersonID{"roomwall"}
-	for _, to := range []meeting.PersonID{screen, "roomwall"} {
+	for _, to := range []meeting.PersonID{meetingProjector, "roomwall"} {
 		wantRefusal(t, w, chair, meeting.GivePresenter{Item: "alpha", To: to}, meeting.NotFound)
 		wantRefusal(t, w, chair, meeting.GiveFloor{Item: "alpha", To: to, Present: true}, meeting.NotFound)
 	}

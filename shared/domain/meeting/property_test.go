@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// fingerprint serializes a state for comparison.
-func fingerprint(t rapid.TB, s meeting.State) string {
+// stateFingerprint serializes a state for comparison.
+func stateFingerprint(t rapid.TB, s meeting.State) string {
 	t.Helper()
 	snapshot, err := s.Snapshot()
 	if err != nil {
@@ -40,9 +40,9 @@ func fingerprint(t rapid.TB, s meeting.State) string {
 
 // runRandomCommands runs random commands by random actors and calls afterEach after each command.
 func runRandomCommands(t *rapid.T, tb testing.TB, afterEach func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error)) *fixture {
-	w := drawMeeting(t, tb)
+	w := genMeeting(t, tb)
 	for range rapid.IntRange(1, 60).Draw(t, "commands") {
-		who, c := drawActor(t, w.state), drawCommand(t)
+		who, c := genActor(t, w.state), genCommand(t)
 		before := w.state
 		events, err := w.do(who, c)
 		if afterEach != nil {
@@ -78,7 +78,7 @@ func roundTrip(t rapid.TB, e meeting.Event) meeting.Event {
 
 func wantEqualStates(t rapid.TB, want, got meeting.State) {
 	t.Helper()
-	if w, g := fingerprint(t, want), fingerprint(t, got); w != g {
+	if w, g := stateFingerprint(t, want), stateFingerprint(t, got); w != g {
 		t.Fatalf("states differ\nwant %s\ngot  %s", w, g)
 	}
 }
@@ -120,8 +120,8 @@ func TestStreamsApplyIndependently(t *testing.T) {
 			if string(want) != string(got) {
 				rt.Fatalf("the stream of %s alone\nwant %s\ngot  %s", id, want, got)
 			}
-			want, _ = w.state.SealedSnapshot(id)
-			got, _ = streams[stream{item: id, sealed: true}].SealedSnapshot(id)
+			want, _ = w.state.SealedStreamSnapshot(id)
+			got, _ = streams[stream{item: id, sealed: true}].SealedStreamSnapshot(id)
 			if string(want) != string(got) {
 				rt.Fatalf("the sealed stream of %s alone\nwant %s\ngot  %s", id, want, got)
 			}
@@ -164,7 +164,7 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 			if err != nil {
 				rt.Fatal(err)
 			}
-			if restored, err = restored.RestoreSecretariat(id, sealed); err != nil {
+			if restored, err = restored.RestoreSecretariatStream(id, sealed); err != nil {
 				rt.Fatal(err)
 			}
 		}
@@ -178,11 +178,11 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 			}
 		}
 		for id := range s.Sealed {
-			sealed, err := s.SealedSnapshot(id)
+			sealed, err := s.SealedStreamSnapshot(id)
 			if err != nil {
 				rt.Fatal(err)
 			}
-			if restored, err = restored.RestoreSealed(id, sealed); err != nil {
+			if restored, err = restored.RestoreSealedStream(id, sealed); err != nil {
 				rt.Fatal(err)
 			}
 		}
@@ -198,12 +198,12 @@ var refusalCodes = []meeting.Code{meeting.NotAllowed, meeting.NotFound, meeting.
 
 func TestRefusedCommandsChangeNothing(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		w := drawMeeting(rt, t)
+		w := genMeeting(rt, t)
 		for range 60 {
-			who, c := drawActor(rt, w.state), drawCommand(rt)
-			before := fingerprint(rt, w.state)
+			who, c := genActor(rt, w.state), genCommand(rt)
+			before := stateFingerprint(rt, w.state)
 			events, err := meeting.Decide(w.state, actor(who), c, w.now)
-			if after := fingerprint(rt, w.state); before != after {
+			if after := stateFingerprint(rt, w.state); before != after {
 				rt.Fatalf("Decide changed the state\nbefore %s\nafter  %s", before, after)
 			}
 			var refusal *meeting.Refusal
@@ -217,24 +217,25 @@ func TestRefusedCommandsChangeNothing(t *testing.T) {
 	})
 }
 
-// selfRevokingKinds are the commands by which an actor can give up the right to give them, so that a repeat is
-// refused. A real resend never reaches Decide: the server answers it from its receipt.
-var selfRevokingKinds = []string{
+// selfRevokingCommandKinds lists the commands that can remove the actor's own permission to send them, so a second
+// identical command is refused. In production a resent command never reaches Decide, because the server replies with
+// the stored result.
+var selfRevokingCommandKinds = []string{
 	meeting.PassChair{}.Kind(), meeting.GivePresenter{}.Kind(), meeting.AllowActing{}.Kind(),
 	meeting.SetParticipant{}.Kind(), meeting.RemoveParticipant{}.Kind(),
 }
 
-// nonIdempotentKinds are the commands that emit an event every time.
-var nonIdempotentKinds = []string{meeting.RecallFollowers{}.Kind(), meeting.RemindVoters{}.Kind()}
+// nonIdempotentCommandKinds are the commands that emit an event every time.
+var nonIdempotentCommandKinds = []string{meeting.RecallFollowers{}.Kind(), meeting.RemindVoters{}.Kind()}
 
 func TestCommandsAreIdempotent(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		runRandomCommands(rt, t, func(w *fixture, _ meeting.State, who meeting.PersonID, c meeting.Command, events []meeting.Event, err error) {
-			if err != nil || slices.Contains(nonIdempotentKinds, c.Kind()) {
+			if err != nil || slices.Contains(nonIdempotentCommandKinds, c.Kind()) {
 				return
 			}
 			again, err := meeting.Decide(w.state, actor(who), c, w.now)
-			if err != nil && len(events) > 0 && slices.Contains(selfRevokingKinds, c.Kind()) {
+			if err != nil && len(events) > 0 && slices.Contains(selfRevokingCommandKinds, c.Kind()) {
 				return
 			}
 			if err != nil || len(again) > 0 {
@@ -254,16 +255,16 @@ func TestApplyAcceptsAnyEventInAnyOrder(t *testing.T) {
 			s    meeting.State
 			text string
 		}
-		all := []memory{{s, fingerprint(rt, s)}}
+		all := []memory{{s, stateFingerprint(rt, s)}}
 		for range rapid.IntRange(1, 60).Draw(rt, "events") {
-			// Continuing from an earlier state creates branches, as prediction does. Branches must not affect each
-			// other.
+			// Applying events to an earlier state creates a branch, as a client's optimistic updates do. Branches must
+			// not affect each other.
 			from := all[rapid.IntRange(max(0, len(all)-4), len(all)-1).Draw(rt, "from")].s
-			next := meeting.Apply(from, drawEvent(rt))
-			all = append(all, memory{next, fingerprint(rt, next)})
+			next := meeting.Apply(from, genEvent(rt))
+			all = append(all, memory{next, stateFingerprint(rt, next)})
 		}
 		for i, m := range all {
-			if now := fingerprint(rt, m.s); now != m.text {
+			if now := stateFingerprint(rt, m.s); now != m.text {
 				rt.Fatalf("state %d was changed afterwards\nfrom %s\nto   %s", i, m.text, now)
 			}
 		}
@@ -285,7 +286,7 @@ func TestInvariants(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		runRandomCommands(rt, t, func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
 			if what := firstViolation(before, w.state); what != "" {
-				rt.Fatalf("after %s by %s: %s\n%s", c.Kind(), who, what, fingerprint(rt, w.state))
+				rt.Fatalf("after %s by %s: %s\n%s", c.Kind(), who, what, stateFingerprint(rt, w.state))
 			}
 		})
 	})
@@ -325,7 +326,7 @@ func firstViolation(before, s meeting.State) string {
 		}
 	}
 	for _, p := range s.People {
-		if p.Has(meeting.Secretary) {
+		if p.HasRole(meeting.Secretary) {
 			secretaries++
 		}
 	}
@@ -336,20 +337,20 @@ func firstViolation(before, s meeting.State) string {
 		return "agenda and items disagree"
 	case secretaries == 0:
 		return "nobody prepares the meeting"
-	case (s.Phase == meeting.Open || s.Phase == meeting.Paused) && !s.People[s.Presiding].Has(meeting.Chair):
+	case (s.Phase == meeting.Open || s.Phase == meeting.Paused) && !s.People[s.Presiding].HasRole(meeting.Chair):
 		return "presided by somebody who may not preside"
 	}
-	return cmp.Or(permissionViolation(s), floorViolation(s), guestViolation(s), seatingViolation(s))
+	return cmp.Or(findPermissionViolation(s), findFloorViolation(s), findGuestViolation(s), findSeatingViolation(s))
 }
 
-func permissionViolation(s meeting.State) string {
+func findPermissionViolation(s meeting.State) string {
 	for _, p := range s.ActingSecretaries {
-		if !s.People[p].Has(meeting.Secretary) {
+		if !s.People[p].HasRole(meeting.Secretary) {
 			return "somebody acts for the chair who is no secretary"
 		}
 	}
 	for id, p := range s.People {
-		presides := id == s.Presiding && p.Has(meeting.Chair)
+		presides := id == s.Presiding && p.HasRole(meeting.Chair)
 		if s.MayChair(id) && !presides && !slices.Contains(s.ActingSecretaries, id) {
 			return string(id) + " has the chair's commands and no function"
 		}

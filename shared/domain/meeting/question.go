@@ -12,7 +12,7 @@ type (
 	EnableQuestions struct {
 		On bool `json:"on"`
 	}
-	// AskQuestion puts a question on the running item to a participant. The client chooses the ID.
+	// AskQuestion asks a participant a formal question about the running item. The client chooses the ID.
 	AskQuestion struct {
 		Item     ItemID           `json:"item"`
 		Question floor.QuestionID `json:"question"`
@@ -24,8 +24,8 @@ type (
 		Item     ItemID           `json:"item"`
 		Question floor.QuestionID `json:"question"`
 	}
-	// CallQuestion calls for a question to be answered now. The addressee gets the floor; if they already have it, the
-	// time limit restarts from now.
+	// CallQuestion asks the addressee to answer a question now. The addressee becomes the speaker. If the addressee is
+	// already speaking, the time limit restarts.
 	CallQuestion struct {
 		Item     ItemID           `json:"item"`
 		Question floor.QuestionID `json:"question"`
@@ -39,7 +39,7 @@ type (
 	}
 )
 
-// Question events. The first is in the meeting stream, the others in the item's stream.
+// Question events. QuestionsEnabled is in the meeting stream; the others are in the item's stream.
 type (
 	// QuestionsEnabled sets whether questions are accepted.
 	QuestionsEnabled struct {
@@ -95,7 +95,7 @@ func (s State) withQuestionsEnabled(enabled bool) State {
 func (d *decision) decideQuestion(c Command) error {
 	switch c := c.(type) {
 	case EnableQuestions:
-		if !d.state.People[d.actor.Person].Has(Secretary) {
+		if !d.state.People[d.actor.Person].HasRole(Secretary) {
 			if err := d.requireChair(c); err != nil {
 				return err
 			}
@@ -113,7 +113,7 @@ func (d *decision) decideQuestion(c Command) error {
 	case MarkQuestionAnswered:
 		return d.markQuestionAnswered(c)
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
 func (d *decision) askQuestion(c AskQuestion) error {
@@ -125,21 +125,21 @@ func (d *decision) askQuestion(c AskQuestion) error {
 	old, there := f.Question(c.Question)
 	switch {
 	case !d.state.maySpeak(d.actor.Person, c.Item):
-		return refuse(NotAllowed, c.Kind())
+		return newRefusal(NotAllowed, c.Kind())
 	case !text.ValidID(string(c.Question)):
-		return refuse(Invalid, "question")
+		return newRefusal(Invalid, "question")
 	case !ok:
-		return refuse(Invalid, "text")
+		return newRefusal(Invalid, "text")
 	case there && old.Asker == d.actor.Person && old.To == c.To && old.Text == body:
 		return nil
 	case there:
-		return refuse(Exists, "question")
+		return newRefusal(Exists, "question")
 	case !d.state.AcceptsQuestions():
-		return refuse(BadState, "questions")
+		return newRefusal(BadState, "questions")
 	case c.To == d.actor.Person || !d.state.maySpeak(c.To, c.Item):
-		return refuse(NotFound, "to")
-	case f.AskedBy(d.actor.Person) >= floor.MaxQuestionsPerPerson || f.Unanswered() >= floor.MaxQuestions:
-		return refuse(TooMany, "questions")
+		return newRefusal(NotFound, "to")
+	case f.CountQuestionsBy(d.actor.Person) >= floor.MaxQuestionsPerPerson || f.CountOpenQuestions() >= floor.MaxQuestions:
+		return newRefusal(TooMany, "questions")
 	}
 	d.emit(c.Item, QuestionAsked{c.Question, d.actor.Person, c.To, body})
 	return nil
@@ -152,7 +152,7 @@ func (d *decision) findQuestion(item ItemID, id floor.QuestionID) (floor.Questio
 	}
 	q, ok := d.state.Contents[item].Floor.Question(id)
 	if !ok {
-		return q, refuse(NotFound, "question")
+		return q, newRefusal(NotFound, "question")
 	}
 	return q, nil
 }
@@ -162,8 +162,8 @@ func (d *decision) setQuestionState(item ItemID, q floor.Question, state floor.Q
 	switch {
 	case q.State == state:
 		return nil
-	case !q.Open():
-		return refuse(BadState, string(q.State))
+	case !q.IsOpen():
+		return newRefusal(BadState, string(q.State))
 	}
 	d.emit(item, QuestionStateSet{q.ID, state})
 	return nil
@@ -200,7 +200,7 @@ func (d *decision) callQuestion(c CallQuestion) error {
 	if speech.Person != q.To || q.State == floor.Called {
 		return nil
 	}
-	if limit := speech.ExtendedLimit(d.now, c.Seconds); limit != speech.Seconds { // they already have the floor: this answer's time starts now
+	if limit := speech.ExtendedLimitSeconds(d.now, c.Seconds); limit != speech.Seconds { // they already have the floor: this answer's time starts now
 		d.emit(c.Item, SpeechLimited{limit})
 	}
 	return nil
@@ -215,7 +215,7 @@ func (d *decision) markQuestionAnswered(c MarkQuestionAnswered) error {
 		return err
 	}
 	f := d.state.Contents[c.Item].Floor
-	if q.State == floor.Called && f.Speech.Person == q.To && !f.AnswersAnother(q) {
+	if q.State == floor.Called && f.Speech.Person == q.To && !f.IsAddresseeAnsweringAnother(q) {
 		d.emit(c.Item, SpeechEnded{})
 	}
 	return d.setQuestionState(c.Item, q, floor.Answered)

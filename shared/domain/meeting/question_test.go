@@ -22,30 +22,30 @@ func questionState(w *fixture, id floor.QuestionID) floor.QuestionState {
 // Councils accept questions by default; committees must enable them.
 func TestQuestionsEnabledByDefaultInCouncils(t *testing.T) { // [C21]
 	w := newOpenMeeting(t)
-	wantRefusal(t, w, member, askQuestion("q1", vice, "Vì sao?"), meeting.BadState)
+	wantRefusal(t, w, member, askQuestion("q1", viceChair, "Vì sao?"), meeting.BadState)
 	wantRefusal(t, w, member, meeting.EnableQuestions{On: true}, meeting.NotAllowed)
 	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
-	w.mustDo(t, member, askQuestion("q1", vice, "Vì sao?"))
+	w.mustDo(t, member, askQuestion("q1", viceChair, "Vì sao?"))
 	w.mustDo(t, chair, meeting.EnableQuestions{})
-	wantRefusal(t, w, member, askQuestion("q2", vice, "Vì sao?"), meeting.BadState)
-	w.mustDo(t, member, askQuestion("q1", vice, "Vì sao?")) // a resend
+	wantRefusal(t, w, member, askQuestion("q2", viceChair, "Vì sao?"), meeting.BadState)
+	w.mustDo(t, member, askQuestion("q1", viceChair, "Vì sao?")) // a resend
 	council := newOpenMeeting(t)
 	council.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Kỳ họp", Address: meeting.Deputy}})
-	council.mustDo(t, member, askQuestion("q1", vice, "Vì sao?"))
+	council.mustDo(t, member, askQuestion("q1", viceChair, "Vì sao?"))
 	council.mustDo(t, secretary, meeting.EnableQuestions{})
-	wantRefusal(t, council, member, askQuestion("q2", vice, "Vì sao?"), meeting.BadState)
+	wantRefusal(t, council, member, askQuestion("q2", viceChair, "Vì sao?"), meeting.BadState)
 }
 
 func TestQuestionLifecycle(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
-	w.mustDo(t, member, askQuestion("q1", vice, "Vì sao chậm?"))
-	w.mustDo(t, delegate, askQuestion("q2", vice, "Bao giờ xong?"))
+	w.mustDo(t, member, askQuestion("q1", viceChair, "Vì sao chậm?"))
+	w.mustDo(t, delegate, askQuestion("q2", viceChair, "Bao giờ xong?"))
 	wantRefusal(t, w, delegate, meeting.WithdrawQuestion{Item: "alpha", Question: "q1"}, meeting.NotAllowed)
 	w.mustDo(t, delegate, meeting.WithdrawQuestion{Item: "alpha", Question: "q2"})
 	wantRefusal(t, w, chair, meeting.CallQuestion{Item: "alpha", Question: "q2"}, meeting.BadState)
 	w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q1", Seconds: 300})
-	if speech := w.state.Contents["alpha"].Floor.Speech; questionState(w, "q1") != floor.Called || speech.Person != vice || speech.Seconds != 300 {
+	if speech := w.state.Contents["alpha"].Floor.Speech; questionState(w, "q1") != floor.Called || speech.Person != viceChair || speech.Seconds != 300 {
 		t.Errorf("called: %q, %+v speaks", questionState(w, "q1"), speech)
 	}
 	w.mustDo(t, typist, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q1"})
@@ -59,31 +59,31 @@ func TestQuestionsAreBounded(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
 	long := strings.Repeat("ạ", floor.MaxQuestionText)
-	wantRefusal(t, w, member, askQuestion("q", vice, long+"ạ"), meeting.Invalid)
-	wantRefusal(t, w, member, askQuestion("q", vice, " "), meeting.Invalid)
-	wantRefusal(t, w, member, askQuestion("no id", vice, "Vì sao?"), meeting.Invalid)
+	wantRefusal(t, w, member, askQuestion("q", viceChair, long+"ạ"), meeting.Invalid)
+	wantRefusal(t, w, member, askQuestion("q", viceChair, " "), meeting.Invalid)
+	wantRefusal(t, w, member, askQuestion("no id", viceChair, "Vì sao?"), meeting.Invalid)
 	wantRefusal(t, w, member, askQuestion("q", member, "Vì sao?"), meeting.NotFound)
-	wantRefusal(t, w, member, askQuestion("q", screen, "Vì sao?"), meeting.NotFound)
-	w.mustDo(t, member, askQuestion("q", vice, long))
-	wantRefusal(t, w, member, askQuestion("q", vice, "Khác"), meeting.Exists)
+	wantRefusal(t, w, member, askQuestion("q", meetingProjector, "Vì sao?"), meeting.NotFound)
+	w.mustDo(t, member, askQuestion("q", viceChair, long))
+	wantRefusal(t, w, member, askQuestion("q", viceChair, "Khác"), meeting.Exists)
 	wantRefusal(t, w, chair, meeting.CallQuestion{Item: "alpha", Question: "none"}, meeting.NotFound)
 }
 
-func numberedQuestion(n int) floor.QuestionID { return floor.QuestionID("n" + strconv.Itoa(n)) }
+func questionIDForNumber(n int) floor.QuestionID { return floor.QuestionID("n" + strconv.Itoa(n)) }
 
-// One person's questions, including withdrawn ones, cannot crowd out those of others.
+// The limit per person includes withdrawn questions, so one person cannot use up the item's limit.
 func TestQuestionLimitPerPerson(t *testing.T) {
 	for name, back := range map[string]bool{"asked": false, "taken back": true} {
 		w := newOpenMeeting(t)
 		w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
 		for n := range floor.MaxQuestionsPerPerson {
-			w.mustDo(t, member, askQuestion(numberedQuestion(n), vice, "Vì sao?"))
+			w.mustDo(t, member, askQuestion(questionIDForNumber(n), viceChair, "Vì sao?"))
 			if back {
-				w.mustDo(t, member, meeting.WithdrawQuestion{Item: "alpha", Question: numberedQuestion(n)})
+				w.mustDo(t, member, meeting.WithdrawQuestion{Item: "alpha", Question: questionIDForNumber(n)})
 			}
 		}
-		wantRefusal(t, w, member, askQuestion("more", vice, "Vì sao?"), meeting.TooMany)
-		w.mustDo(t, delegate, askQuestion("other", vice, "Vì sao?"))
+		wantRefusal(t, w, member, askQuestion("more", viceChair, "Vì sao?"), meeting.TooMany)
+		w.mustDo(t, delegate, askQuestion("other", viceChair, "Vì sao?"))
 		if questionState(w, "other") != floor.Asked {
 			t.Errorf("%s: another one's question is %q", name, questionState(w, "other"))
 		}
@@ -99,25 +99,26 @@ func TestQuestionLimitPerItem(t *testing.T) {
 		if _, there := w.state.People[asker]; !there {
 			w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: asker, Name: "Đại biểu"}})
 		}
-		w.mustDo(t, asker, askQuestion(numberedQuestion(n), vice, "Vì sao?"))
+		w.mustDo(t, asker, askQuestion(questionIDForNumber(n), viceChair, "Vì sao?"))
 	}
-	wantRefusal(t, w, member, askQuestion("more", vice, "Vì sao?"), meeting.TooMany)
-	w.mustDo(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: numberedQuestion(0)})
-	w.mustDo(t, member, askQuestion("more", vice, "Vì sao?"))
+	wantRefusal(t, w, member, askQuestion("more", viceChair, "Vì sao?"), meeting.TooMany)
+	w.mustDo(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: questionIDForNumber(0)})
+	w.mustDo(t, member, askQuestion("more", viceChair, "Vì sao?"))
 }
 
-// Each question has its own time limit, and the addressee keeps the floor after answering the first.
+// When one person answers two questions, each answer has its own time limit, and the person remains the speaker after
+// the first answer.
 func TestTwoQuestionsToOnePerson(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
-	w.mustDo(t, member, askQuestion("q1", vice, "Vì sao?"))
-	w.mustDo(t, delegate, askQuestion("q2", vice, "Bao giờ?"))
+	w.mustDo(t, member, askQuestion("q1", viceChair, "Vì sao?"))
+	w.mustDo(t, delegate, askQuestion("q2", viceChair, "Bao giờ?"))
 	w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q1", Seconds: 60})
 	w.now = w.now.Add(3 * time.Minute)
 	speech := func() floor.Speech { return w.state.Contents["alpha"].Floor.Speech }
 	second := meeting.CallQuestion{Item: "alpha", Question: "q2", Seconds: 300}
 	w.mustDo(t, chair, second)
-	if left, _ := speech().Remaining(w.now); left != 5*time.Minute {
+	if left, _ := speech().RemainingTime(w.now); left != 5*time.Minute {
 		t.Errorf("for the second answer there are %s", left)
 	}
 	w.now = w.now.Add(time.Minute)
@@ -125,7 +126,7 @@ func TestTwoQuestionsToOnePerson(t *testing.T) {
 		t.Errorf("called again: %+v", events)
 	}
 	w.mustDo(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q1"})
-	if speech().Person != vice {
+	if speech().Person != viceChair {
 		t.Error("the end of the first question cuts off the second answer")
 	}
 	w.mustDo(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q2"})
@@ -139,8 +140,8 @@ func TestSecondAnswerTimeLimit(t *testing.T) {
 	for seconds, want := range map[int]int{0: 0, floor.MaxSeconds: floor.MaxSeconds} {
 		w := newOpenMeeting(t)
 		w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
-		w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: vice, Seconds: 60})
-		w.mustDo(t, member, askQuestion("q", vice, "Vì sao?"))
+		w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: viceChair, Seconds: 60})
+		w.mustDo(t, member, askQuestion("q", viceChair, "Vì sao?"))
 		w.now = w.now.Add(time.Minute)
 		wantRefusal(t, w, chair, meeting.CallQuestion{Item: "alpha", Question: "q", Seconds: floor.MaxSeconds + 1}, meeting.Invalid)
 		w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q", Seconds: seconds})

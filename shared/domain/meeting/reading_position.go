@@ -26,8 +26,8 @@ func (BookmarkPage) Kind() string        { return "page.mark" }
 // Kind implements Command.
 func (MarkMeetingSeen) Kind() string { return "meeting.see" }
 
-// TargetLayer returns the document to which a private notes command adds something, so that the caller can validate
-// its pages. It returns the zero value for commands that name no document or only remove.
+// TargetLayer returns the ID of the document to which a private notes command adds data, so that the caller can
+// validate the page numbers. It returns the zero value if the command names no document or only removes data.
 func TargetLayer(c Command) LayerID {
 	switch c := c.(type) {
 	case AddStroke:

@@ -6,8 +6,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// VoteRecord is the context printed in a vote's documents. It is captured when the vote is tallied, so later changes
-// to the meeting do not alter them.
+// VoteRecord holds the meeting details that are printed in a vote's documents. They are copied when the vote is
+// tallied, so later changes to the meeting do not alter the documents.
 type VoteRecord struct {
 	Room   string `json:"room,omitempty"` // room name
 	Title  string `json:"title"`          // meeting title
@@ -15,17 +15,17 @@ type VoteRecord struct {
 	Number string `json:"number,omitempty"` // item number
 	Item   string `json:"item"`             // item title
 	About  string `json:"about,omitempty"`  // title of the document voted on
-	// Presiding is who presided, and Secretary who took the minutes.
+	// Presiding is the person who presided. Secretary is the person who took the minutes.
 	Presiding PersonID `json:"presiding,omitempty"`
 	Secretary PersonID `json:"secretary,omitempty"`
-	// People holds everyone on the roll plus the presiding chair and the secretary, sorted, with only name, position,
-	// unit and precedence.
+	// People lists, sorted, everyone on the voter roll, the presiding chair and the secretary. Each entry has only the
+	// name, position, unit and precedence.
 	People []Participant `json:"people"`
 }
 
-// RecordOf returns the record of a vote from the meeting's current state.
-func (s State) RecordOf(item ItemID, v Voting) VoteRecord {
-	r := VoteRecord{Title: s.Title, Place: s.Place, Number: s.Number(item), Item: s.ItemDetails(item).Title, Presiding: s.Presiding, Secretary: s.MinuteTaker()}
+// BuildVoteRecord returns the record of a vote from the meeting's current state.
+func (s State) BuildVoteRecord(item ItemID, v Voting) VoteRecord {
+	r := VoteRecord{Title: s.Title, Place: s.Place, Number: s.ItemNumber(item), Item: s.ItemDetails(item).Title, Presiding: s.Presiding, Secretary: s.MinuteTaker()}
 	if doc, ok := s.Contents[item].Document(v.Plan.About.Document); ok {
 		r.About = doc.Title
 	}
@@ -41,7 +41,8 @@ func (s State) RecordOf(item ItemID, v Voting) VoteRecord {
 	return r
 }
 
-// Person returns a current or former participant, so that past actions keep their author's name.
+// Person returns a current or former participant. Former participants are included so that their past actions can be
+// shown with their names.
 func (s State) Person(id PersonID) (Participant, bool) {
 	if p, ok := s.People[id]; ok {
 		return p, true
@@ -54,7 +55,7 @@ func (s State) Person(id PersonID) (Participant, bool) {
 func (s State) MinuteTaker() PersonID {
 	var all []Participant
 	for _, p := range s.People {
-		if p.Has(Secretary) && p.Person != s.Presiding {
+		if p.HasRole(Secretary) && p.Person != s.Presiding {
 			all = append(all, p)
 		}
 	}
@@ -67,7 +68,7 @@ func (s State) MinuteTaker() PersonID {
 
 // emitTally emits a vote's result, with its record, to the sealed stream.
 func (d *decision) emitTally(item ItemID, v Voting, e VoteCounted) {
-	e.Record = d.state.RecordOf(item, v)
+	e.Record = d.state.BuildVoteRecord(item, v)
 	e.Record.Room = d.actor.RoomName
-	d.emitSealed(item, e)
+	d.emitToSealedStream(item, e)
 }

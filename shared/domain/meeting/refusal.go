@@ -32,4 +32,4 @@ type Refusal struct {
 
 func (r *Refusal) Error() string { return fmt.Sprintf("%s: %s", r.Code, r.What) }
 
-func refuse(code Code, what string) error { return &Refusal{Code: code, What: what} }
+func newRefusal(code Code, what string) error { return &Refusal{Code: code, What: what} }

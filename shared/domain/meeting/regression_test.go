@@ -56,7 +56,7 @@ func TestPresidingPersonLosesChairRole(t *testing.T) {
 func TestRemovedItemsIDIsNotUsedAgain(t *testing.T) {
 	w := newDraftMeeting(t)
 	w.mustDo(t, secretary, meeting.RemoveItem{ID: "alpha"})
-	if w.state.MaySee(secretary, "alpha") {
+	if w.state.MaySeeItem(secretary, "alpha") {
 		t.Error("a removed item is seen")
 	}
 	// The removed item's stream still exists, with its documents, so the ID cannot be reused.
@@ -88,7 +88,7 @@ func TestDocumentWithoutVersionsFromADamagedSnapshot(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	events, err := meeting.Decide(s, actor(chair), meeting.SetItemState{Item: "gamma", To: meeting.Running}, start)
+	events, err := meeting.Decide(s, actor(chair), meeting.SetItemState{Item: "gamma", To: meeting.Running}, meetingStartTime)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -96,8 +96,8 @@ func TestDocumentWithoutVersionsFromADamagedSnapshot(t *testing.T) {
 		s = meeting.Apply(s, e)
 	}
 	s = meeting.Apply(s, meeting.Event{Item: "gamma", Body: meeting.DocumentReplaced{Document: "report", Hash: fakeHash("c"), Pages: 2}})
-	if d, _ := s.Contents["gamma"].Document("report"); d.Latest().Number != 1 {
-		t.Errorf("the first version became %d", d.Latest().Number)
+	if d, _ := s.Contents["gamma"].Document("report"); d.LatestVersion().Number != 1 {
+		t.Errorf("the first version became %d", d.LatestVersion().Number)
 	}
 }
 
@@ -117,7 +117,7 @@ func TestRemovedReporterIsNotAddedToAudience(t *testing.T) {
 	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member}) // beta's reporter
 	w.mustDo(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{chair}})
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: participants()[3]})
-	if w.state.MaySee(member, "beta") {
+	if w.state.MaySeeItem(member, "beta") {
 		t.Error("taking part again opened a restricted item")
 	}
 }

@@ -11,8 +11,9 @@ type Rescheduled struct {
 	Place  string    `json:"place,omitempty"`
 }
 
-// applyDescribed replaces the description and, after publication, records a change of time or venue for the invitees.
-func (s State) applyDescribed(b Described, at time.Time) State {
+// applyNewDescription replaces the description and, after publication, records a change of time or venue for the
+// invitees.
+func (s State) applyNewDescription(b Described, at time.Time) State {
 	old := s.Description
 	if s.Exists() && s.Phase != Draft && (!old.Starts.Equal(b.Starts) || !old.Ends.Equal(b.Ends) || old.Place != b.Place) {
 		s.Rescheduled = Rescheduled{At: at, Starts: old.Starts, Ends: old.Ends, Place: old.Place}

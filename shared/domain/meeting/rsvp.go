@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// MaxRSVPReason is the maximum length of the reason for an absence, in runes.
-const MaxRSVPReason = 300
+// MaxRSVPReasonLen is the maximum length of the reason for an absence, in runes.
+const MaxRSVPReasonLen = 300
 
 // MinReminderInterval is the minimum time between two reminders; an earlier one is a no-op.
 const MinReminderInterval = time.Minute
@@ -29,7 +29,7 @@ const (
 type RSVP struct {
 	Reply RSVPReply `json:"reply"`
 	// Reason is the reason for absence, on one line. It is private and omitted from snapshots; read it with
-	// State.AnswerOf.
+	// State.InvitationAnswerOf.
 	Reason string `json:"-"`
 	// Name and Position describe the stand-in.
 	Name     string `json:"name,omitempty"`
@@ -57,8 +57,8 @@ type (
 
 // RSVP events, in the meeting stream.
 type (
-	// RSVPGiven replaces a person's answer. Only events of earlier versions have a Reason; they must not be sent to
-	// clients.
+	// RSVPGiven replaces a person's answer to the invitation. Reason is set only in events that older program versions
+	// wrote; such events must not be sent to clients.
 	RSVPGiven struct {
 		Person   PersonID  `json:"person"`
 		Reply    RSVPReply `json:"reply"`
@@ -85,7 +85,7 @@ func (InvitedReminded) Kind() string { return "answer.reminded" }
 // ExpectsRSVP reports whether the participant is expected to respond to the invitation. Everyone is, except
 // projectors, stand-ins, and secretaries who are neither members nor chairs.
 func (p Participant) ExpectsRSVP() bool {
-	return !p.Has(Projector) && p.StandInFor == "" && (p.Member || !p.Has(Secretary) || p.Has(Chair))
+	return !p.HasRole(Projector) && p.StandInFor == "" && (p.Member || !p.HasRole(Secretary) || p.HasRole(Chair))
 }
 
 // MayRSVP reports whether the person can respond to their own invitation now.
@@ -107,22 +107,22 @@ func (s State) PendingRSVPs() []PersonID {
 
 // decideRSVP decides the RSVP commands. A closed meeting accepts none.
 func (d *decision) decideRSVP(c Command) error {
-	secretary := d.state.People[d.actor.Person].Has(Secretary)
+	secretary := d.state.People[d.actor.Person].HasRole(Secretary)
 	switch c := c.(type) {
 	case GiveRSVP:
 		return d.giveRSVP(c, secretary)
 	case RemindInvited:
 		switch {
 		case !secretary:
-			return refuse(NotAllowed, c.Kind())
+			return newRefusal(NotAllowed, c.Kind())
 		case d.state.Phase == Draft:
-			return refuse(BadState, string(Draft))
+			return newRefusal(BadState, string(Draft))
 		case len(d.state.PendingRSVPs()) > 0 && d.now.Sub(d.state.RemindedAt) >= MinReminderInterval:
 			d.emit("", InvitedReminded{})
 		}
 		return nil
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
 func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
@@ -133,22 +133,22 @@ func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
 	p, ok := d.state.People[c.Person]
 	switch {
 	case !isSelf && !isSecretary:
-		return refuse(NotAllowed, c.Kind())
+		return newRefusal(NotAllowed, c.Kind())
 	case !ok:
-		return refuse(NotFound, "person")
+		return newRefusal(NotFound, "person")
 	case !p.ExpectsRSVP():
-		return refuse(NotAllowed, "person")
+		return newRefusal(NotAllowed, "person")
 	case d.state.Phase == Draft:
-		return refuse(BadState, string(Draft))
+		return newRefusal(BadState, string(Draft))
 	}
 	c, err := c.normalize()
 	if err != nil {
 		return err
 	}
 	if c.Reply == Absent && c.Reason == "" && isSelf {
-		return refuse(NeedsReason, "reason")
+		return newRefusal(NeedsReason, "reason")
 	}
-	old := d.state.AnswerOf(c.Person)
+	old := d.state.InvitationAnswerOf(c.Person)
 	if old.Reply == c.Reply && old.Reason == c.Reason && old.Name == c.Name && old.Position == c.Position {
 		return nil
 	}
@@ -156,7 +156,7 @@ func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
 		d.onBehalf = c.Person
 	}
 	d.emit("", RSVPGiven{Person: c.Person, Reply: c.Reply, Name: c.Name, Position: c.Position})
-	if c.Reason != d.state.privateReason(c.Person) {
+	if c.Reason != d.state.privateAbsenceReason(c.Person) {
 		d.explainAbsence(c.Person, c.Reason)
 	}
 	return nil
@@ -180,10 +180,10 @@ func (c GiveRSVP) normalize() (GiveRSVP, error) {
 			return c, err
 		}
 	default:
-		return c, refuse(Invalid, "reply")
+		return c, newRefusal(Invalid, "reply")
 	}
-	if c.Reason, ok = text.CleanLine(c.Reason, 0, MaxRSVPReason); !ok {
-		return c, refuse(Invalid, "reason")
+	if c.Reason, ok = text.CleanLine(c.Reason, 0, MaxRSVPReasonLen); !ok {
+		return c, newRefusal(Invalid, "reason")
 	}
 	return c, nil
 }

@@ -17,23 +17,23 @@ func newPublishedMeeting(t *testing.T) *fixture {
 
 func TestRSVPs(t *testing.T) {
 	w := newPublishedMeeting(t)
-	if got, want := w.state.PendingRSVPs(), []meeting.PersonID{chair, delegate, guest, invited, member, vice}; !slices.Equal(got, want) {
+	if got, want := w.state.PendingRSVPs(), []meeting.PersonID{chair, delegate, guest, invitedPerson, member, viceChair}; !slices.Equal(got, want) {
 		t.Fatalf("asked are %v, want %v", got, want)
 	}
 	w.mustDo(t, member, meeting.GiveRSVP{Reply: meeting.Coming, Reason: "dropped", Name: "dropped"})
-	w.mustDo(t, invited, meeting.GiveRSVP{Person: invited, Reply: meeting.Absent, Reason: "  Đi   công tác "})
-	w.mustDo(t, vice, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng"})
+	w.mustDo(t, invitedPerson, meeting.GiveRSVP{Person: invitedPerson, Reply: meeting.Absent, Reason: "  Đi   công tác "})
+	w.mustDo(t, viceChair, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng"})
 	events := w.mustDo(t, typist, meeting.GiveRSVP{Person: delegate, Reply: meeting.Absent})
 	if e := events[0]; e.By != typist || e.For != delegate || e.Item != "" {
 		t.Errorf("a secretary's note is %+v", e)
 	}
 	for who, want := range map[meeting.PersonID]meeting.RSVP{
-		member:   {Reply: meeting.Coming, By: member},
-		invited:  {Reply: meeting.Absent, Reason: "Đi công tác", By: invited},
-		vice:     {Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng", By: vice},
-		delegate: {Reply: meeting.Absent, By: typist},
+		member:        {Reply: meeting.Coming, By: member},
+		invitedPerson: {Reply: meeting.Absent, Reason: "Đi công tác", By: invitedPerson},
+		viceChair:     {Reply: meeting.StandsIn, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng", By: viceChair},
+		delegate:      {Reply: meeting.Absent, By: typist},
 	} {
-		got := w.state.AnswerOf(who)
+		got := w.state.InvitationAnswerOf(who)
 		if got.At.IsZero() {
 			t.Errorf("%s answered at no time", who)
 		}
@@ -64,13 +64,13 @@ func TestInvalidRSVPsAreRefused(t *testing.T) {
 		c    meeting.GiveRSVP
 		want meeting.Code
 	}{
-		"for somebody else":      {member, meeting.GiveRSVP{Person: vice, Reply: meeting.Coming}, meeting.NotAllowed},
-		"the screen":             {screen, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
-		"of the screen":          {secretary, meeting.GiveRSVP{Person: screen, Reply: meeting.Coming}, meeting.NotAllowed},
+		"for somebody else":      {member, meeting.GiveRSVP{Person: viceChair, Reply: meeting.Coming}, meeting.NotAllowed},
+		"the screen":             {meetingProjector, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
+		"of the screen":          {secretary, meeting.GiveRSVP{Person: meetingProjector, Reply: meeting.Coming}, meeting.NotAllowed},
 		"of nobody":              {secretary, meeting.GiveRSVP{Person: "nobody", Reply: meeting.Coming}, meeting.NotFound},
 		"a plain secretary":      {typist, meeting.GiveRSVP{Reply: meeting.Coming}, meeting.NotAllowed},
 		"no reason":              {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: " \t"}, meeting.NeedsReason},
-		"long reason":            {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: strings.Repeat("ữ", meeting.MaxRSVPReason+1)}, meeting.Invalid},
+		"long reason":            {member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: strings.Repeat("ữ", meeting.MaxRSVPReasonLen+1)}, meeting.Invalid},
 		"a stand-in not named":   {member, meeting.GiveRSVP{Reply: meeting.StandsIn, Position: "Trưởng phòng"}, meeting.Invalid},
 		"long name":              {member, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: strings.Repeat("Ễ", meeting.MaxName+1)}, meeting.Invalid},
 		"no such reply":          {member, meeting.GiveRSVP{Reply: "perhaps"}, meeting.Invalid},
@@ -116,7 +116,7 @@ func TestStandInOnlyForInviteesExpectedToRSVP(t *testing.T) {
 		_, err := w.do(secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: "substitute", Name: "Người dự thay", StandInFor: of}})
 		return err
 	}
-	for _, of := range []meeting.PersonID{member, delegate, invited} {
+	for _, of := range []meeting.PersonID{member, delegate, invitedPerson} {
 		if err := stand(of); err != nil {
 			t.Errorf("for %s: %v", of, err)
 		}
@@ -124,7 +124,7 @@ func TestStandInOnlyForInviteesExpectedToRSVP(t *testing.T) {
 			t.Errorf("who stands in for %s: %+v", of, p)
 		}
 	}
-	for _, of := range []meeting.PersonID{screen, typist, "substitute", "nobody"} {
+	for _, of := range []meeting.PersonID{meetingProjector, typist, "substitute", "nobody"} {
 		if err := stand(of); refusalCode(err) != meeting.Invalid {
 			t.Errorf("for %s: %v", of, err)
 		}
@@ -135,7 +135,7 @@ func TestReasonIsReplacedAndCleared(t *testing.T) {
 	w := newPublishedMeeting(t)
 	w.state = meeting.Apply(w.state, meeting.Event{Body: meeting.RSVPGiven{Person: member, Reply: meeting.Absent, Reason: "Ốm"}}) // an earlier version
 	for _, want := range []int{2, 0} {
-		events, err := meeting.Decide(w.state, meeting.Actor{IsServer: true}, meeting.MigrateReasons{}, start)
+		events, err := meeting.Decide(w.state, meeting.Actor{IsServer: true}, meeting.MigrateReasons{}, meetingStartTime)
 		if err != nil || len(events) != want {
 			t.Fatalf("migration: %v, %v, want %d events", events, err, want)
 		}
@@ -147,8 +147,8 @@ func TestReasonIsReplacedAndCleared(t *testing.T) {
 		w.mustDo(t, secretary, meeting.GiveRSVP{Person: member, Reply: meeting.Absent, Reason: reason})
 		own := w.state
 		own.AbsenceReasons = nil // as on the person's device
-		if w.state.AnswerOf(member).Reason != reason || own.AnswerOf(member).Reason != reason {
-			t.Errorf("%+v and %+v, want %q", w.state.AnswerOf(member), own.AnswerOf(member), reason)
+		if w.state.InvitationAnswerOf(member).Reason != reason || own.InvitationAnswerOf(member).Reason != reason {
+			t.Errorf("%+v and %+v, want %q", w.state.InvitationAnswerOf(member), own.InvitationAnswerOf(member), reason)
 		}
 	}
 }

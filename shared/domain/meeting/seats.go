@@ -9,15 +9,16 @@ import (
 
 // Seating commands. Only the meeting's secretaries may give them.
 type (
-	// ArrangeSeats sets the seating layout. People keep their seat numbers unless ByPrecedence reseats everyone. Seats
-	// 0 means one seat per participant. An empty Shape removes the plan.
+	// ArrangeSeats sets the seating layout. People keep their seat numbers, unless ByPrecedence is true: then everyone
+	// is seated again by rank. If Seats is 0, there is one seat per participant. An empty Shape removes the plan.
 	ArrangeSeats struct {
 		Shape        seating.Shape `json:"shape,omitempty"`
 		Seats        int           `json:"seats,omitempty"`
 		ByPrecedence bool          `json:"by_precedence,omitempty"`
 	}
-	// AssignSeat assigns a seat to a person; seat 0 unseats them. ExpectedOccupant is who the sender saw on that seat,
-	// and gets Person's former seat. The command is refused if the occupant has changed.
+	// AssignSeat assigns a seat to a person; seat 0 removes the person from their seat. ExpectedOccupant is the person
+	// whom the sender saw on that seat, and moves to Person's former seat. The command is refused if the occupant has
+	// changed.
 	AssignSeat struct {
 		Person           PersonID `json:"person"`
 		Seat             int      `json:"seat,omitempty"`
@@ -50,16 +51,16 @@ func (SeatsArranged) Kind() string { return "seats.arranged" }
 // Kind implements Body. The value is persisted and must never change.
 func (SeatAssigned) Kind() string { return "seat.given" }
 
-// Precedence returns all participants except projectors in seating order: the presiding chair, the members, then
-// everyone else, each group by precedence.
-func (s State) Precedence() []PersonID {
+// PeopleByPrecedence returns all participants except projectors in seating order: the presiding chair, the members,
+// then everyone else, each group by precedence.
+func (s State) PeopleByPrecedence() []PersonID {
 	first := s.Presiding
 	if !s.inSitting() || first == "" {
-		first = s.firstChair()
+		first = s.defaultChair()
 	}
 	people := make([]Participant, 0, len(s.People))
 	for _, p := range s.People {
-		if !p.Has(Projector) {
+		if !p.HasRole(Projector) {
 			people = append(people, p)
 		}
 	}
@@ -81,10 +82,10 @@ func (s State) Precedence() []PersonID {
 	return out
 }
 
-// BySeat returns the participants in seat order, followed by those without a seat.
-func (s State) BySeat() []PersonID {
+// PeopleInSeatOrder returns the participants in seat order, followed by those without a seat.
+func (s State) PeopleInSeatOrder() []PersonID {
 	out := slices.DeleteFunc(slices.Clone(s.Seating.People), func(who PersonID) bool { return who == "" })
-	for _, who := range s.Precedence() {
+	for _, who := range s.PeopleByPrecedence() {
 		if s.Seating.SeatOf(who) == 0 {
 			out = append(out, who)
 		}
@@ -96,21 +97,21 @@ func (d *decision) arrangeSeats(c ArrangeSeats) error {
 	now := d.state.Seating
 	if c.Shape == seating.None {
 		c.Seats = 0
-	} else if c.Shape.Capacity() == 0 {
-		return refuse(Invalid, "shape")
+	} else if c.Shape.MaxSeatCount() == 0 {
+		return newRefusal(Invalid, "shape")
 	}
 	people := now.People
 	if c.ByPrecedence {
-		people = d.state.Precedence()
+		people = d.state.PeopleByPrecedence()
 	}
 	if c.Seats == 0 && c.Shape != seating.None {
-		c.Seats = max(1, len(d.state.Precedence()), len(people))
+		c.Seats = max(1, len(d.state.PeopleByPrecedence()), len(people))
 	}
 	switch {
 	case c.Seats < 0:
-		return refuse(Invalid, "seats")
-	case c.Seats > c.Shape.Capacity():
-		return refuse(TooMany, "seats")
+		return newRefusal(Invalid, "seats")
+	case c.Seats > c.Shape.MaxSeatCount():
+		return newRefusal(TooMany, "seats")
 	}
 	if next := seating.New(c.Shape, c.Seats, people); !next.Equal(now) {
 		d.emit("", SeatsArranged{next})
@@ -122,32 +123,32 @@ func (d *decision) assignSeat(c AssignSeat) error {
 	p, ok := d.state.People[c.Person]
 	switch {
 	case !ok:
-		return refuse(NotFound, "person")
-	case p.Has(Projector):
-		return refuse(NotAllowed, "person")
+		return newRefusal(NotFound, "person")
+	case p.HasRole(Projector):
+		return newRefusal(NotAllowed, "person")
 	case d.state.Seating.SeatOf(c.Person) == c.Seat:
 		return nil
 	case c.Seat < 0 || c.Seat > d.state.Seating.Seats:
-		return refuse(NotFound, "seat")
+		return newRefusal(NotFound, "seat")
 	case c.Seat > 0 && d.state.Seating.Occupant(c.Seat) != c.ExpectedOccupant:
-		return refuse(Exists, "seat")
+		return newRefusal(Exists, "seat")
 	}
 	d.emit("", SeatAssigned{c.Person, c.Seat})
 	return nil
 }
 
-func (s State) applySeats(b Body) State {
+func (s State) applySeatingEvent(b Body) State {
 	switch b := b.(type) {
 	case SeatsArranged:
 		people := slices.Clone(b.People)
 		for i, who := range people {
-			if p, ok := s.People[who]; !ok || p.Has(Projector) {
+			if p, ok := s.People[who]; !ok || p.HasRole(Projector) {
 				people[i] = ""
 			}
 		}
 		s.Seating = seating.New(b.Shape, b.Seats, people)
 	case SeatAssigned:
-		if p, ok := s.People[b.Person]; ok && !p.Has(Projector) {
+		if p, ok := s.People[b.Person]; ok && !p.HasRole(Projector) {
 			s.Seating = s.Seating.Assign(b.Person, b.Seat)
 		}
 	}

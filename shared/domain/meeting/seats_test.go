@@ -9,14 +9,14 @@ import (
 	"phonghop/shared/domain/seating"
 )
 
-var uShapedSeating = meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true}
+var uShapedSeating = meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true}
 
 // One command seats the chair at the head, then the members, then everyone else.
 func TestArrangeSeatsByPrecedence(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, uShapedSeating)
 	p := w.state.Seating
-	if p.Occupant(1) != chair || len(p.People) != p.Seats || p.SeatOf(screen) != 0 || p.SeatOf(guest) == 0 {
+	if p.Occupant(1) != chair || len(p.People) != p.Seats || p.SeatOf(meetingProjector) != 0 || p.SeatOf(guest) == 0 {
 		t.Fatalf("seated: %+v", p)
 	}
 	for i, who := range p.People[2:] {
@@ -24,9 +24,9 @@ func TestArrangeSeatsByPrecedence(t *testing.T) {
 			t.Errorf("%s, a member, sits below %s", who, p.People[i+1])
 		}
 	}
-	w.mustDo(t, chair, meeting.PassChair{To: vice})
+	w.mustDo(t, chair, meeting.PassChair{To: viceChair})
 	w.mustDo(t, secretary, uShapedSeating)
-	if w.state.Seating.Occupant(1) != vice {
+	if w.state.Seating.Occupant(1) != viceChair {
 		t.Errorf("after the chair was passed on, %s sits at the head", w.state.Seating.Occupant(1))
 	}
 }
@@ -59,7 +59,7 @@ func TestRemovalFreesSeatAndNewcomerHasNone(t *testing.T) {
 	if w.state.Seating.Occupant(seat) != "" || w.state.Seating.SeatOf("late") != 0 {
 		t.Errorf("seat %d of %+v", seat, w.state.Seating)
 	}
-	if all := w.state.BySeat(); len(all) != len(w.state.Precedence()) || all[0] != chair || all[len(all)-1] != "late" {
+	if all := w.state.PeopleInSeatOrder(); len(all) != len(w.state.PeopleByPrecedence()) || all[0] != chair || all[len(all)-1] != "late" {
 		t.Errorf("by seat: %v", all)
 	}
 	w.mustDo(t, secretary, meeting.AssignSeat{Person: "late", Seat: seat})
@@ -74,13 +74,13 @@ func TestConcurrentSeatAssignment(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, meeting.ArrangeSeats{Shape: seating.Round, Seats: 9})
 	w.mustDo(t, secretary, meeting.AssignSeat{Person: chair, Seat: 1})
-	if _, err := w.do(typist, meeting.AssignSeat{Person: vice, Seat: 1}); refusalCode(err) != meeting.Exists {
+	if _, err := w.do(typist, meeting.AssignSeat{Person: viceChair, Seat: 1}); refusalCode(err) != meeting.Exists {
 		t.Errorf("a seat that was free as the typist saw it: %v", err)
 	}
-	w.mustDo(t, typist, meeting.AssignSeat{Person: vice, Seat: 2})
-	change := meeting.AssignSeat{Person: vice, Seat: 1, ExpectedOccupant: chair}
+	w.mustDo(t, typist, meeting.AssignSeat{Person: viceChair, Seat: 2})
+	change := meeting.AssignSeat{Person: viceChair, Seat: 1, ExpectedOccupant: chair}
 	w.mustDo(t, typist, change)
-	if p := w.state.Seating; p.Occupant(1) != vice || p.Occupant(2) != chair {
+	if p := w.state.Seating; p.Occupant(1) != viceChair || p.Occupant(2) != chair {
 		t.Errorf("after two changed places: %+v", p)
 	}
 	if again := w.mustDo(t, typist, change); len(again) > 0 {
@@ -99,11 +99,11 @@ func TestInvalidSeatingIsRefused(t *testing.T) {
 		"by the chair":          {chair, meeting.AssignSeat{Person: chair, Seat: 2}, meeting.NotAllowed},
 		"by a member, his own":  {member, meeting.AssignSeat{Person: member}, meeting.NotAllowed},
 		"a room like no other":  {secretary, meeting.ArrangeSeats{Shape: "star"}, meeting.Invalid},
-		"fewer than none":       {secretary, meeting.ArrangeSeats{Shape: seating.U, Seats: -1}, meeting.Invalid},
+		"fewer than none":       {secretary, meeting.ArrangeSeats{Shape: seating.UShape, Seats: -1}, meeting.Invalid},
 		"a table for a village": {secretary, meeting.ArrangeSeats{Shape: seating.Round, Seats: 61}, meeting.TooMany},
 		"more than a hall":      {secretary, meeting.ArrangeSeats{Shape: seating.Hall, Seats: seating.MaxSeats + 1}, meeting.TooMany},
 		"a seat for nobody":     {secretary, meeting.AssignSeat{Person: "nobody", Seat: 1}, meeting.NotFound},
-		"a seat for a screen":   {secretary, meeting.AssignSeat{Person: screen, Seat: 1}, meeting.NotAllowed},
+		"a seat for a screen":   {secretary, meeting.AssignSeat{Person: meetingProjector, Seat: 1}, meeting.NotAllowed},
 		"a seat that is none":   {secretary, meeting.AssignSeat{Person: chair, Seat: 99}, meeting.NotFound},
 		"a seat before all":     {secretary, meeting.AssignSeat{Person: chair, Seat: -1}, meeting.NotFound},
 	} {
@@ -113,7 +113,7 @@ func TestInvalidSeatingIsRefused(t *testing.T) {
 	}
 }
 
-// The maximum number of participants fits in a hall, in one event.
+// A single event can seat the maximum number of participants in a hall.
 func TestSeatingMaxParticipants(t *testing.T) {
 	s := newOpenMeeting(t).state
 	s.People = map[meeting.PersonID]meeting.Participant{secretary: s.People[secretary], chair: s.People[chair]}
@@ -121,7 +121,7 @@ func TestSeatingMaxParticipants(t *testing.T) {
 		id := meeting.PersonID(fmt.Sprint("p", n))
 		s.People[id] = meeting.Participant{Person: id, Name: "Đại biểu", Order: n}
 	}
-	events, err := meeting.Decide(s, actor(secretary), meeting.ArrangeSeats{Shape: seating.Hall, ByPrecedence: true}, start)
+	events, err := meeting.Decide(s, actor(secretary), meeting.ArrangeSeats{Shape: seating.Hall, ByPrecedence: true}, meetingStartTime)
 	if err != nil || len(events) != 1 {
 		t.Fatalf("%d events, %v", len(events), err)
 	}
@@ -131,7 +131,7 @@ func TestSeatingMaxParticipants(t *testing.T) {
 			t.Fatalf("%s has no seat", who)
 		}
 	}
-	if _, err := meeting.Decide(s, actor(secretary), meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true}, start); refusalCode(err) != meeting.TooMany {
+	if _, err := meeting.Decide(s, actor(secretary), meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true}, meetingStartTime); refusalCode(err) != meeting.TooMany {
 		t.Errorf("all at one table: %v", err)
 	}
 }
@@ -147,14 +147,14 @@ func TestProjectorShowsSeatsOnlyWithPlan(t *testing.T) {
 	}
 }
 
-// seatingViolation checks that every seated person is a participant and has only one seat.
-func seatingViolation(s meeting.State) string {
+// findSeatingViolation checks that every seated person is a participant and has only one seat.
+func findSeatingViolation(s meeting.State) string {
 	for i, who := range s.Seating.People {
-		if p, ok := s.People[who]; who != "" && (!ok || p.Has(meeting.Projector) || s.Seating.SeatOf(who) != i+1) {
+		if p, ok := s.People[who]; who != "" && (!ok || p.HasRole(meeting.Projector) || s.Seating.SeatOf(who) != i+1) {
 			return "a seat has somebody who takes no part, or has another"
 		}
 	}
-	if len(s.Seating.People) > s.Seating.Seats || s.Seating.Seats > s.Seating.Shape.Capacity() {
+	if len(s.Seating.People) > s.Seating.Seats || s.Seating.Seats > s.Seating.Shape.MaxSeatCount() {
 		return "more seats than the room has"
 	}
 	return ""

@@ -6,7 +6,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// A command queued offline arrives after the meeting has moved on. It must not move the meeting back.
+// A command that was queued offline arrives after the agenda has advanced. It must not return the meeting to the
+// earlier state.
 func TestStaleItemStateCommandIsRefused(t *testing.T) { // [C13]
 	begin := func(item, instead meeting.ItemID) meeting.SetItemState {
 		return meeting.SetItemState{Item: item, To: meeting.Running, ExpectedState: meeting.Waiting, ExpectedCurrent: instead}
@@ -35,14 +36,14 @@ func TestStaleItemStateCommandIsRefused(t *testing.T) { // [C13]
 func TestConcurrentPassChair(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Đại biểu", Roles: []meeting.Role{meeting.Chair}}})
-	w.mustDo(t, vice, meeting.PassChair{To: vice, ExpectedChair: chair})
+	w.mustDo(t, viceChair, meeting.PassChair{To: viceChair, ExpectedChair: chair})
 	if _, err := w.do(delegate, meeting.PassChair{To: delegate, ExpectedChair: chair}); refusalCode(err) != meeting.BadState {
 		t.Errorf("taken from who had just taken it: %v", err)
 	}
-	if events := w.mustDo(t, secretary, meeting.PassChair{To: vice, ExpectedChair: chair}); len(events) != 0 {
+	if events := w.mustDo(t, secretary, meeting.PassChair{To: viceChair, ExpectedChair: chair}); len(events) != 0 {
 		t.Error("handed over twice")
 	}
-	w.mustDo(t, delegate, meeting.PassChair{To: delegate, ExpectedChair: vice})
+	w.mustDo(t, delegate, meeting.PassChair{To: delegate, ExpectedChair: viceChair})
 }
 
 // An offline tablet queues a command to end the morning sitting. When it arrives in the afternoon, it must not end the
@@ -50,18 +51,18 @@ func TestConcurrentPassChair(t *testing.T) {
 func TestStaleEndSittingDoesNotEndNextSitting(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, typist, meeting.EndSitting{})
-	w.mustDo(t, vice, meeting.OpenSitting{})
+	w.mustDo(t, viceChair, meeting.OpenSitting{})
 	for _, late := range []meeting.Command{meeting.EndSitting{Sitting: 1}, meeting.PauseSitting{Sitting: 1}} {
-		if events := w.mustDo(t, vice, late); len(events) != 0 || w.state.Phase != meeting.Open {
+		if events := w.mustDo(t, viceChair, late); len(events) != 0 || w.state.Phase != meeting.Open {
 			t.Errorf("%s came late: %v", late.Kind(), events)
 		}
 	}
-	if _, err := w.do(vice, meeting.Close{Sitting: 1}); refusalCode(err) != meeting.BadState {
+	if _, err := w.do(viceChair, meeting.Close{Sitting: 1}); refusalCode(err) != meeting.BadState {
 		t.Errorf("closed for good by what was said in the morning: %v", err)
 	}
-	w.mustDo(t, vice, meeting.PauseSitting{Sitting: 2})
-	w.mustDo(t, vice, meeting.EndSitting{Sitting: 2})
-	w.mustDo(t, vice, meeting.Close{Sitting: 2})
+	w.mustDo(t, viceChair, meeting.PauseSitting{Sitting: 2})
+	w.mustDo(t, viceChair, meeting.EndSitting{Sitting: 2})
+	w.mustDo(t, viceChair, meeting.Close{Sitting: 2})
 	if w.state.Phase != meeting.Closed {
 		t.Errorf("the meeting is %s", w.state.Phase)
 	}
@@ -74,7 +75,7 @@ func TestStaleGiveFloorIsRefused(t *testing.T) { // [C19]
 	if again := w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true}); len(again) != 0 {
 		t.Errorf("given twice: %v", again)
 	}
-	w.mustDo(t, typist, meeting.GiveFloor{Item: "alpha", To: invited, IfWaiting: true})
+	w.mustDo(t, typist, meeting.GiveFloor{Item: "alpha", To: invitedPerson, IfWaiting: true})
 	if _, err := w.do(chair, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true}); refusalCode(err) != meeting.BadState {
 		t.Errorf("the speaker is cut off: %v", err)
 	}

@@ -112,19 +112,21 @@ type Participant struct {
 	// Order is the rank in the order of precedence; lower values come first.
 	Order int    `json:"order,omitempty"`
 	Roles []Role `json:"functions,omitempty"`
-	// Member is true if the person is on the committee's roll and votes.
+	// Member is true if the person is a voting member of the committee.
 	Member bool `json:"member,omitempty"`
-	// Chairman marks the committee's Chairman, whose vote breaks ties. This is independent of who presides.
+	// Chairman is true for the committee's Chairman, whose vote breaks ties. The Chairman need not be the person who
+	// presides.
 	Chairman bool `json:"chairman,omitempty"`
 	// StandInFor is the absent participant whom this person represents. A stand-in may speak, and votes only if the
 	// vote's rule allows it.
 	StandInFor PersonID `json:"stand_in_for,omitempty"`
 }
 
-// Has reports whether the participant has the role.
-func (p Participant) Has(role Role) bool { return slices.Contains(p.Roles, role) }
+// HasRole reports whether the participant has the role.
+func (p Participant) HasRole(role Role) bool { return slices.Contains(p.Roles, role) }
 
-// ItemDetails holds an item's title, unit and reporter. For a restricted item it appears only in the item's stream.
+// ItemDetails holds an item's title, responsible unit (department) and reporter. For a restricted item it appears only
+// in the item's stream.
 type ItemDetails struct {
 	Title    string   `json:"title"`
 	Unit     string   `json:"unit,omitempty"`
@@ -147,10 +149,10 @@ type AgendaItem struct {
 	// Audience lists the only people who may see a restricted item, or the guests invited to any other item. It is
 	// sorted.
 	Audience []PersonID `json:"audience,omitempty"`
-	// Wider allows this sub-item's audience to exceed that of its restricted parent.
+	// Wider is true if this sub-item's audience may include people who cannot see its restricted parent.
 	Wider bool      `json:"wider,omitempty"`
 	State ItemState `json:"state"`
-	// TimeSpent is the time used before RunningSince, or in total if the timer is stopped.
+	// TimeSpent is how long the item ran before RunningSince. If the item's timer is stopped, it is the total.
 	TimeSpent    time.Duration `json:"spent,omitempty"`
 	RunningSince time.Time     `json:"running_since,omitzero"`
 	// AddedAt is when the item was added, if that was after publication.
@@ -159,8 +161,8 @@ type AgendaItem struct {
 	Guests attendance.Register `json:"guests,omitempty"`
 }
 
-// Elapsed returns how long the item has run up to now.
-func (i AgendaItem) Elapsed(now time.Time) time.Duration {
+// ElapsedTime returns how long the item has run up to now.
+func (i AgendaItem) ElapsedTime(now time.Time) time.Duration {
 	if i.RunningSince.IsZero() || now.Before(i.RunningSince) {
 		return i.TimeSpent
 	}
@@ -177,7 +179,7 @@ type Sitting struct {
 	// recorded by older versions.
 	Quorum attendance.Quorum `json:"quorum,omitzero"`
 	Rule   poll.Rule         `json:"rule,omitzero"`
-	// Attendance is set when the sitting ends.
+	// Attendance is the sitting's attendance register. It is set when the sitting ends.
 	Attendance attendance.Register `json:"attendance,omitempty"`
 }
 
@@ -202,8 +204,9 @@ type Document struct {
 	AddedAfterClose bool `json:"afterwards,omitempty"`
 }
 
-// Latest returns the latest version, or the zero Version if there is none, which only a corrupt snapshot can cause.
-func (d Document) Latest() Version {
+// LatestVersion returns the latest version, or the zero Version if there is none, which only a corrupt snapshot can
+// cause.
+func (d Document) LatestVersion() Version {
 	if len(d.Versions) == 0 {
 		return Version{}
 	}
@@ -213,7 +216,7 @@ func (d Document) Latest() Version {
 // Version returns the version with the given number; 0 means the latest.
 func (d Document) Version(number int) (Version, bool) {
 	if number == 0 && len(d.Versions) > 0 {
-		return d.Latest(), true
+		return d.LatestVersion(), true
 	}
 	for _, v := range d.Versions {
 		if v.Number == number {
@@ -235,7 +238,7 @@ type Content struct {
 	Details   ItemDetails `json:"brief"`
 	Reason    string      `json:"reason,omitempty"` // why the item was postponed or withdrawn
 	Documents []Document  `json:"documents,omitempty"`
-	// Presenter controls the page that others follow.
+	// Presenter is the person who selects the page that the other devices show.
 	Presenter PersonID `json:"presenter,omitempty"`
 	// PresenterRequests lists who asked to present, in order.
 	PresenterRequests []PersonID `json:"wishes,omitempty"`
@@ -253,7 +256,7 @@ type Content struct {
 	Votes []Voting `json:"votes,omitempty"`
 	// Floor holds the current speaker and the requests to speak.
 	Floor floor.Floor `json:"floor,omitzero"`
-	// Announcements are addressed to the item's audience.
+	// Announcements holds the announcements for the item's audience.
 	Announcements secretariat.Announcements `json:"notices,omitempty"`
 	// Conclusions holds all revisions of the item's conclusion; the last one is in force.
 	Conclusions []Conclusion `json:"conclusions,omitempty"`
@@ -269,7 +272,8 @@ func (c Content) Document(id DocumentID) (Document, bool) {
 	return Document{}, false
 }
 
-// State is a meeting at some position in each of its streams. It is immutable: Apply never modifies its argument.
+// State is the state of a meeting, built from the events of its loaded streams. It is immutable: Apply never modifies
+// its argument.
 type State struct {
 	Description
 	Phase    Phase                    `json:"phase"`
@@ -302,13 +306,13 @@ type State struct {
 	Seating seating.Plan `json:"seating,omitzero"`
 	// Rescheduled is the latest change of time or venue after publication.
 	Rescheduled Rescheduled `json:"rescheduled,omitzero"`
-	// Questions overrides whether questions are accepted; see AcceptsQuestions.
+	// Questions overrides the default for whether the meeting accepts formal questions; see AcceptsQuestions.
 	Questions Toggle `json:"questions,omitempty"`
 	// Discarded is set if the draft was deleted.
 	Discarded Discarded `json:"discarded,omitzero"`
 	// TakenOver records the latest takeover by an administrator, so that the other secretaries can be informed.
 	TakenOver TakenOver `json:"taken_over,omitzero"`
-	// Announcements are addressed to all participants.
+	// Announcements holds the announcements for all participants.
 	Announcements secretariat.Announcements `json:"notices,omitempty"`
 	// FormerParticipants holds participants removed after publication, so that their actions are still shown with
 	// their names.
@@ -352,11 +356,11 @@ func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }
 // ItemSnapshot encodes the state of one item's stream.
 func (s State) ItemSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Contents[id]) }
 
-// SealedSnapshot encodes the state of one item's sealed stream.
-func (s State) SealedSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Sealed[id]) }
+// SealedStreamSnapshot encodes the state of one item's sealed stream.
+func (s State) SealedStreamSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Sealed[id]) }
 
-// RestoreSealed replaces one item's sealed data with a snapshot.
-func (s State) RestoreSealed(id ItemID, snapshot []byte) (State, error) {
+// RestoreSealedStream replaces one item's sealed data with a snapshot.
+func (s State) RestoreSealedStream(id ItemID, snapshot []byte) (State, error) {
 	var sealed Sealed
 	if err := json.Unmarshal(snapshot, &sealed); err != nil {
 		return s, err

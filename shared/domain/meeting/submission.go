@@ -8,7 +8,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// Commands on documents that units submit. They are accepted from the draft phase until the meeting is closed.
+// Commands for the documents that departments submit for an agenda item. They are accepted from the draft phase until
+// the meeting is closed.
 type (
 	// RequestSubmission lets a secretary name who submits an item's documents and the due date (2006-01-02, Vietnam
 	// time). An empty From cancels the request.
@@ -107,20 +108,20 @@ func (s State) AcceptsSubmissions(id ItemID) bool {
 	return there && s.Phase != Closed && !s.IsDiscarded() && !i.State.hasEnded()
 }
 
-// AwaitsSubmission reports whether the item's submitter still has to deliver: they have no pending or accepted
-// submission, and no document was added otherwise since the request.
+// AwaitsSubmission reports whether the item's submitter still has to submit a document. That is the case if they have
+// no pending or accepted submission, and nobody has attached a document since the request.
 func (s State) AwaitsSubmission(id ItemID) bool {
 	d := s.Secretariat[id]
-	return s.IsSubmitter(d.Request.From, id) && s.AcceptsSubmissions(id) && !d.Delivered() &&
-		!slices.ContainsFunc(s.Contents[id].Documents, func(doc Document) bool { return doc.Latest().At.After(d.Request.At) })
+	return s.IsSubmitter(d.Request.From, id) && s.AcceptsSubmissions(id) && !d.HasRequestedSubmission() &&
+		!slices.ContainsFunc(s.Contents[id].Documents, func(doc Document) bool { return doc.LatestVersion().At.After(d.Request.At) })
 }
 
-// FindSubmission returns the item's submission with the given content hash, if who may read it. The item's secretaries
-// may, and so may its author while they are the item's submitter.
+// FindSubmission returns the item's submission with the given content hash, if the person may read it. The item's
+// secretaries may read it. Its author may read it while they are still the item's submitter.
 func (s State) FindSubmission(who PersonID, id ItemID, hash string) (secretariat.Submission, bool) {
 	at := slices.IndexFunc(s.Secretariat[id].Submissions, func(p secretariat.Submission) bool {
 		mine := p.By == who && s.IsSubmitter(who, id)
-		return p.Hash == hash && (mine || p.State != secretariat.Retracted && s.MaySeeSecretariat(who, id))
+		return p.Hash == hash && (mine || p.State != secretariat.Retracted && s.MaySeeSecretariatStream(who, id))
 	})
 	if at < 0 {
 		return secretariat.Submission{}, false
@@ -167,7 +168,7 @@ func (d *decision) decideSubmission(c Command) error {
 			return err
 		}
 		if d.state.AwaitsSubmission(c.Item) && d.now.Sub(d.state.Secretariat[c.Item].Request.RemindedAt) >= MinReminderInterval {
-			d.emitSecretariat(c.Item, SubmitterReminded{})
+			d.emitToSecretariatStream(c.Item, SubmitterReminded{})
 		}
 		return nil
 	case Submit:
@@ -182,14 +183,14 @@ func (d *decision) decideSubmission(c Command) error {
 			return err
 		}
 		if !ok {
-			return refuse(Invalid, "text")
+			return newRefusal(Invalid, "text")
 		}
 		if body == "" {
-			return refuse(NeedsReason, "text")
+			return newRefusal(NeedsReason, "text")
 		}
 		return d.resolveSubmission(c, c.Item, SubmissionResolved{Paper: c.Submission, State: secretariat.Returned, Text: body})
 	}
-	return refuse(UnknownKind, c.Kind())
+	return newRefusal(UnknownKind, c.Kind())
 }
 
 // requireItemSecretary checks that the actor is a secretary who may see the item.
@@ -197,8 +198,8 @@ func (d *decision) requireItemSecretary(c Command, item ItemID) error {
 	if _, err := d.visibleItem(item); err != nil {
 		return err
 	}
-	if !d.state.MaySeeSecretariat(d.actor.Person, item) {
-		return refuse(NotAllowed, c.Kind())
+	if !d.state.MaySeeSecretariatStream(d.actor.Person, item) {
+		return newRefusal(NotAllowed, c.Kind())
 	}
 	return nil
 }
@@ -208,10 +209,10 @@ func (d *decision) requireSubmitter(c Command, item ItemID) error {
 	switch {
 	case d.state.IsSubmitter(d.actor.Person, item):
 		return nil
-	case !d.state.MaySee(d.actor.Person, item):
-		return refuse(NotFound, "item")
+	case !d.state.MaySeeItem(d.actor.Person, item):
+		return newRefusal(NotFound, "item")
 	}
-	return refuse(NotAllowed, c.Kind())
+	return newRefusal(NotAllowed, c.Kind())
 }
 
 func (d *decision) requestSubmission(c RequestSubmission) error {
@@ -221,22 +222,22 @@ func (d *decision) requestSubmission(c RequestSubmission) error {
 	old := d.state.Secretariat[c.Item].Request
 	if c.From == "" {
 		if old.From != "" {
-			d.emitSecretariat(c.Item, SubmissionRequested{})
+			d.emitToSecretariatStream(c.Item, SubmissionRequested{})
 		}
 		return nil
 	}
 	day, err := time.Parse(time.DateOnly, c.Due)
 	switch {
 	case d.state.People[c.From].Person == "" || d.state.IsProjector(c.From):
-		return refuse(NotFound, "from")
+		return newRefusal(NotFound, "from")
 	case err != nil || !isPlausibleTime(day):
-		return refuse(Invalid, "due")
+		return newRefusal(Invalid, "due")
 	case !d.state.AcceptsSubmissions(c.Item):
-		return refuse(BadState, string(d.state.Items[c.Item].State))
+		return newRefusal(BadState, string(d.state.Items[c.Item].State))
 	case old.From == c.From && old.Due == c.Due:
 		return nil
 	}
-	d.emitSecretariat(c.Item, SubmissionRequested{c.From, c.Due})
+	d.emitToSecretariatStream(c.Item, SubmissionRequested{c.From, c.Due})
 	return nil
 }
 
@@ -248,9 +249,9 @@ func (d *decision) submit(c Submit) error {
 	all := d.state.Secretariat[c.Item].Submissions
 	switch {
 	case !d.state.AcceptsSubmissions(c.Item):
-		return refuse(BadState, string(d.state.Items[c.Item].State))
+		return newRefusal(BadState, string(d.state.Items[c.Item].State))
 	case !text.ValidID(string(c.Submission)):
-		return refuse(Invalid, "paper")
+		return newRefusal(Invalid, "paper")
 	case err != nil:
 		return err
 	}
@@ -258,7 +259,7 @@ func (d *decision) submit(c Submit) error {
 		if old.By == d.actor.Person && old.Hash == c.Hash {
 			return nil
 		}
-		return refuse(Exists, "paper")
+		return newRefusal(Exists, "paper")
 	}
 	if slices.ContainsFunc(all, func(p secretariat.Submission) bool {
 		return p.State == secretariat.Submitted && p.By == d.actor.Person && p.Hash == c.Hash && p.Name == name
@@ -266,9 +267,9 @@ func (d *decision) submit(c Submit) error {
 		return nil // the same file is already pending
 	}
 	if all.CountPending() >= secretariat.MaxSubmissions {
-		return refuse(TooMany, "papers")
+		return newRefusal(TooMany, "papers")
 	}
-	d.emitSecretariat(c.Item, Submitted{c.Submission, c.Hash, name, c.Pages, c.Bytes})
+	d.emitToSecretariatStream(c.Item, Submitted{c.Submission, c.Hash, name, c.Pages, c.Bytes})
 	return nil
 }
 
@@ -283,13 +284,13 @@ func (d *decision) resolveSubmission(c Command, item ItemID, resolution Submissi
 	paper, there := d.state.Secretariat[item].Submissions.Find(resolution.Paper)
 	switch {
 	case !there || resolution.State == secretariat.Retracted && paper.By != d.actor.Person:
-		return refuse(NotFound, "paper")
+		return newRefusal(NotFound, "paper")
 	case paper.State == resolution.State:
 		return nil
 	case paper.State != secretariat.Submitted:
-		return refuse(BadState, string(paper.State))
+		return newRefusal(BadState, string(paper.State))
 	}
-	d.emitSecretariat(item, resolution)
+	d.emitToSecretariatStream(item, resolution)
 	return nil
 }
 

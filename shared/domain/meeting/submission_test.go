@@ -27,8 +27,8 @@ func submit(id secretariat.SubmissionID, content string) meeting.Submit {
 	return meeting.Submit{Item: "alpha", Submission: id, Hash: fakeHash(content), Name: content + ".docx", Pages: 2, Bytes: 10}
 }
 
-// submissionSamples returns one valid command of each submission kind.
-func submissionSamples() []meeting.Command {
+// sampleSubmissionCommands returns one valid command of each submission kind.
+func sampleSubmissionCommands() []meeting.Command {
 	return []meeting.Command{
 		meeting.RequestSubmission{Item: "alpha", From: member, Due: "2026-11-20"},
 		meeting.RemindSubmitter{Item: "gamma"},
@@ -83,7 +83,7 @@ func TestSubmissionLifecycle(t *testing.T) { // [C34]
 	w.mustDo(t, delegate, submit("p3", "e"))
 	w.mustDo(t, typist, meeting.AcceptSubmission{Item: "alpha", Submission: "p3", Document: "new"})
 	doc, _ := w.state.Contents["alpha"].Document("new")
-	if len(doc.Versions) != 2 || doc.Title != "Tờ trình 112" || doc.Versions[0].Hash != fakeHash("d") || doc.Latest().Hash != fakeHash("e") || doc.Latest().Name != "e.docx" {
+	if len(doc.Versions) != 2 || doc.Title != "Tờ trình 112" || doc.Versions[0].Hash != fakeHash("d") || doc.LatestVersion().Hash != fakeHash("e") || doc.LatestVersion().Name != "e.docx" {
 		t.Errorf("%+v", doc)
 	}
 }
@@ -162,7 +162,7 @@ func TestSubmissionLimits(t *testing.T) { // [C34] [L1]
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	wantRefusal(t, w, secretary, meeting.RequestSubmission{Item: "alpha", From: screen, Due: "2026-11-20"}, meeting.NotFound)
+	wantRefusal(t, w, secretary, meeting.RequestSubmission{Item: "alpha", From: meetingProjector, Due: "2026-11-20"}, meeting.NotFound)
 	for n := range secretariat.MaxSubmissions - 1 {
 		c := submit(secretariat.SubmissionID(fmt.Sprint("n", n)), "d")
 		c.Name = fmt.Sprint(n, ".pdf")

@@ -31,20 +31,20 @@ type TakenOver struct {
 // meeting, which may still need conclusions and documents.
 func (d *decision) takeOver(c TakeOver) error {
 	if !d.state.Exists() || !d.actor.IsAdmin && !d.state.MaySeeMeeting(d.actor.Person) {
-		return refuse(NotFound, "meeting")
+		return newRefusal(NotFound, "meeting")
 	}
 	if !d.actor.IsAdmin {
-		return refuse(NotAllowed, c.Kind())
+		return newRefusal(NotAllowed, c.Kind())
 	}
 	who, takesPart := d.state.People[d.actor.Person]
 	if !takesPart {
 		if len(d.state.People) >= MaxParticipants {
-			return refuse(TooMany, "participants")
+			return newRefusal(TooMany, "participants")
 		}
 		who = c.By
 		who.Person, who.Roles = d.actor.Person, nil
 	}
-	if who.Has(Secretary) {
+	if who.HasRole(Secretary) {
 		return nil
 	}
 	who.Roles = append(slices.DeleteFunc(slices.Clone(who.Roles), func(f Role) bool { return f == Guest || f == Projector }), Secretary)

@@ -11,8 +11,8 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35]
 	_, states := statesByPhase(t)
 	take := meeting.TakeOver{By: meeting.Participant{Name: "Văn phòng", Position: "Chuyên viên"}}
 	for phase, s := range states {
-		for _, who := range []meeting.PersonID{outsider, member, invited} {
-			events, err := meeting.Decide(s, meeting.Actor{Person: who, IsAdmin: true}, take, start)
+		for _, who := range []meeting.PersonID{outsider, member, invitedPerson} {
+			events, err := meeting.Decide(s, meeting.Actor{Person: who, IsAdmin: true}, take, meetingStartTime)
 			if phase == "none" {
 				if refusalCode(err) != meeting.NotFound {
 					t.Errorf("a meeting that is not there: %v", err)
@@ -28,16 +28,16 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35]
 				after = meeting.Apply(after, e)
 			}
 			p, was := after.People[who], s.People[who]
-			if !p.Has(meeting.Secretary) || p.Has(meeting.Guest) || p.Member != was.Member || !after.MaySeeMeeting(who) {
+			if !p.HasRole(meeting.Secretary) || p.HasRole(meeting.Guest) || p.Member != was.Member || !after.MaySeeMeeting(who) {
 				t.Errorf("%s: %s is %+v", phase, who, p)
 			}
-			if after.TakenOver != (meeting.TakenOver{By: who, At: start}) {
+			if after.TakenOver != (meeting.TakenOver{By: who, At: meetingStartTime}) {
 				t.Errorf("%s: taken over by %+v", phase, after.TakenOver)
 			}
-			if who == outsider && (p.Name != "Văn phòng" || after.MaySee(who, "beta")) {
-				t.Errorf("%s: %+v sees the restricted item: %v", phase, p, after.MaySee(who, "beta"))
+			if who == outsider && (p.Name != "Văn phòng" || after.MaySeeItem(who, "beta")) {
+				t.Errorf("%s: %+v sees the restricted item: %v", phase, p, after.MaySeeItem(who, "beta"))
 			}
-			if again, err := meeting.Decide(after, meeting.Actor{Person: who, IsAdmin: true}, take, start); err != nil || len(again) > 0 {
+			if again, err := meeting.Decide(after, meeting.Actor{Person: who, IsAdmin: true}, take, meetingStartTime); err != nil || len(again) > 0 {
 				t.Errorf("%s: once more: %v, %v", phase, again, err)
 			}
 		}

@@ -11,8 +11,8 @@ import (
 // maxRemovedItems limits how many removed items of a draft can be restored.
 const maxRemovedItems = 100
 
-// Children returns the sub-items of an item, in order.
-func (s State) Children(id ItemID) []ItemID {
+// SubItems returns the sub-items of an item, in order.
+func (s State) SubItems(id ItemID) []ItemID {
 	if id == "" {
 		return nil
 	}
@@ -30,19 +30,20 @@ func (s State) siblings(parent ItemID) []ItemID {
 	return out
 }
 
-// subtree returns an item followed by its sub-items.
-func (s State) subtree(id ItemID) []ItemID { return append([]ItemID{id}, s.Children(id)...) }
+// itemWithSubItems returns an item followed by its sub-items.
+func (s State) itemWithSubItems(id ItemID) []ItemID { return append([]ItemID{id}, s.SubItems(id)...) }
 
 // canBeParent reports whether parent is a top-level item and id has no sub-items.
 func (s State) canBeParent(parent, id ItemID) bool {
 	p, ok := s.Items[parent]
-	return ok && parent != id && p.Parent == "" && len(s.Children(id)) == 0
+	return ok && parent != id && p.Parent == "" && len(s.SubItems(id)) == 0
 }
 
-// agendaWith returns the agenda with an item and its sub-items placed under parent ("" for the top level), before the
-// given item or at the end. At the top level, before a sub-item means before that sub-item's parent.
-func (s State) agendaWith(id, parent, before ItemID) []ItemID {
-	block := s.subtree(id)
+// agendaWithItemPlaced returns the agenda with item id and its sub-items placed under parent ("" for the top level),
+// in front of the item before, or at the end. If parent is "" and before is a sub-item, the position is in front of
+// that sub-item's parent.
+func (s State) agendaWithItemPlaced(id, parent, before ItemID) []ItemID {
+	block := s.itemWithSubItems(id)
 	if before == id || parent == "" && slices.Contains(block, before) {
 		return s.Agenda
 	}
@@ -65,8 +66,9 @@ func (s State) agendaWith(id, parent, before ItemID) []ItemID {
 	return slices.Insert(rest, at, block...)
 }
 
-// Number returns the item's display number: the fixed one, or else one derived from its position.
-func (s State) Number(id ItemID) string {
+// ItemNumber returns the item's display number. After publication the number is fixed; before that it is derived from
+// the item's position.
+func (s State) ItemNumber(id ItemID) string {
 	item, ok := s.Items[id]
 	if !ok || item.Number != "" {
 		return item.Number
@@ -76,13 +78,13 @@ func (s State) Number(id ItemID) string {
 	case n < 0:
 		return ""
 	case item.Parent != "":
-		return s.Number(item.Parent) + "." + itoa(n+1)
+		return s.ItemNumber(item.Parent) + "." + itoa(n+1)
 	}
 	return itoa(n + 1)
 }
 
-// Numbers returns the Number of every item, computed in one pass over the agenda.
-func (s State) Numbers() map[ItemID]string {
+// ItemNumbers returns the ItemNumber of every item, computed in one pass over the agenda.
+func (s State) ItemNumbers() map[ItemID]string {
 	out := make(map[ItemID]string, len(s.Agenda))
 	count := make(map[ItemID]int)
 	for _, id := range s.Agenda {
@@ -100,7 +102,7 @@ func (s State) Numbers() map[ItemID]string {
 	return out
 }
 
-func (s State) applyAdded(b ItemAdded, at time.Time) State {
+func (s State) applyItemAdded(b ItemAdded, at time.Time) State {
 	if _, ok := s.Items[b.ID]; ok {
 		return s
 	}
@@ -113,7 +115,7 @@ func (s State) applyAdded(b ItemAdded, at time.Time) State {
 		item.Parent, item.Wider = b.Parent, b.Wider
 	}
 	s = s.withItem(item)
-	s.Agenda = s.agendaWith(b.ID, item.Parent, b.Before)
+	s.Agenda = s.agendaWithItemPlaced(b.ID, item.Parent, b.Before)
 	s.RemovedItems = slices.DeleteFunc(slices.Clone(s.RemovedItems), func(x AgendaItem) bool { return x.ID == b.ID })
 	if len(s.RemovedItems) == 0 {
 		s.RemovedItems = nil
@@ -121,7 +123,7 @@ func (s State) applyAdded(b ItemAdded, at time.Time) State {
 	return s
 }
 
-func (s State) applyMoved(b ItemMoved) State {
+func (s State) applyItemMoved(b ItemMoved) State {
 	item, ok := s.Items[b.ID]
 	if !ok || b.Parent != "" && !s.canBeParent(b.Parent, b.ID) {
 		return s
@@ -130,19 +132,19 @@ func (s State) applyMoved(b ItemMoved) State {
 	if b.Parent == "" {
 		item.Wider = false
 	}
-	agenda := s.agendaWith(b.ID, b.Parent, b.Before)
+	agenda := s.agendaWithItemPlaced(b.ID, b.Parent, b.Before)
 	s = s.withItem(item)
 	s.Agenda = agenda
 	return s
 }
 
-// applyRemoved removes an item. Sub-items are normally removed first; any that remain move to the top level.
-func (s State) applyRemoved(b ItemRemoved) State {
+// applyItemRemoved removes an item. Sub-items are normally removed first; any that remain move to the top level.
+func (s State) applyItemRemoved(b ItemRemoved) State {
 	item, ok := s.Items[b.ID]
 	if !ok {
 		return s
 	}
-	for _, id := range s.Children(b.ID) {
+	for _, id := range s.SubItems(b.ID) {
 		child := s.Items[id]
 		child.Parent, child.Wider = "", false
 		s = s.withItem(child)
@@ -160,8 +162,8 @@ func (s State) applyRemoved(b ItemRemoved) State {
 	return s
 }
 
-// findRemoved returns a removed item that can be restored.
-func (s State) findRemoved(id ItemID) (AgendaItem, bool) {
+// findRemovedItem returns a removed item that can be restored.
+func (s State) findRemovedItem(id ItemID) (AgendaItem, bool) {
 	at := slices.IndexFunc(s.RemovedItems, func(x AgendaItem) bool { return x.ID == id })
 	if at < 0 {
 		return AgendaItem{}, false

@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// newDraftWithSubItem returns a draft with alpha (open), beta (restricted to secretary, vice and member), gamma, and
-// delta under alpha.
+// newDraftWithSubItem returns a draft with the items "alpha" (unrestricted), "beta" (restricted to the secretary, the
+// vice chair and the member) and "gamma". Item "delta" is a sub-item of "alpha".
 func newDraftWithSubItem(t testing.TB) *fixture {
 	w := newDraftMeeting(t)
 	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Parent: "alpha", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}})
@@ -21,7 +21,7 @@ func newDraftWithSubItem(t testing.TB) *fixture {
 func formatAgenda(s meeting.State) string {
 	var out []string
 	for _, id := range s.Agenda {
-		out = append(out, string(id)+" "+s.Number(id))
+		out = append(out, string(id)+" "+s.ItemNumber(id))
 	}
 	return strings.Join(out, ", ")
 }
@@ -93,7 +93,7 @@ func TestSubItemAudienceIsLimitedToParent(t *testing.T) {
 	if i := w.state.Items["delta"]; !i.Restricted || i.Details.Title != "" || !slices.Equal(i.Audience, w.state.Items["beta"].Audience) {
 		t.Errorf("a sub-item of a restricted item: %+v", i)
 	}
-	wide := meeting.SetAudience{ID: "delta", Restricted: true, Audience: []meeting.PersonID{vice, delegate}}
+	wide := meeting.SetAudience{ID: "delta", Restricted: true, Audience: []meeting.PersonID{viceChair, delegate}}
 	if _, err := w.do(secretary, wide); refusalCode(err) != meeting.WiderThanParent {
 		t.Errorf("a wider audience: %v", err)
 	}
@@ -106,7 +106,7 @@ func TestSubItemAudienceIsLimitedToParent(t *testing.T) {
 	w.mustDo(t, secretary, report)
 	w.mustDo(t, secretary, meeting.AddItem{ID: "omega", Parent: "beta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Omega"}})
 	// Reducing the parent's audience also reduces the audience of sub-items that are not marked Wider.
-	w.mustDo(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{vice}})
+	w.mustDo(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{viceChair}})
 	if got := w.state.Items["omega"].Audience; !slices.Equal(got, w.state.Items["beta"].Audience) {
 		t.Errorf("omega is seen by %v", got)
 	}
@@ -124,7 +124,7 @@ func TestMovingUnderRestrictedItemRestrictsSubItem(t *testing.T) {
 	if i := w.state.Items["alpha"]; !i.Restricted || i.Details.Title != "" || i.Parent != "beta" {
 		t.Errorf("%+v", i)
 	}
-	if w.state.MaySee(delegate, "alpha") {
+	if w.state.MaySeeItem(delegate, "alpha") {
 		t.Error("still seen by all")
 	}
 }
@@ -139,12 +139,12 @@ func TestRestrictingAnItemRestrictsItsSubItems(t *testing.T) {
 
 func TestRestoredItemIsUnchanged(t *testing.T) {
 	w := newDraftWithSubItem(t)
-	before := fingerprint(t, w.state)
+	before := stateFingerprint(t, w.state)
 	w.mustDo(t, secretary, meeting.RemoveItem{ID: "alpha"})
 	wantAgenda(t, w, "beta 1, gamma 2")
 	w.mustDo(t, secretary, meeting.RestoreItem{ID: "alpha", Before: "beta"})
 	w.mustDo(t, secretary, meeting.RestoreItem{ID: "delta", Parent: "alpha"})
-	if after := fingerprint(t, w.state); after != before {
+	if after := stateFingerprint(t, w.state); after != before {
 		t.Errorf("after:\n%s\nbefore:\n%s", after, before)
 	}
 	if events := w.mustDo(t, secretary, meeting.RestoreItem{ID: "delta", Parent: "alpha"}); len(events) != 0 {
@@ -172,7 +172,7 @@ func TestRestoreRequiresItemAccess(t *testing.T) {
 
 func TestHiddenSubItemBlocksParentRemoval(t *testing.T) {
 	w := newDraftWithSubItem(t)
-	w.mustDo(t, secretary, meeting.SetAudience{ID: "delta", Restricted: true, Audience: []meeting.PersonID{vice}})
+	w.mustDo(t, secretary, meeting.SetAudience{ID: "delta", Restricted: true, Audience: []meeting.PersonID{viceChair}})
 	if _, err := w.do(typist, meeting.RemoveItem{ID: "alpha"}); refusalCode(err) != meeting.InUse {
 		t.Errorf("taken off by somebody who does not see all of it: %v", err)
 	}
@@ -193,9 +193,9 @@ func TestItemRestoredUnderRestrictedParentIsRestricted(t *testing.T) {
 func TestRestoredItemExcludesRemovedParticipants(t *testing.T) {
 	w := newDraftMeeting(t)
 	w.mustDo(t, secretary, meeting.RemoveItem{ID: "beta"})
-	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: vice})
+	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: viceChair})
 	w.mustDo(t, secretary, meeting.RestoreItem{ID: "beta"})
-	if i := w.state.Items["beta"]; len(i.Audience) == 0 || slices.Contains(i.Audience, vice) {
+	if i := w.state.Items["beta"]; len(i.Audience) == 0 || slices.Contains(i.Audience, viceChair) {
 		t.Errorf("put back for %v", i.Audience)
 	}
 }
@@ -236,8 +236,8 @@ func TestSubItemsAreWithdrawnAndReinstatedWithParent(t *testing.T) {
 	}
 }
 
-// After any commands, the agenda is a two-level tree, Numbers agrees with Number, and no sub-item is wider than its
-// parent.
+// After any commands, the agenda is a two-level tree, both numbering methods agree, and no sub-item has a larger audience
+// than its parent.
 func TestTheAgendaStaysATree(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		runRandomCommands(rt, t, func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {
@@ -245,7 +245,7 @@ func TestTheAgendaStaysATree(t *testing.T) {
 			if len(s.Agenda) != len(s.Items) {
 				rt.Fatalf("%d in order, %d items", len(s.Agenda), len(s.Items))
 			}
-			numbers := s.Numbers()
+			numbers := s.ItemNumbers()
 			for _, id := range s.Agenda {
 				i := s.Items[id]
 				if i.Parent == "" {
@@ -253,8 +253,8 @@ func TestTheAgendaStaysATree(t *testing.T) {
 				} else if i.Parent != last {
 					rt.Fatalf("after %s %+v: %s of %s stands behind %s", c.Kind(), c, id, i.Parent, last)
 				}
-				if numbers[id] != s.Number(id) {
-					rt.Fatalf("%s is %s or %s", id, numbers[id], s.Number(id))
+				if numbers[id] != s.ItemNumber(id) {
+					rt.Fatalf("%s is %s or %s", id, numbers[id], s.ItemNumber(id))
 				}
 				if p := s.Items[i.Parent]; i.Parent != "" && p.Restricted && !i.Wider {
 					for _, x := range i.Audience {

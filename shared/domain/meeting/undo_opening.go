@@ -8,8 +8,8 @@ import (
 // UndoOpeningWindow is how long the opening of a sitting can be undone.
 const UndoOpeningWindow = 5 * time.Minute
 
-// canUndoOpening reports whether the current sitting opened recently and nothing has started in it.
-func (s State) canUndoOpening(at time.Time) bool {
+// canUndoSittingOpening reports whether the current sitting opened recently and nothing has started in it.
+func (s State) canUndoSittingOpening(at time.Time) bool {
 	n := len(s.Sittings)
 	if n == 0 || s.Current != "" || at.Sub(s.Sittings[n-1].Started) >= UndoOpeningWindow {
 		return false
@@ -18,9 +18,9 @@ func (s State) canUndoOpening(at time.Time) bool {
 	return n > 1 || !slices.ContainsFunc(s.Agenda, begun)
 }
 
-// undoOpening returns the meeting without its last sitting. Attendance is kept for the sitting that will be opened
-// later.
-func (s State) undoOpening() State {
+// withoutLastSitting returns the meeting without its last sitting. Attendance is kept for the sitting that will be
+// opened later.
+func (s State) withoutLastSitting() State {
 	s.Sittings = slices.Clip(s.Sittings[:max(0, len(s.Sittings)-1)])
 	s.Phase, s.ResumesAt, s.Presiding = Published, time.Time{}, ""
 	if n := len(s.Sittings); n > 0 {

@@ -25,14 +25,14 @@ func TestUndoOpening(t *testing.T) { // [C24]
 	if again := w.mustDo(t, typist, meeting.EndSitting{Undo: true}); len(again) != 0 {
 		t.Errorf("taken back twice: %v", again)
 	}
-	w.mustDo(t, vice, meeting.OpenSitting{})
-	if n := len(w.state.Sittings); n != 1 || w.state.Attendance.Latest(member).As != attendance.Present {
-		t.Errorf("sitting %d, and the member is %q", n, w.state.Attendance.Latest(member).As)
+	w.mustDo(t, viceChair, meeting.OpenSitting{})
+	if n := len(w.state.Sittings); n != 1 || w.state.Attendance.LatestEntry(member).As != attendance.Present {
+		t.Errorf("sitting %d, and the member is %q", n, w.state.Attendance.LatestEntry(member).As)
 	}
-	w.mustDo(t, vice, meeting.EndSitting{})
+	w.mustDo(t, viceChair, meeting.EndSitting{})
 	w.mustDo(t, chair, meeting.OpenSitting{}) // the second day
 	w.mustDo(t, chair, meeting.EndSitting{Undo: true})
-	if w.state.Phase != meeting.Adjourned || w.state.Presiding != vice || len(w.state.Sittings) != 1 {
+	if w.state.Phase != meeting.Adjourned || w.state.Presiding != viceChair || len(w.state.Sittings) != 1 {
 		t.Errorf("%s, %s presided, %d sittings", w.state.Phase, w.state.Presiding, len(w.state.Sittings))
 	}
 }

@@ -26,7 +26,7 @@ const (
 	Cancelled  VoteState = "cancelled" // with a reason
 )
 
-// Electors selects who in the item's audience may vote. Projectors never may, and stand-ins only if the rule allows
+// Electors selects who in the item's audience may vote. Projectors never vote. Stand-ins vote only if the rule allows
 // it.
 type Electors string
 
@@ -71,9 +71,10 @@ type VotePlan struct {
 	Seconds int `json:"seconds,omitempty"`
 	// Until is an absolute deadline, for votes that last days.
 	Until time.Time `json:"until,omitzero"`
-	// InAdvance marks a vote held while its item is not running, such as written opinions before the meeting.
+	// InAdvance is true for a vote that is held while its item is not running, for example a written vote before the
+	// meeting.
 	InAdvance bool `json:"ahead,omitempty"`
-	// AllowLate admits people who arrive or become electors after the opening.
+	// AllowLate is true if people may vote who arrive, or become eligible, after the vote opens.
 	AllowLate bool `json:"late,omitempty"`
 	// AutoClose closes the vote when everyone present has voted.
 	AutoClose bool `json:"auto_close,omitempty"`
@@ -98,13 +99,13 @@ type Voting struct {
 	Key string `json:"key,omitempty"`
 	// Voted lists who has voted or, in a secret vote, who was issued a ballot.
 	Voted PersonSet `json:"taken,omitzero"`
-	// Choices holds the named ballots once they are public: immediately in mode poll.NamedLive, and from the
-	// announcement in mode poll.NamedAfterResult.
+	// Choices holds each voter's ballot once the ballots are public: immediately in mode poll.NamedLive, and after the
+	// result is announced in mode poll.NamedAfterResult.
 	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"`
 	// OfflineVoters lists who was disconnected at the deadline.
 	OfflineVoters []PersonID `json:"held,omitempty"`
 	Reminded      int        `json:"reminded,omitempty"` // number of reminders
-	// Result is set by the announcement. For a secret vote, Digest is the SHA-256 of its ballot list.
+	// Result is set when the result is announced. For a secret vote, Digest is the SHA-256 of the ballot list.
 	Result poll.Result `json:"result,omitzero"`
 	Digest string      `json:"digest,omitempty"`
 	Reason string      `json:"reason,omitempty"` // why the vote was cancelled
@@ -115,19 +116,21 @@ type Voting struct {
 // HasResult reports whether the vote has a result, announced or not.
 func (v Voting) HasResult() bool { return v.State == Tallied || v.State == Announced }
 
-// Sentence words r, which is a current or earlier result of this vote. Every screen and document uses it, so that they
-// give the same verdict. The announcement confirms a verdict that was only proposed.
-func (v Voting) Sentence(r poll.Result) poll.Phrase {
+// VerdictSentence returns the text of the verdict for r, which is a current or earlier result of this vote. All
+// screens and documents use this method, so they state the same verdict. A verdict that needs the chair's confirmation
+// counts as confirmed once it is announced.
+func (v Voting) VerdictSentence(r poll.Result) poll.Phrase {
 	r.NeedsConfirmation = r.NeedsConfirmation && v.State != Announced
 	noChairman := r.Reason == poll.TiedChairmanAbsent && !containsSorted(v.Roll.Absent, v.Roll.Chairman)
 	if noChairman || r.Reason == poll.TiedChairmanDidNotVote && v.Cause == ClosedByManualTally {
 		r.Reason = poll.Tied // the Chairman's vote is unknown, but not because they were absent or did not vote
 	}
-	return r.Sentence(v.Plan.Poll)
+	return r.VerdictSentence(v.Plan.Poll)
 }
 
-// NotPresent returns the sorted people whom the roll has as absent and who did not vote after all.
-func (v Voting) NotPresent() []PersonID {
+// AbsentNonVoters returns the sorted IDs of the people who were recorded as absent when the vote opened and who did
+// not vote.
+func (v Voting) AbsentNonVoters() []PersonID {
 	return slices.DeleteFunc(slices.Clone(v.Roll.Absent), v.Voted.Has)
 }
 
@@ -175,8 +178,8 @@ func (c Content) ActiveVote() (Voting, bool) {
 	return Voting{}, false
 }
 
-// Sealed is the state of an item's sealed stream, which holds data that is not yet public and never leaves the server.
-// A client's State has only what the client itself predicts.
+// Sealed is the state of an item's sealed stream. That stream holds data that is not yet public, and it never leaves
+// the server. On a client, Sealed holds only the effects of that client's own commands.
 type Sealed struct {
 	Votes map[VoteID]SealedVote `json:"votes"`
 }
@@ -192,7 +195,7 @@ type SealedVote struct {
 	Record    VoteRecord           `json:"record,omitzero"`
 }
 
-func (s State) withSealed(item ItemID, vote VoteID, change func(*SealedVote)) State {
+func (s State) withSealedVote(item ItemID, vote VoteID, change func(*SealedVote)) State {
 	s.Sealed = maps.Clone(s.Sealed)
 	if s.Sealed == nil {
 		s.Sealed = map[ItemID]Sealed{}
@@ -208,8 +211,8 @@ func (s State) withSealed(item ItemID, vote VoteID, change func(*SealedVote)) St
 	return s
 }
 
-// Choice returns a person's ballot in an open vote, if this State has it.
-func (s State) Choice(item ItemID, vote VoteID, who PersonID) (poll.Ballot, bool) {
+// BallotOf returns a person's ballot in a non-secret vote, if this State contains it.
+func (s State) BallotOf(item ItemID, vote VoteID, who PersonID) (poll.Ballot, bool) {
 	if v, ok := s.Contents[item].FindVote(vote); ok {
 		if b, ok := v.Choices.Get(who); ok {
 			return b, true
@@ -218,19 +221,19 @@ func (s State) Choice(item ItemID, vote VoteID, who PersonID) (poll.Ballot, bool
 	return s.Sealed[item].Votes[vote].Choices.Get(who)
 }
 
-// MayVote reports whether the person may vote now, including by late admission.
+// MayVote reports whether the person may vote now, either as a listed voter or as a late arrival.
 func (s State) MayVote(who PersonID, item ItemID, v Voting) bool {
-	if !s.MaySee(who, item) {
+	if !s.MaySeeItem(who, item) {
 		return false
 	}
-	return v.Roll.MayVote(who) || v.Plan.AllowLate && s.isElector(who, v.Plan, s.representedMembers(v.Plan)) && !s.isVotingRightTaken(who, v)
+	return v.Roll.MayVote(who) || v.Plan.AllowLate && s.isEligibleVoter(who, v.Plan, s.representedMembers(v.Plan)) && !s.isVotingRightTaken(who, v)
 }
 
-// isElector reports whether the plan lets the person vote. If the rule lets stand-ins vote, a stand-in has their
-// member's vote and the member has none.
-func (s State) isElector(who PersonID, p VotePlan, represented map[PersonID]bool) bool {
+// isEligibleVoter reports whether the plan lets the person vote. If the rule lets stand-ins vote, the stand-in votes
+// in place of the represented member, and that member may not vote.
+func (s State) isEligibleVoter(who PersonID, p VotePlan, represented map[PersonID]bool) bool {
 	person, ok := s.People[who]
-	if !ok || person.Has(Projector) || represented[who] {
+	if !ok || person.HasRole(Projector) || represented[who] {
 		return false
 	}
 	if person.StandInFor != "" {
@@ -244,7 +247,7 @@ func (s State) isElector(who PersonID, p VotePlan, represented map[PersonID]bool
 	case Members:
 		return person.Member
 	case Everybody:
-		return !person.Has(Guest)
+		return !person.HasRole(Guest)
 	case Named:
 		return containsSorted(p.Named, who)
 	}
@@ -265,30 +268,35 @@ func (s State) representedMembers(p VotePlan) map[PersonID]bool {
 	return out
 }
 
-// isVotingRightTaken reports whether a latecomer's voting right was already given to the member or a stand-in, at the
-// opening or by late admission. This prevents double voting when stand-ins change during a vote.
+// isVotingRightTaken reports whether someone else already holds the vote of a person who arrives late. A member and
+// their stand-ins share one vote. The check prevents double voting when stand-ins change during a vote.
 func (s State) isVotingRightTaken(who PersonID, v Voting) bool {
 	if !v.Plan.Poll.Rule.StandIns {
 		return false
 	}
-	place := s.principalOf(who)
+	place := s.representedMemberOrSelf(who)
 	return containsSorted(v.Roll.Members, who) || containsSorted(v.Roll.Members, place) ||
-		slices.ContainsFunc(v.Roll.Late, func(other PersonID) bool { return other != who && s.principalOf(other) == place })
+		slices.ContainsFunc(v.Roll.Late, func(other PersonID) bool { return other != who && s.representedMemberOrSelf(other) == place })
 }
 
-// principalOf returns the member that a stand-in represents. For anyone else it returns who unchanged.
-func (s State) principalOf(who PersonID) PersonID { return cmp.Or(s.People[who].StandInFor, who) }
-
-// CurrentRoll returns the roll that the vote would have if it opened now with everyone present.
-func (s State) CurrentRoll(item ItemID, p VotePlan) poll.Roll { return s.buildRoll(item, p, nil) }
-
-// RollWithout is like CurrentRoll, but counts the given people as absent.
-func (s State) RollWithout(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
-	return s.buildRoll(item, p, absent)
+// representedMemberOrSelf returns the member that a stand-in represents. For anyone else it returns who unchanged.
+func (s State) representedMemberOrSelf(who PersonID) PersonID {
+	return cmp.Or(s.People[who].StandInFor, who)
 }
 
-// buildRoll returns the roll for a vote. A member whose stand-in votes counts as present if the stand-in is.
-func (s State) buildRoll(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
+// CurrentVoterRoll returns the voter roll that the vote would have if it opened now with everyone present.
+func (s State) CurrentVoterRoll(item ItemID, p VotePlan) poll.Roll {
+	return s.buildVoterRoll(item, p, nil)
+}
+
+// VoterRollWithAbsent is like CurrentVoterRoll, but counts the given people as absent.
+func (s State) VoterRollWithAbsent(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
+	return s.buildVoterRoll(item, p, absent)
+}
+
+// buildVoterRoll returns the voter roll for a vote. If a stand-in votes for a member, the member counts as present
+// when the stand-in is present.
+func (s State) buildVoterRoll(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
 	r := poll.Roll{Members: []PersonID{}, Voters: []PersonID{}}
 	represented := s.representedMembers(p)
 	away := map[PersonID]bool{}
@@ -307,7 +315,7 @@ func (s State) buildRoll(item ItemID, p VotePlan, absent []PersonID) poll.Roll {
 		if person.Member {
 			r.Members = append(r.Members, id)
 		}
-		votes := s.isElector(id, p, represented) && s.MaySee(id, item)
+		votes := s.isEligibleVoter(id, p, represented) && s.MaySeeItem(id, item)
 		votes = votes && (person.StandInFor == "" || seated[person.StandInFor] == id)
 		if votes {
 			r.Voters = append(r.Voters, id)

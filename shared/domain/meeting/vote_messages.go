@@ -7,9 +7,9 @@ import (
 )
 
 // Vote commands. The item's secretaries and the chair prepare votes, and the chair runs them. Secretaries may also run
-// advance votes.
+// advance votes (see VotePlan.InAdvance).
 type (
-	// PrepareVote adds a vote with a client-chosen ID, or changes one that has not been posed yet.
+	// PrepareVote adds a vote with a client-chosen ID, or changes a vote whose question has not been shown yet.
 	PrepareVote struct {
 		Item ItemID   `json:"item"`
 		Vote VoteID   `json:"vote"`
@@ -25,8 +25,8 @@ type (
 		Item ItemID `json:"item"`
 		Vote VoteID `json:"vote"`
 	}
-	// OpenVote freezes the roll and starts accepting ballots. Absent lists the people who are not present. The server
-	// fills in Key for a secret vote.
+	// OpenVote fixes the list of voters and starts accepting ballots. Absent lists the people who are not present. The
+	// server fills in Key for a secret vote.
 	OpenVote struct {
 		Item   ItemID     `json:"item"`
 		Vote   VoteID     `json:"vote"`
@@ -67,8 +67,8 @@ type (
 		Vote   VoteID `json:"vote"`
 		Reason string `json:"reason"`
 	}
-	// RepeatVote prepares a copy of a vote with a new ID. Openly turns a secret vote into a named one, for example
-	// when the Chairman's vote must break a tie.
+	// RepeatVote prepares a copy of a vote with a new ID. If Openly is true, the copy of a secret vote is non-secret,
+	// for example so that the Chairman's vote can break a tie.
 	RepeatVote struct {
 		Item   ItemID `json:"item"`
 		Vote   VoteID `json:"vote"`
@@ -132,7 +132,8 @@ type (
 	VotePosed struct {
 		Vote VoteID `json:"vote"`
 	}
-	// VoteOpened freezes the roll. About is the page being voted on, with its version resolved.
+	// VoteOpened opens a vote and fixes its list of voters. About is the page being voted on, with an explicit document
+	// version.
 	VoteOpened struct {
 		Vote     VoteID    `json:"vote"`
 		Roll     poll.Roll `json:"roll"`
@@ -150,7 +151,7 @@ type (
 		Vote   VoteID   `json:"vote"`
 		Person PersonID `json:"person"`
 	}
-	// VoteCast is a named ballot in mode poll.NamedLive.
+	// VoteCast records a voter's ballot in mode poll.NamedLive, where ballots are public immediately.
 	VoteCast struct {
 		Vote   VoteID      `json:"vote"`
 		Person PersonID    `json:"person"`
@@ -201,14 +202,15 @@ type (
 
 // Vote events in the item's sealed stream.
 type (
-	// BallotSealed is a named ballot in mode poll.NamedAfterResult.
+	// BallotSealed records a voter's ballot in mode poll.NamedAfterResult, where ballots stay hidden until the result
+	// is announced.
 	BallotSealed struct {
 		Vote   VoteID      `json:"vote"`
 		Person PersonID    `json:"person"`
 		Ballot poll.Ballot `json:"ballot"`
 	}
-	// VoteCounted holds the result. For a secret vote, List has the ballots sorted by token and Digest their SHA-256.
-	// Record is the context for generated documents; old logs have none.
+	// VoteCounted records a vote's result. For a secret vote, List holds the ballots sorted by token, and Digest is
+	// their SHA-256. Record holds the meeting details for generated documents; it is empty in old events.
 	VoteCounted struct {
 		Vote   VoteID         `json:"vote"`
 		Result poll.Result    `json:"result"`

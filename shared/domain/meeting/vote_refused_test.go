@@ -23,7 +23,7 @@ func TestInvalidVotePlansAreRefused(t *testing.T) {
 		"named stranger": func(p *meeting.VotePlan) { p.Electors, p.Named = meeting.Named, []meeting.PersonID{outsider} },
 		"backwards":      func(p *meeting.VotePlan) { p.Seconds = -1 },
 		"a year":         func(p *meeting.VotePlan) { p.Seconds = 365 * 24 * 3600 },
-		"two ends":       func(p *meeting.VotePlan) { p.Seconds, p.Until = 60, start },
+		"two ends":       func(p *meeting.VotePlan) { p.Seconds, p.Until = 60, meetingStartTime },
 		"year 1":         func(p *meeting.VotePlan) { p.Until = time.Date(1, 2, 3, 0, 0, 0, 0, time.UTC) },
 		"poll":           func(p *meeting.VotePlan) { p.Poll.Options = nil },
 		"template":       func(p *meeting.VotePlan) { p.Template = "a b" },
@@ -39,12 +39,12 @@ func TestInvalidVotePlansAreRefused(t *testing.T) {
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "long", Plan: long})
 	w.mustDo(t, secretary, meeting.RemoveVote{Item: "alpha", Vote: "long"})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Withdrawn, Reason: "Rút"})
-	if v := w.voting(liveVoteID); v.State != meeting.Cancelled || v.Reason != "Rút" {
+	if v := w.voteByID(liveVoteID); v.State != meeting.Cancelled || v.Reason != "Rút" {
 		t.Errorf("a withdrawn item's vote is %s", v.State)
 	}
 }
 
-// Checks who may give each vote command in each state of a vote.
+// This test checks who may send each vote command in each state of a vote.
 func TestVotePermissions(t *testing.T) {
 	w := newOpenMeeting(t)
 	states := map[string]meeting.State{}
@@ -60,7 +60,7 @@ func TestVotePermissions(t *testing.T) {
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
 	note("announced")
 	var out strings.Builder
-	for i, c := range voteSamples(liveVoteID) {
+	for i, c := range sampleVoteCommands(liveVoteID) {
 		title := c.Kind()
 		if i == 5 {
 			title += " for another"

@@ -18,7 +18,7 @@ func stateWithStandIns() State {
 	return s
 }
 
-func planWith(standIns bool) VotePlan {
+func newPlanWithStandInRule(standIns bool) VotePlan {
 	p, _ := VoteTemplate(TemplateResolution)
 	p.Poll.Rule.StandIns = standIns
 	return p
@@ -26,23 +26,23 @@ func planWith(standIns bool) VotePlan {
 
 func TestStandInsVoteOnlyIfRuleAllows(t *testing.T) {
 	s := stateWithStandIns()
-	r := s.RollWithout("i", planWith(false), []PersonID{"b"})
-	if !slices.Equal(r.Voters, []PersonID{"a", "b", "c"}) || r.MembersPresent() != 2 {
+	r := s.VoterRollWithAbsent("i", newPlanWithStandInRule(false), []PersonID{"b"})
+	if !slices.Equal(r.Voters, []PersonID{"a", "b", "c"}) || r.CountMembersPresent() != 2 {
 		t.Errorf("without: %+v", r)
 	}
-	r = s.RollWithout("i", planWith(true), []PersonID{"b"})
-	if !slices.Equal(r.Voters, []PersonID{"a", "c", "sb"}) || !slices.Equal(r.Members, []PersonID{"a", "b", "c"}) || r.MembersPresent() != 3 || len(r.Absent) > 0 {
+	r = s.VoterRollWithAbsent("i", newPlanWithStandInRule(true), []PersonID{"b"})
+	if !slices.Equal(r.Voters, []PersonID{"a", "c", "sb"}) || !slices.Equal(r.Members, []PersonID{"a", "b", "c"}) || r.CountMembersPresent() != 3 || len(r.Absent) > 0 {
 		t.Errorf("the stand-in is there: %+v", r)
 	}
-	r = s.RollWithout("i", planWith(true), []PersonID{"b", "sb"})
-	if r.MembersPresent() != 2 || !slices.Equal(r.Absent, []PersonID{"b", "sb"}) || r.VotersPresent() != 2 {
+	r = s.VoterRollWithAbsent("i", newPlanWithStandInRule(true), []PersonID{"b", "sb"})
+	if r.CountMembersPresent() != 2 || !slices.Equal(r.Absent, []PersonID{"b", "sb"}) || r.CountVotersPresent() != 2 {
 		t.Errorf("the stand-in is away: %+v", r)
 	}
 }
 
 func TestStandInCannotCauseDoubleVote(t *testing.T) {
-	s, p := stateWithStandIns(), planWith(true)
-	v := Voting{Plan: p, State: Polling, Roll: s.CurrentRoll("i", p)}
+	s, p := stateWithStandIns(), newPlanWithStandInRule(true)
+	v := Voting{Plan: p, State: Polling, Roll: s.CurrentVoterRoll("i", p)}
 	may := func(want bool, who PersonID) {
 		t.Helper()
 		if got := s.MayVote(who, "i", v); got != want {
@@ -72,10 +72,10 @@ func TestStandInCannotCauseDoubleVote(t *testing.T) {
 }
 
 func TestVoterRollIsDeterministic(t *testing.T) {
-	s, p := stateWithStandIns(), planWith(true)
-	first := s.RollWithout("i", p, []PersonID{"tb", "b"})
+	s, p := stateWithStandIns(), newPlanWithStandInRule(true)
+	first := s.VoterRollWithAbsent("i", p, []PersonID{"tb", "b"})
 	for range 50 {
-		if again := s.RollWithout("i", p, []PersonID{"tb", "b"}); !slices.Equal(again.Voters, first.Voters) || !slices.Equal(again.Absent, first.Absent) {
+		if again := s.VoterRollWithAbsent("i", p, []PersonID{"tb", "b"}); !slices.Equal(again.Voters, first.Voters) || !slices.Equal(again.Absent, first.Absent) {
 			t.Fatalf("%+v, then %+v", first, again)
 		}
 	}

@@ -28,27 +28,27 @@ func VoteTemplates() []VotePlan {
 	}
 	approve := func(template string, mode poll.Mode, answers string, r poll.Rule) VotePlan {
 		return VotePlan{Template: template, Electors: Members, AllowLate: true, WaitForOffline: true,
-			Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(answers, mode != poll.Secret), AllowChanges: mode != poll.Secret, Rule: r}}
+			Poll: poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(answers, mode != poll.Secret), AllowChanges: mode != poll.Secret, Rule: r}}
 	}
 	handled := func(template string, method poll.Method, mode poll.Mode, r poll.Rule) VotePlan {
 		return VotePlan{Template: template, Electors: Members, AllowLate: true, WaitForOffline: true,
 			Poll: poll.Poll{Method: method, Mode: mode, AllowChanges: mode != poll.Secret, Rule: r}}
 	}
-	thirds := rule(poll.SetCommittee)
-	thirds.Set, thirds.Need, thirds.Tie = poll.SetOwn, poll.Share{Num: 2, Den: 3}, poll.TieOpen
-	elects := rule(poll.SetCommittee)
-	elects.Set, elects.Plurality, elects.Tie = poll.SetOwn, true, poll.TieOpen
-	confidence := handled(TemplateConfidence, poll.Grade, poll.Secret, rule(poll.SetConfidence))
+	thirds := rule(poll.RuleSetCommittee)
+	thirds.Set, thirds.Need, thirds.Tie = poll.RuleSetCustom, poll.Share{Num: 2, Den: 3}, poll.TieUndecided
+	elects := rule(poll.RuleSetCommittee)
+	elects.Set, elects.Plurality, elects.Tie = poll.RuleSetCustom, true, poll.TieUndecided
+	confidence := handled(TemplateConfidence, poll.Grade, poll.Secret, rule(poll.RuleSetConfidence))
 	confidence.Poll.Grades = poll.ConfidenceGrades()
-	opinion := approve(TemplateOpinion, poll.NamedAfterResult, poll.AnswersOpinion, rule(poll.SetCommittee))
+	opinion := approve(TemplateOpinion, poll.NamedAfterResult, poll.AnswerSetOpinion, rule(poll.RuleSetCommittee))
 	opinion.InAdvance, opinion.WaitForOffline = true, false // the deadline ends it even if voters are offline
-	straw := approve(TemplateStraw, poll.NamedAfterResult, poll.AnswersLaw, rule(poll.SetStraw))
+	straw := approve(TemplateStraw, poll.NamedAfterResult, poll.AnswerSetLaw, rule(poll.RuleSetStrawPoll))
 	straw.Electors = Everybody
 	return []VotePlan{
-		approve(TemplateResolution, poll.NamedLive, poll.AnswersLaw, rule(poll.SetCommittee)),
-		approve(TemplatePresent, poll.NamedLive, poll.AnswersLaw, rule(poll.SetPresent)),
-		approve(TemplateTwoThirds, poll.NamedLive, poll.AnswersLaw, thirds),
-		approve(TemplatePersonnel, poll.Secret, poll.AnswersLaw, rule(poll.SetCommittee)),
+		approve(TemplateResolution, poll.NamedLive, poll.AnswerSetLaw, rule(poll.RuleSetCommittee)),
+		approve(TemplatePresent, poll.NamedLive, poll.AnswerSetLaw, rule(poll.RuleSetMajorityOfPresent)),
+		approve(TemplateTwoThirds, poll.NamedLive, poll.AnswerSetLaw, thirds),
+		approve(TemplatePersonnel, poll.Secret, poll.AnswerSetLaw, rule(poll.RuleSetCommittee)),
 		confidence,
 		handled(TemplateElection, poll.ChooseMany, poll.Secret, elects),
 		handled(TemplateChoice, poll.ChooseOne, poll.NamedLive, elects),

@@ -28,12 +28,12 @@ func (w *fixture) doAsServer(t rapid.TB, c meeting.Command) []meeting.Event {
 	return events
 }
 
-func (w *fixture) voting(id meeting.VoteID) meeting.Voting {
+func (w *fixture) voteByID(id meeting.VoteID) meeting.Voting {
 	v, _ := w.state.Contents["alpha"].FindVote(id)
 	return v
 }
 
-func (w *fixture) cast(t testing.TB, who meeting.PersonID, id meeting.VoteID, mark int) {
+func (w *fixture) castVote(t testing.TB, who meeting.PersonID, id meeting.VoteID, mark int) {
 	t.Helper()
 	w.mustDo(t, who, meeting.CastVote{Item: "alpha", Vote: id, Ballot: ballotFor(mark)})
 }
@@ -49,28 +49,28 @@ func newMeetingWithOpenVote(t testing.TB, id meeting.VoteID) *fixture {
 
 func TestOpenVoteFromQuestionToResult(t *testing.T) {
 	w := newMeetingWithOpenVote(t, liveVoteID)
-	v := w.voting(liveVoteID)
-	if !slices.Equal(v.Roll.Members, []meeting.PersonID{chair, member, vice}) || !slices.Equal(v.Roll.Voters, v.Roll.Members) ||
+	v := w.voteByID(liveVoteID)
+	if !slices.Equal(v.Roll.Members, []meeting.PersonID{chair, member, viceChair}) || !slices.Equal(v.Roll.Voters, v.Roll.Members) ||
 		v.Roll.Chairman != chair || v.State != meeting.Polling {
 		t.Fatalf("roll %+v, %s", v.Roll, v.State)
 	}
 	if v.Plan.About.Version != 1 {
 		t.Errorf("the vote is not bound to the version shown: %+v", v.Plan.About)
 	}
-	w.cast(t, chair, liveVoteID, 0)
-	w.cast(t, vice, liveVoteID, 1)
-	if got := w.voting(liveVoteID).PendingVoters(); !slices.Equal(got, []meeting.PersonID{member}) {
+	w.castVote(t, chair, liveVoteID, 0)
+	w.castVote(t, viceChair, liveVoteID, 1)
+	if got := w.voteByID(liveVoteID).PendingVoters(); !slices.Equal(got, []meeting.PersonID{member}) {
 		t.Errorf("waiting for %v", got)
 	}
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
-	if v := w.voting(liveVoteID); v.State != meeting.Tallied || v.Result.Verdict != "" {
+	if v := w.voteByID(liveVoteID); v.State != meeting.Tallied || v.Result.Verdict != "" {
 		t.Fatalf("%s, and the room knows %+v", v.State, v.Result)
 	}
-	if r := w.state.Sealed["alpha"].Votes[liveVoteID].Result; r.Verdict != poll.Passed || r.Reason != poll.ChairmanFor || r.NotVoted != 1 {
+	if r := w.state.Sealed["alpha"].Votes[liveVoteID].Result; r.Verdict != poll.Passed || r.Reason != poll.ChairmanVotedFor || r.NotVoted != 1 {
 		t.Errorf("%+v", r)
 	}
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveVoteID})
-	if v := w.voting(liveVoteID); v.State != meeting.Announced || v.Result.For != 1 || v.Result.Against != 1 {
+	if v := w.voteByID(liveVoteID); v.State != meeting.Announced || v.Result.For != 1 || v.Result.Against != 1 {
 		t.Errorf("%+v", v)
 	}
 }
@@ -79,17 +79,17 @@ func TestOpenVoteFromQuestionToResult(t *testing.T) {
 func TestChoicesStayHiddenUntilTheAnnouncement(t *testing.T) {
 	w := newMeetingWithOpenVote(t, hiddenVoteID)
 	w.mustDo(t, chair, meeting.ExtendVote{Item: "alpha", Vote: hiddenVoteID}) // no limit
-	w.cast(t, chair, hiddenVoteID, 1)
-	w.cast(t, chair, hiddenVoteID, 2) // the ballot may be changed
-	w.cast(t, vice, hiddenVoteID, 1)
+	w.castVote(t, chair, hiddenVoteID, 1)
+	w.castVote(t, chair, hiddenVoteID, 2) // the ballot may be changed
+	w.castVote(t, viceChair, hiddenVoteID, 1)
 	checkChoicesHidden(t, w)
-	w.cast(t, member, hiddenVoteID, 1) // the last one closes it
+	w.castVote(t, member, hiddenVoteID, 1) // the last one closes it
 	checkChoicesHidden(t, w)
-	if v := w.voting(hiddenVoteID); v.State != meeting.Tallied || v.Cause != meeting.ClosedAllVoted {
+	if v := w.voteByID(hiddenVoteID); v.State != meeting.Tallied || v.Cause != meeting.ClosedAllVoted {
 		t.Fatalf("%+v", v)
 	}
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: hiddenVoteID})
-	v := w.voting(hiddenVoteID)
+	v := w.voteByID(hiddenVoteID)
 	chosen, _ := v.Choices.Get(chair)
 	if v.Result.Against != 2 || v.Result.Neutral != 1 || !chosen.Equal(ballotFor(2)) || v.Choices.Len() != 3 {
 		t.Errorf("%+v", v)
@@ -125,7 +125,7 @@ func checkChoicesHidden(t *testing.T, w *fixture) {
 func TestStreamsDoNotDependOnHiddenChoices(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		var seen [2][]string
-		changes := rapid.SliceOfN(rapid.SampledFrom([]meeting.PersonID{chair, vice}), 1, 6).Draw(rt, "casts")
+		changes := rapid.SliceOfN(rapid.SampledFrom([]meeting.PersonID{chair, viceChair}), 1, 6).Draw(rt, "casts")
 		for i := range seen {
 			w := newMeetingWithOpenVote(t, hiddenVoteID)
 			for n, who := range changes {
@@ -151,7 +151,7 @@ func TestStreamsDoNotDependOnHiddenChoices(t *testing.T) {
 
 func TestSecretVote(t *testing.T) {
 	w := newMeetingWithOpenVote(t, secretVoteID)
-	if w.voting(secretVoteID).Key != "a2V5" {
+	if w.voteByID(secretVoteID).Key != "a2V5" {
 		t.Error("no key")
 	}
 	if _, err := w.do(chair, meeting.CastVote{Item: "alpha", Vote: secretVoteID, Ballot: ballotFor(0)}); refusalCode(err) != meeting.Invalid {
@@ -160,7 +160,7 @@ func TestSecretVote(t *testing.T) {
 	w.mustDo(t, chair, meeting.TakeBallot{Item: "alpha", Vote: secretVoteID})
 	w.mustDo(t, member, meeting.TakeBallot{Item: "alpha", Vote: secretVoteID})
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: secretVoteID})
-	if v := w.voting(secretVoteID); v.State != meeting.PollClosed {
+	if v := w.voteByID(secretVoteID); v.State != meeting.PollClosed {
 		t.Fatalf("%s before it is counted", v.State)
 	}
 	if _, err := w.do(chair, meeting.AnnounceVote{Item: "alpha", Vote: secretVoteID}); refusalCode(err) != meeting.BadState {
@@ -175,13 +175,13 @@ func TestSecretVote(t *testing.T) {
 		t.Error("counted twice")
 	}
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: secretVoteID})
-	v := w.voting(secretVoteID)
+	v := w.voteByID(secretVoteID)
 	sorted := []poll.ListedBallot{list[1], list[0]}
-	if v.Result.Reason != poll.TiedSecret || v.Result.Cast != 2 || v.Digest != poll.Digest("m/alpha/secret", sorted) {
+	if v.Result.Reason != poll.TiedSecret || v.Result.Cast != 2 || v.Digest != poll.BallotListDigest("m/alpha/secret", sorted) {
 		t.Errorf("%+v", v)
 	}
 	w.mustDo(t, chair, meeting.RepeatVote{Item: "alpha", Vote: secretVoteID, NewID: "openly", Openly: true})
-	if again := w.voting("openly"); again.Plan.Poll.Mode != poll.NamedLive || again.RepeatOf != secretVoteID || again.State != meeting.Prepared {
+	if again := w.voteByID("openly"); again.Plan.Poll.Mode != poll.NamedLive || again.RepeatOf != secretVoteID || again.State != meeting.Prepared {
 		t.Errorf("%+v", again)
 	}
 }
@@ -215,7 +215,7 @@ func TestServerCommandsAreRefusedFromPeople(t *testing.T) {
 
 func TestVoteDeadline(t *testing.T) {
 	w := newMeetingWithOpenVote(t, hiddenVoteID) // 60 seconds
-	end := w.voting(hiddenVoteID).Deadline
+	end := w.voteByID(hiddenVoteID).Deadline
 	if want := w.now.Add(time.Minute); !end.Equal(want) {
 		t.Fatalf("ends at %v, want %v", end, want)
 	}
@@ -227,8 +227,8 @@ func TestVoteDeadline(t *testing.T) {
 	if _, err := w.do(chair, meeting.CastVote{Item: "alpha", Vote: hiddenVoteID, Ballot: ballotFor(0)}); refusalCode(err) != meeting.BadState {
 		t.Errorf("a ballot at the end of the time: %v", err)
 	}
-	w.doAsServer(t, meeting.EndVote{Item: "alpha", Vote: hiddenVoteID, CutOff: []meeting.PersonID{vice}})
-	if v := w.voting(hiddenVoteID); v.Cause != meeting.ClosedByDeadline || v.State != meeting.Tallied {
+	w.doAsServer(t, meeting.EndVote{Item: "alpha", Vote: hiddenVoteID, CutOff: []meeting.PersonID{viceChair}})
+	if v := w.voteByID(hiddenVoteID); v.Cause != meeting.ClosedByDeadline || v.State != meeting.Tallied {
 		t.Errorf("%+v", v)
 	}
 }
@@ -240,17 +240,17 @@ func TestVoteHeldOpenForOfflineVoters(t *testing.T) {
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "held", Plan: p})
 	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "held"})
 	w.now = w.now.Add(time.Hour)
-	end := meeting.EndVote{Item: "alpha", Vote: "held", CutOff: []meeting.PersonID{vice, member}}
+	end := meeting.EndVote{Item: "alpha", Vote: "held", CutOff: []meeting.PersonID{viceChair, member}}
 	w.doAsServer(t, end)
-	if v := w.voting("held"); v.State != meeting.Polling || !slices.Equal(v.OfflineVoters, []meeting.PersonID{member, vice}) {
+	if v := w.voteByID("held"); v.State != meeting.Polling || !slices.Equal(v.OfflineVoters, []meeting.PersonID{member, viceChair}) {
 		t.Fatalf("%+v", v)
 	}
 	if again := w.doAsServer(t, end); len(again) > 0 {
 		t.Error("told twice")
 	}
-	w.cast(t, vice, "held", 0) // the voter has reconnected
+	w.castVote(t, viceChair, "held", 0) // the voter has reconnected
 	w.mustDo(t, chair, meeting.ExtendVote{Item: "alpha", Vote: "held", Until: w.now.Add(time.Minute)})
-	if v := w.voting("held"); len(v.OfflineVoters) > 0 || v.Deadline.Before(w.now) {
+	if v := w.voteByID("held"); len(v.OfflineVoters) > 0 || v.Deadline.Before(w.now) {
 		t.Errorf("%+v", v)
 	}
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: "held"})
@@ -283,7 +283,7 @@ func TestWrittenOpinionsBeforeMeeting(t *testing.T) {
 	w.mustDo(t, secretary, meeting.Publish{})
 	w.mustDo(t, secretary, meeting.OpenVote{Item: "alpha", Vote: advanceVoteID})
 	w.mustDo(t, secretary, meeting.OpenVote{Item: "gamma", Vote: "more"}) // several items at once
-	w.cast(t, member, advanceVoteID, 0)
+	w.castVote(t, member, advanceVoteID, 0)
 	w.mustDo(t, secretary, meeting.RemindVoters{Item: "alpha", Vote: advanceVoteID})
 	w.mustDo(t, secretary, meeting.CloseVote{Item: "alpha", Vote: advanceVoteID})
 	if r := w.state.Sealed["alpha"].Votes[advanceVoteID].Result; r.For != 1 || r.NotVoted != 2 {
@@ -299,7 +299,7 @@ func TestBallotCastingPermissions(t *testing.T) {
 		return refusalCode(err)
 	}
 	yes := meeting.CastVote{Vote: liveVoteID, Ballot: ballotFor(0)}
-	for _, who := range []meeting.PersonID{secretary, delegate, invited, screen, typist} {
+	for _, who := range []meeting.PersonID{secretary, delegate, invitedPerson, meetingProjector, typist} {
 		if got := try(who, yes); got != meeting.NotAllowed {
 			t.Errorf("%s, who is no member: %q", who, got)
 		}
@@ -330,7 +330,7 @@ func TestBallotCastingPermissions(t *testing.T) {
 		t.Errorf("the same ballot again: %v, %v", events, err)
 	}
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
-	if got := try(vice, yes); got != meeting.BadState {
+	if got := try(viceChair, yes); got != meeting.BadState {
 		t.Errorf("after the close: %q", got)
 	}
 }
@@ -341,7 +341,7 @@ func TestGuessingDoesNotRevealHiddenBallot(t *testing.T) {
 	once := newVotePlan(poll.NamedAfterResult) // ballots cannot be changed
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "once", Plan: once})
 	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "once"})
-	w.cast(t, member, "once", 1)
+	w.castVote(t, member, "once", 1)
 	alike := func(when string) {
 		t.Helper()
 		for m := range 3 {
@@ -366,7 +366,7 @@ func TestVoterRollIsFrozenAtOpening(t *testing.T) {
 	if _, err := w.do(delegate, meeting.CastVote{Item: "alpha", Vote: liveVoteID, Ballot: ballotFor(0)}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("he came later: %v", err)
 	}
-	w.cast(t, member, liveVoteID, 0)
+	w.castVote(t, member, liveVoteID, 0)
 	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member}) // the ballot stays
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
 	if r := w.state.Sealed["alpha"].Votes[liveVoteID].Result; r.Members != 3 || r.For != 1 {
@@ -377,10 +377,10 @@ func TestVoterRollIsFrozenAtOpening(t *testing.T) {
 	p := newVotePlan(poll.NamedLive)
 	p.AllowLate = true
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "late", Plan: p})
-	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "late", Absent: []meeting.PersonID{vice, outsider}})
+	w.mustDo(t, chair, meeting.OpenVote{Item: "alpha", Vote: "late", Absent: []meeting.PersonID{viceChair, outsider}})
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: newcomer})
-	w.cast(t, delegate, "late", 0)
-	w.cast(t, vice, "late", 0) // marked absent, but votes
+	w.castVote(t, delegate, "late", 0)
+	w.castVote(t, viceChair, "late", 0) // marked absent, but votes
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: "late"})
 	r := w.state.Sealed["alpha"].Votes["late"].Result
 	if r.Members != 3 || r.Base != 3 || r.Late != 1 || r.For != 2 || r.Present != 3 || r.Absent != 0 { // voters count as present
@@ -388,10 +388,11 @@ func TestVoterRollIsFrozenAtOpening(t *testing.T) {
 	}
 }
 
-// A client has neither the other ballots nor the result, so it predicts no result on closing or announcing.
+// A client has neither the other ballots nor the result, so its optimistic update after closing or announcing a vote
+// contains no result.
 func TestClientDoesNotPredictResult(t *testing.T) {
 	w := newMeetingWithOpenVote(t, hiddenVoteID)
-	w.cast(t, chair, hiddenVoteID, 0)
+	w.castVote(t, chair, hiddenVoteID, 0)
 	client := w.state
 	client.Sealed = nil
 	events, err := meeting.Decide(client, actor(chair), meeting.CloseVote{Item: "alpha", Vote: hiddenVoteID}, w.now)
@@ -411,12 +412,12 @@ func TestVoteInvariants(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := newMeetingWithOpenVote(t, rapid.SampledFrom([]meeting.VoteID{liveVoteID, hiddenVoteID, secretVoteID}).Draw(rt, "vote"))
 		for range rapid.IntRange(1, 40).Draw(rt, "commands") {
-			c := rapid.SampledFrom(voteSamples(rapid.SampledFrom([]meeting.VoteID{liveVoteID, hiddenVoteID, secretVoteID}).Draw(rt, "of"))).Draw(rt, "command")
+			c := rapid.SampledFrom(sampleVoteCommands(rapid.SampledFrom([]meeting.VoteID{liveVoteID, hiddenVoteID, secretVoteID}).Draw(rt, "of"))).Draw(rt, "command")
 			if b, ok := c.(meeting.CastVote); ok {
 				b.Ballot = ballotFor(rapid.IntRange(0, 2).Draw(rt, "mark"))
 				c = b
 			}
-			who := rapid.SampledFrom([]meeting.PersonID{chair, chair, member, vice, secretary, typist}).Draw(rt, "actor")
+			who := rapid.SampledFrom([]meeting.PersonID{chair, chair, member, viceChair, secretary, typist}).Draw(rt, "actor")
 			if _, err := w.do(who, c); err != nil {
 				continue
 			}
@@ -447,17 +448,17 @@ func TestVoteInvariants(t *testing.T) {
 func TestVoteRecordIsFrozenAtTally(t *testing.T) {
 	w := newMeetingWithOpenVote(t, liveVoteID)
 	was := w.state.People[member]
-	w.cast(t, chair, liveVoteID, 0)
+	w.castVote(t, chair, liveVoteID, 0)
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveVoteID})
 	r := w.state.Sealed["alpha"].Votes[liveVoteID].Record
-	if r.Presiding != chair || r.Secretary != typist || r.Title != w.state.Title || r.Item != w.state.ItemDetails("alpha").Title || r.Number != w.state.Number("alpha") {
+	if r.Presiding != chair || r.Secretary != typist || r.Title != w.state.Title || r.Item != w.state.ItemDetails("alpha").Title || r.Number != w.state.ItemNumber("alpha") {
 		t.Fatalf("%+v", r)
 	}
 	renamed := was
 	renamed.Name, renamed.Position = "Tên Mới", "Chức vụ mới"
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: renamed})
 	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member})
-	w.mustDo(t, chair, meeting.PassChair{To: vice})
+	w.mustDo(t, chair, meeting.PassChair{To: viceChair})
 	sealed := w.state.Sealed["alpha"].Votes[liveVoteID].Record
 	at := slices.IndexFunc(sealed.People, func(p meeting.Participant) bool { return p.Person == member })
 	if sealed.Presiding != chair || at < 0 || sealed.People[at].Name != was.Name || sealed.People[at].Position != was.Position {

@@ -23,7 +23,7 @@ import (
 const (
 	MaxDocuments = 1000 // annotated documents
 	MaxStrokes   = 20_000
-	MaxWeight    = 4 << 20 // bytes of packed ink and text
+	MaxSizeBytes = 4 << 20 // bytes of packed ink and text
 )
 
 // ReducerVersion is the version of Apply. A stored snapshot with another version is not used.
@@ -66,7 +66,7 @@ func Decide(s State, c meeting.Command, bounds ink.PageBounds, at time.Time) (*E
 	var body ink.Body
 	var err error
 	if _, ok := c.(meeting.MarkMeetingSeen); ok {
-		return s.decideSeen(at), nil
+		return s.decideMarkMeetingSeen(at), nil
 	}
 	switch c := c.(type) {
 	case meeting.AddStroke:
@@ -113,14 +113,14 @@ func (s State) exceededLimit() string {
 	strokes, weight := 0, 0
 	for _, l := range s.layers {
 		strokes += l.Len()
-		weight += l.Weight()
+		weight += l.SizeBytes()
 	}
 	switch {
 	case len(s.layers) > MaxDocuments:
 		return "documents"
 	case strokes > MaxStrokes:
 		return "strokes"
-	case weight > MaxWeight:
+	case weight > MaxSizeBytes:
 		return "ink"
 	}
 	return ""
@@ -137,7 +137,7 @@ func Apply(s State, e Event) State {
 	}
 	switch e.Body.(type) {
 	case PositionSaved, BookmarkSet:
-		return s.applyReading(e)
+		return s.applyReadingEvent(e)
 	}
 	l := s.layers[e.Layer].Apply(e.Body, "", e.At)
 	s.layers = maps.Clone(s.layers)
@@ -191,16 +191,16 @@ func Decode(data []byte, at time.Time) (Event, error) {
 func decodeBody(in envelope, data []byte) (ink.Body, error) {
 	switch {
 	case in.V == 1 && in.Kind == PositionSaved{}.Kind():
-		return bodyOf[PositionSaved](in)
+		return decodeBodyAs[PositionSaved](in)
 	case in.V == 1 && in.Kind == BookmarkSet{}.Kind():
-		return bodyOf[BookmarkSet](in)
+		return decodeBodyAs[BookmarkSet](in)
 	case in.V == 1 && in.Kind == MeetingSeen{}.Kind():
 		return MeetingSeen{}, nil
 	}
 	return meeting.DecodeBody(data)
 }
 
-func bodyOf[B ink.Body](in envelope) (ink.Body, error) {
+func decodeBodyAs[B ink.Body](in envelope) (ink.Body, error) {
 	var b B
 	if len(in.Data) > 0 {
 		if err := json.Unmarshal(in.Data, &b); err != nil {

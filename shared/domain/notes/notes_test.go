@@ -50,7 +50,8 @@ func mustApply(t testing.TB, s notes.State, c meeting.Command) notes.State {
 	return notes.Apply(s, *e)
 }
 
-// Each stroke is stored with its own document, and notes survive snapshots and the codec.
+// Each stroke is stored with its own document. The notes are unchanged after a snapshot is restored and after events
+// are encoded and decoded.
 func TestNotesAgainstModel(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		var s, wired notes.State
@@ -106,7 +107,7 @@ func TestNotesAgainstModel(t *testing.T) {
 			n := 0
 			for sheet, want := range model {
 				var ids []string
-				for _, x := range got.Layer(sheet).Page(0) {
+				for _, x := range got.Layer(sheet).StrokesOnPage(0) {
 					ids = append(ids, x.ID)
 				}
 				if len(want) > 0 {

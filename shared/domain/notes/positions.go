@@ -12,8 +12,8 @@ import (
 
 // Limits on a person's reading state in one meeting.
 const (
-	MaxPositions = 1000 // reading positions; the least recently read are evicted
-	MaxBookmarks = 500  // bookmarks
+	MaxReadingPositions = 1000 // reading positions; the least recently read are evicted
+	MaxBookmarks        = 500  // bookmarks
 )
 
 // Reading events.
@@ -37,8 +37,8 @@ func (PositionSaved) Kind() string { return "place.kept" }
 // Kind implements ink.Body. The value is persisted and must never change.
 func (BookmarkSet) Kind() string { return "page.marked" }
 
-// Position is a page of a document version, with the time it was read. Conflicts are resolved by stream order, not by
-// that time.
+// Position is a page of a document version, with the time at which it was read. If two positions conflict, the later
+// event in the stream wins, regardless of that time.
 type Position struct {
 	Version, Page int
 	At            time.Time
@@ -49,8 +49,8 @@ type pageKey struct{ version, page int }
 
 func (p Position) key() pageKey { return pageKey{p.Version, p.Page} }
 
-// Position returns the last reading position in a document.
-func (s State) Position(id meeting.LayerID) (p Position, ok bool) {
+// ReadingPosition returns the last reading position in a document.
+func (s State) ReadingPosition(id meeting.LayerID) (p Position, ok bool) {
 	p, ok = s.positions[id]
 	return p, ok
 }
@@ -120,16 +120,16 @@ func checkPageRef(p meeting.PageRef, bounds ink.PageBounds) error {
 	return nil
 }
 
-// applyReading applies a reading event and ignores out-of-range pages.
-func (s State) applyReading(e Event) State {
+// applyReadingEvent applies a reading event and ignores out-of-range pages.
+func (s State) applyReadingEvent(e Event) State {
 	switch b := e.Body.(type) {
 	case PositionSaved:
-		if validPage(b.Page) {
+		if isValidPageNumber(b.Page) {
 			return s.withPosition(e.Layer, Position{b.Version, b.Page, e.At})
 		}
 	case BookmarkSet:
 		switch {
-		case !validPage(b.Page):
+		case !isValidPageNumber(b.Page):
 		case b.On:
 			return s.withBookmark(e.Layer, Position{b.Version, b.Page, e.At})
 		case len(s.bookmarks[e.Layer]) > 0:
@@ -139,12 +139,12 @@ func (s State) applyReading(e Event) State {
 	return s
 }
 
-func validPage(n int) bool { return n >= 1 && n <= meeting.MaxPages }
+func isValidPageNumber(n int) bool { return n >= 1 && n <= meeting.MaxPages }
 
 func (s State) withPosition(id meeting.LayerID, p Position) State {
 	s.positions = cloneMap(s.positions)
 	s.positions[id] = p
-	if len(s.positions) > MaxPositions {
+	if len(s.positions) > MaxReadingPositions {
 		oldest := slices.MinFunc(slices.Collect(maps.Keys(s.positions)), func(a, b meeting.LayerID) int {
 			return cmp.Or(s.positions[a].At.Compare(s.positions[b].At), compareLayerIDs(a, b))
 		})
@@ -160,8 +160,8 @@ func (s State) withBookmark(id meeting.LayerID, p Position) State {
 	return s
 }
 
-// withoutBookmark removes a bookmark. In old logs, bookmarks were per page regardless of version, so if the named
-// version has none, it removes the page's bookmarks in all versions.
+// withoutBookmark removes a bookmark. If the given version has no bookmark on that page, it removes the page's
+// bookmarks in all versions. Old events need this, because bookmarks did not always have a version.
 func (s State) withoutBookmark(id meeting.LayerID, key pageKey) State {
 	_, exact := s.bookmarks[id][key]
 	pages := maps.Clone(s.bookmarks[id])
@@ -209,13 +209,13 @@ func (s State) savedPositions() (positions, bookmarks []savedPosition) {
 // restorePositions loads the saved positions and bookmarks that are within the limits.
 func (s State) restorePositions(positions, bookmarks []savedPosition) State {
 	s.positions, s.bookmarks = make(map[meeting.LayerID]Position, len(positions)), map[meeting.LayerID]map[pageKey]Position{}
-	for _, k := range positions[:min(len(positions), MaxPositions)] {
-		if validPage(k.Page) {
+	for _, k := range positions[:min(len(positions), MaxReadingPositions)] {
+		if isValidPageNumber(k.Page) {
 			s.positions[k.layerID()] = Position{k.Version, k.Page, k.At}
 		}
 	}
 	for _, k := range bookmarks[:min(len(bookmarks), MaxBookmarks)] {
-		if !validPage(k.Page) {
+		if !isValidPageNumber(k.Page) {
 			continue
 		}
 		if s.bookmarks[k.layerID()] == nil {

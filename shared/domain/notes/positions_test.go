@@ -24,8 +24,8 @@ func bookmarkCommand(item string, page int, bookmarked bool) meeting.BookmarkPag
 	return meeting.BookmarkPage{Item: meeting.ItemID(item), PageRef: meeting.PageRef{Document: "d", Version: 1, Page: page}, On: bookmarked}
 }
 
-// The last command determines the position and bookmarks, on the sending device, on another one and after a snapshot.
-// Annotations are unaffected.
+// The last command determines the reading position and the bookmarks. This must be true on the sending device, on
+// another device, and after restoring a snapshot. Annotations are unaffected.
 func TestReadingAgainstModel(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		s := mustApply(t, notes.State{}, addStrokeCommand("i1", "d", "stroke"))
@@ -69,15 +69,15 @@ func TestReadingAgainstModel(t *testing.T) {
 			rt.Fatal(err)
 		}
 		for name, got := range map[string]notes.State{"live": s, "sent": wired, "kept": restored} {
-			checkReading(rt, name, got, last, marks)
+			checkPositionsAndBookmarks(rt, name, got, last, marks)
 		}
 	})
 }
 
-func checkReading(t *rapid.T, name string, got notes.State, lastPages map[string]int, bookmarks map[string]bool) {
+func checkPositionsAndBookmarks(t *rapid.T, name string, got notes.State, lastPages map[string]int, bookmarks map[string]bool) {
 	for _, item := range []string{"i1", "i2"} {
 		sheet := meeting.LayerID{Item: meeting.ItemID(item), Document: "d"}
-		if p, ok := got.Position(sheet); p.Page != lastPages[item] || ok != (lastPages[item] > 0) {
+		if p, ok := got.ReadingPosition(sheet); p.Page != lastPages[item] || ok != (lastPages[item] > 0) {
 			t.Fatalf("%s: last at %d of %s, want %d", name, p.Page, item, lastPages[item])
 		}
 		var pages []int
@@ -99,7 +99,8 @@ func checkReading(t *rapid.T, name string, got notes.State, lastPages map[string
 	}
 }
 
-// Bookmarks are per version, but a removal from an old log still works.
+// A bookmark belongs to one document version. An old event that removes a bookmark without the right version still
+// removes it.
 func TestBookmarksArePerVersion(t *testing.T) {
 	sheet := meeting.LayerID{Item: "i", Document: "d"}
 	of := func(version int, bounds bool) meeting.BookmarkPage {
@@ -141,7 +142,8 @@ func TestInvalidReadingCommandsAreRefused(t *testing.T) {
 	}
 }
 
-// Bookmarks beyond the limit are refused, and new positions evict the oldest. Both stay small on the wire.
+// Bookmarks beyond the limit are refused, and a new reading position replaces the oldest one. The encoded size of both
+// stays small.
 func TestReadingIsBounded(t *testing.T) {
 	var s notes.State
 	for n := range notes.MaxBookmarks {
@@ -152,15 +154,15 @@ func TestReadingIsBounded(t *testing.T) {
 	}
 	s = mustApply(t, s, bookmarkCommand("i0", 1, false))
 	s = mustApply(t, s, bookmarkCommand("x", 1, true))
-	for n := range notes.MaxPositions + 7 {
+	for n := range notes.MaxReadingPositions + 7 {
 		e, err := notes.Decide(s, savePosition(fmt.Sprint("i", n), 9), ink.PageBounds{}, testTime.Add(time.Duration(n)*time.Second))
 		if err != nil {
 			t.Fatal(err)
 		}
 		s = notes.Apply(s, *e)
 	}
-	for n, want := range map[int]bool{0: false, 6: false, 7: true, notes.MaxPositions + 6: true} {
-		if _, ok := s.Position(meeting.LayerID{Item: meeting.ItemID(fmt.Sprint("i", n)), Document: "d"}); ok != want {
+	for n, want := range map[int]bool{0: false, 6: false, 7: true, notes.MaxReadingPositions + 6: true} {
+		if _, ok := s.ReadingPosition(meeting.LayerID{Item: meeting.ItemID(fmt.Sprint("i", n)), Document: "d"}); ok != want {
 			t.Errorf("the place of document %d is known: %t", n, ok)
 		}
 	}
@@ -200,7 +202,7 @@ func TestOldNotesWithoutReadingPositionsLoad(t *testing.T) {
 			t.Fatal(err)
 		}
 		got := notes.Apply(s, e)
-		if _, ok := got.Position(e.Layer); ok || len(got.Bookmarks(e.Layer)) > 0 || got.Layer(e.Layer).Len() != 1 {
+		if _, ok := got.ReadingPosition(e.Layer); ok || len(got.Bookmarks(e.Layer)) > 0 || got.Layer(e.Layer).Len() != 1 {
 			t.Errorf("%s changed something", body)
 		}
 	}

@@ -4,13 +4,13 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// RecoveryCommands returns the commands that restore the data that is in the state earlier but missing from s: strokes,
-// bookmarks and missing reading positions. Anything that only s has is kept.
+// RecoveryCommands compares s with an earlier state. It returns the commands that restore the strokes, bookmarks and
+// reading positions that s has lost. The commands remove nothing from s.
 func (s State) RecoveryCommands(earlier State) (out []meeting.Command) {
 	for _, id := range earlier.LayerIDs() {
 		was, now := earlier.Layer(id), s.Layer(id)
-		for _, page := range was.Pages() {
-			for _, stroke := range was.Page(page) {
+		for _, page := range was.PagesWithStrokes() {
+			for _, stroke := range was.StrokesOnPage(page) {
 				if _, there := now.Stroke(stroke.ID); !there {
 					stroke.Author, stroke.At = "", 0
 					out = append(out, meeting.AddStroke{Item: id.Item, Document: id.Document, Stroke: stroke})
@@ -25,7 +25,7 @@ func (s State) RecoveryCommands(earlier State) (out []meeting.Command) {
 		}
 	}
 	for _, k := range places {
-		if _, there := s.Position(k.layerID()); !there {
+		if _, there := s.ReadingPosition(k.layerID()); !there {
 			out = append(out, meeting.SaveReadingPosition{Item: k.Item, PageRef: meeting.PageRef{Document: k.Document, Version: k.Version, Page: k.Page}})
 		}
 	}

@@ -13,7 +13,7 @@ import (
 // The last-seen time reaches every device, coexists with ink and positions, and is rate-limited.
 func TestMarkMeetingSeen(t *testing.T) {
 	s := mustApply(t, notes.State{}, addStrokeCommand("i", "d", "stroke"))
-	if !s.Seen().IsZero() {
+	if !s.LastSeenAt().IsZero() {
 		t.Fatal("seen before it was looked at")
 	}
 	look := func(s notes.State, at time.Time) (notes.State, bool) {
@@ -36,22 +36,22 @@ func TestMarkMeetingSeen(t *testing.T) {
 		return notes.Apply(s, back), true
 	}
 	s, told := look(s, testTime)
-	if !told || !s.Seen().Equal(testTime) {
-		t.Fatalf("seen at %v", s.Seen())
+	if !told || !s.LastSeenAt().Equal(testTime) {
+		t.Fatalf("seen at %v", s.LastSeenAt())
 	}
-	if _, told = look(s, testTime.Add(notes.MinSeenInterval-time.Millisecond)); told {
+	if _, told = look(s, testTime.Add(notes.MinSeenEventInterval-time.Millisecond)); told {
 		t.Error("a look right after one is an event")
 	}
-	later := testTime.Add(notes.MinSeenInterval)
-	if s, told = look(s, later); !told || !s.Seen().Equal(later) {
-		t.Errorf("a later look: %t, %v", told, s.Seen())
+	later := testTime.Add(notes.MinSeenEventInterval)
+	if s, told = look(s, later); !told || !s.LastSeenAt().Equal(later) {
+		t.Errorf("a later look: %t, %v", told, s.LastSeenAt())
 	}
 	kept, err := s.Snapshot()
 	if err != nil {
 		t.Fatal(err)
 	}
 	back, err := notes.Restore(kept)
-	if err != nil || !back.Seen().Equal(later) || back.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != 1 {
-		t.Errorf("kept as %s: %v, %v", kept, back.Seen(), err)
+	if err != nil || !back.LastSeenAt().Equal(later) || back.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != 1 {
+		t.Errorf("kept as %s: %v, %v", kept, back.LastSeenAt(), err)
 	}
 }

@@ -2,8 +2,8 @@ package poll
 
 import "phonghop/shared/domain/roster"
 
-// RuleFromRoster converts a committee's own rule to the form that a vote stores. Elections use the same share: of the
-// options that reach it, those with the most votes win.
+// RuleFromRoster converts a committee's custom rule to the form that a vote stores. The rule's required majority also
+// applies to elections: among the options that reach it, those with the most votes win.
 func RuleFromRoster(r roster.Rule) Rule {
 	return Rule{Set: string(r.ID), Version: r.Version, Source: r.Name + " (" + r.Source + ")", Date: r.Date, Confirmed: true,
 		Base: Base(r.Base), Need: Share(r.Need), Quorum: Share(r.Quorum), Tie: Tie(r.Tie), StandIns: r.StandIns}
@@ -21,26 +21,26 @@ func SittingQuorumRule(customRules []roster.Rule) Rule {
 	if best.ID != "" {
 		return RuleFromRoster(best)
 	}
-	r, _ := BuiltinRule(SetCommittee)
+	r, _ := BuiltinRule(RuleSetCommittee)
 	return r
 }
 
-// ForMethod adapts the rule to a method. ChooseOne and ChooseMany use plurality without a tie-break. Approve and Grade
-// do not use plurality or seats.
-func (r Rule) ForMethod(method Method, seats int) Rule {
+// AdaptToMethod adapts the rule to a method. ChooseOne and ChooseMany use plurality without a tie-break. Approve and
+// Grade do not use plurality or seats.
+func (r Rule) AdaptToMethod(method Method, seats int) Rule {
 	r.Plurality, r.Seats = false, 0
 	if method == ChooseOne || method == ChooseMany {
-		r.Plurality, r.Seats, r.Tie = true, seats, TieOpen
+		r.Plurality, r.Seats, r.Tie = true, seats, TieUndecided
 	}
 	return r
 }
 
-// Examples returns the rule's thresholds for some sample sizes, so that the user can check the rule: "19 thành viên:
-// cần ít nhất 10".
+// Examples describes how many votes the rule requires for some sample committee sizes, so that the user can check the
+// rule. An example is "19 thành viên: cần ít nhất 10" (19 members: at least 10 needed).
 func (r Rule) Examples(memberCounts ...int) []Phrase {
 	out := make([]Phrase, 0, len(memberCounts)+1)
 	for _, n := range memberCounts {
-		out = append(out, phrase("vote.rule.example", n, r.Base.unit(), r.Need.Threshold(n)))
+		out = append(out, phrase("vote.rule.example", n, r.Base.unitPhrase(), r.Need.Threshold(n)))
 	}
 	if !r.Quorum.isZero() && len(memberCounts) > 0 {
 		out = append(out, phrase("vote.rule.quorum_example", memberCounts[0], r.Quorum.Threshold(memberCounts[0])))

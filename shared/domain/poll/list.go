@@ -17,18 +17,18 @@ type ListedBallot struct {
 	Marks []int
 }
 
-// digestPrefix starts the first hashed line and is followed by the vote's name.
+// digestPrefix is the start of the first line that BallotListDigest hashes. The vote's name follows it.
 const digestPrefix = "phonghop ballots 1 "
 
-// SortList sorts a ballot list by token, its canonical order.
-func SortList(list []ListedBallot) {
+// SortBallotsByToken sorts a ballot list by token, its canonical order.
+func SortBallotsByToken(list []ListedBallot) {
 	slices.SortFunc(list, func(a, b ListedBallot) int { return bytes.Compare(a.Token[:], b.Token[:]) })
 }
 
-// Digest returns the SHA-256 of a sorted list, in lower-case hexadecimal. It hashes the line "phonghop ballots 1 VOTE"
-// and one line "TOKEN MARK,MARK…" per ballot. Tokens are in lower-case hexadecimal, and each line ends with a line
-// feed.
-func Digest(voteName string, list []ListedBallot) string {
+// BallotListDigest returns the SHA-256 of a sorted list, in lower-case hexadecimal. It hashes the line "phonghop
+// ballots 1 VOTE" and one line "TOKEN MARK,MARK…" per ballot. Tokens are in lower-case hexadecimal, and each line ends
+// with a line feed.
+func BallotListDigest(voteName string, list []ListedBallot) string {
 	h := sha256.New()
 	line := append([]byte(digestPrefix+voteName), '\n')
 	for _, b := range list {

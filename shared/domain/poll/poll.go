@@ -36,7 +36,7 @@ const (
 	Secret           Mode = "secret" // anonymous
 )
 
-// Side is the meaning of an answer in an Approve poll.
+// Side says whether an answer in an Approve poll counts as for, against or neutral.
 type Side string
 
 // Values of Side. An answer without a side is counted and shown separately.
@@ -50,13 +50,13 @@ const (
 const (
 	MaxOptions          = 500 // options of ChooseOne and ChooseMany
 	MaxAnswers          = 5   // answers of Approve
-	MaxGraded           = 100 // options of Grade
+	MaxGradedOptions    = 100 // options of Grade
 	MaxGrades           = 10
-	MaxPicks            = 100 // choices per ChooseMany ballot
+	MaxMarksPerBallot   = 100 // choices per ChooseMany ballot
 	MaxMembers          = 2000
-	MaxKey              = 40   // bytes
-	MaxLabel            = 300  // runes of an option's label
-	MaxRemark           = 2000 // runes of a ballot's remark
+	MaxOptionKeyLen     = 40   // bytes
+	MaxOptionLabelLen   = 300  // runes of an option's label
+	MaxRemarkLen        = 2000 // runes of a ballot's remark
 	maxShareDenominator = 1000 // largest numerator or denominator
 )
 
@@ -66,7 +66,7 @@ type Option struct {
 	Key    string   `json:"key,omitempty"`
 	Label  string   `json:"words,omitempty"`
 	Person PersonID `json:"person,omitempty"`
-	// Side applies only to the answers of Approve.
+	// Side says whether this answer counts as for, against or neutral. Only Approve polls use it.
 	Side Side `json:"side,omitempty"`
 	// Remark is true if a voter who picks this answer is asked for a comment, e.g. "ý kiến khác".
 	Remark bool `json:"remark,omitempty"`
@@ -77,7 +77,7 @@ type Poll struct {
 	Method  Method   `json:"method"`
 	Mode    Mode     `json:"mode"`
 	Options []Option `json:"options"`
-	// Grades lists the grades of the method Grade, best first.
+	// Grades lists, best first, the grades that a voter can give. Only polls with the method Grade use it.
 	Grades []Option `json:"grades,omitempty"`
 	// MaxChoices is the number of options that a ChooseMany ballot may mark.
 	MaxChoices int `json:"most,omitempty"`
@@ -91,8 +91,9 @@ type Poll struct {
 
 // Ballot is one person's vote.
 type Ballot struct {
-	// Marks holds one option index for Approve and ChooseOne; up to MaxChoices ascending indices for ChooseMany (none
-	// is a blank ballot); and a grade index per option for Grade.
+	// Marks holds the voter's choices. For Approve and ChooseOne, it holds one option index. For ChooseMany, it holds
+	// up to MaxChoices indices in ascending order; an empty list is a blank ballot. For Grade, it holds one grade index
+	// per option.
 	Marks []int `json:"marks"`
 	// Remark is a reason or an alternative opinion.
 	Remark string `json:"remark,omitempty"`
@@ -101,9 +102,11 @@ type Ballot struct {
 // Equal reports whether two ballots are identical.
 func (b Ballot) Equal(c Ballot) bool { return b.Remark == c.Remark && slices.Equal(b.Marks, c.Marks) }
 
-// Roll lists who counts in a vote. It is frozen when the vote opens. All lists are sorted.
+// Roll is the voter roll: it lists the committee's members, who may vote, and who is absent. It is fixed when the vote
+// opens. All lists are sorted.
 type Roll struct {
-	// Members are all members of the committee. They are the base for OfMembers.
+	// Members lists all members of the committee. A rule with the base OfMembers computes its majority from their
+	// number.
 	Members []PersonID `json:"members"`
 	// Absent are the Members and Voters who were not present.
 	Absent []PersonID `json:"absent,omitempty"`
@@ -121,21 +124,23 @@ func (r Roll) MayVote(who PersonID) bool {
 	return containsSorted(r.Voters, who) || containsSorted(r.Late, who)
 }
 
-// VotersPresent returns the number of voters who were present or admitted late.
-func (r Roll) VotersPresent() int {
-	return len(r.Voters) + len(r.Late) - countCommon(r.Voters, r.Absent)
+// CountVotersPresent returns the number of voters who were present or admitted late.
+func (r Roll) CountVotersPresent() int {
+	return len(r.Voters) + len(r.Late) - intersectionSize(r.Voters, r.Absent)
 }
 
-// MembersPresent returns the number of members who were present.
-func (r Roll) MembersPresent() int { return len(r.Members) - countCommon(r.Members, r.Absent) }
+// CountMembersPresent returns the number of members who were present.
+func (r Roll) CountMembersPresent() int {
+	return len(r.Members) - intersectionSize(r.Members, r.Absent)
+}
 
 func containsSorted(sorted []PersonID, who PersonID) bool {
 	_, ok := slices.BinarySearch(sorted, who)
 	return ok
 }
 
-// countCommon returns the size of the intersection of two sorted lists.
-func countCommon(a, b []PersonID) int { return len(intersect(a, b)) }
+// intersectionSize returns the size of the intersection of two sorted lists.
+func intersectionSize(a, b []PersonID) int { return len(intersect(a, b)) }
 
 func intersect(a, b []PersonID) (both []PersonID) {
 	for _, x := range a {
@@ -162,7 +167,7 @@ func (p Poll) Normalize() (out Poll, invalidField string) {
 		minCount, limit = 2, MaxAnswers
 	case ChooseOne, ChooseMany:
 	case Grade:
-		limit = MaxGraded
+		limit = MaxGradedOptions
 	default:
 		return p, "method"
 	}
@@ -190,10 +195,10 @@ func (p Poll) Normalize() (out Poll, invalidField string) {
 
 func (o *Option) normalize(p Poll) bool {
 	var ok bool
-	if o.Label, ok = text.CleanLine(o.Label, 0, MaxLabel); !ok {
+	if o.Label, ok = text.CleanLine(o.Label, 0, MaxOptionLabelLen); !ok {
 		return false
 	}
-	if o.Key != "" && (!text.ValidID(o.Key) || len(o.Key) > MaxKey) {
+	if o.Key != "" && (!text.ValidID(o.Key) || len(o.Key) > MaxOptionKeyLen) {
 		return false
 	}
 	if o.Person != "" && !text.ValidID(string(o.Person)) {
@@ -221,7 +226,7 @@ func (p Poll) checkMethod() string {
 	if p.Method != ChooseMany && p.MaxChoices != 0 {
 		return "most"
 	}
-	if p.Method == ChooseMany && (p.MaxChoices < 1 || p.MaxChoices > min(len(p.Options), MaxPicks)) {
+	if p.Method == ChooseMany && (p.MaxChoices < 1 || p.MaxChoices > min(len(p.Options), MaxMarksPerBallot)) {
 		return "most"
 	}
 	if p.Method == Approve && !slices.ContainsFunc(p.Options, func(o Option) bool { return o.Side == For }) {
@@ -237,11 +242,11 @@ func (p Poll) NormalizeBallot(b Ballot) (out Ballot, invalidField string) {
 	if b.Marks == nil {
 		b.Marks = []int{}
 	}
-	if !p.validMarks(b.Marks) {
+	if !p.areMarksValid(b.Marks) {
 		return b, "marks"
 	}
 	var ok bool
-	if b.Remark, ok = text.CleanParagraphs(b.Remark, 0, MaxRemark); !ok {
+	if b.Remark, ok = text.CleanParagraphs(b.Remark, 0, MaxRemarkLen); !ok {
 		return b, "remark"
 	}
 	if b.Remark != "" && !p.acceptsRemark(b.Marks) {
@@ -258,8 +263,8 @@ func (p Poll) acceptsRemark(marks []int) bool {
 	return p.AllowRemarks || asked
 }
 
-// validMarks reports whether the marks fit the poll's method.
-func (p Poll) validMarks(marks []int) bool {
+// areMarksValid reports whether the marks fit the poll's method.
+func (p Poll) areMarksValid(marks []int) bool {
 	below := len(p.Options)
 	//exhaustive:enforce
 	switch p.Method {

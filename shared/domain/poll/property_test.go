@@ -14,8 +14,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// drawPoll generates a valid poll.
-func drawPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
+// genPoll generates a valid poll.
+func genPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
 	p := poll.Poll{
 		Method: rapid.SampledFrom([]poll.Method{poll.Approve, poll.ChooseOne, poll.ChooseMany, poll.Grade}).Draw(t, "method"),
 		Mode:   rapid.SampledFrom(modes).Draw(t, "mode"),
@@ -24,7 +24,7 @@ func drawPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
 		den := rapid.IntRange(2, 7).Draw(t, name)
 		return poll.Share{Num: rapid.IntRange(1, den-1).Draw(t, name), Den: den, More: rapid.Bool().Draw(t, name)}
 	}
-	p.Rule = poll.Rule{Set: poll.SetOwn, Plurality: rapid.Bool().Draw(t, "most")}
+	p.Rule = poll.Rule{Set: poll.RuleSetCustom, Plurality: rapid.Bool().Draw(t, "most")}
 	if rapid.Bool().Draw(t, "need") {
 		p.Rule.Need, p.Rule.Base = share("need"), rapid.SampledFrom([]poll.Base{poll.OfMembers, poll.OfPresent, poll.OfCast}).Draw(t, "base")
 	}
@@ -37,8 +37,8 @@ func drawPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
 	}
 	switch p.Method {
 	case poll.Approve:
-		p.Options = poll.Answers(poll.AnswersLaw, false)
-		p.Rule.Tie = rapid.SampledFrom([]poll.Tie{poll.TieOpen, poll.TieChairman, poll.TieLost}).Draw(t, "tie")
+		p.Options = poll.StandardAnswers(poll.AnswerSetLaw, false)
+		p.Rule.Tie = rapid.SampledFrom([]poll.Tie{poll.TieUndecided, poll.TieChairmanDecides, poll.TieFails}).Draw(t, "tie")
 	case poll.ChooseMany:
 		p.MaxChoices = rapid.IntRange(1, n).Draw(t, "picks")
 		p.Rule.Seats = rapid.IntRange(1, n).Draw(t, "seats")
@@ -52,7 +52,7 @@ func drawPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
 	return p
 }
 
-func drawBallot(t *rapid.T, p poll.Poll) poll.Ballot {
+func genBallot(t *rapid.T, p poll.Poll) poll.Ballot {
 	b := poll.Ballot{Marks: []int{}}
 	switch p.Method {
 	case poll.ChooseMany:
@@ -77,14 +77,14 @@ func indexSet(n int) map[int]bool {
 	return m
 }
 
-// drawVotes generates ballots from the roll and from a stranger.
-func drawVotes(t *rapid.T, p poll.Poll, roll poll.Roll) poll.Votes {
+// genVotes generates ballots from people on the voter roll and from one person who is not on it.
+func genVotes(t *rapid.T, p poll.Poll, roll poll.Roll) poll.Votes {
 	v := poll.Votes{Named: map[poll.PersonID]poll.Ballot{}}
 	for _, who := range append(slices.Clone(roll.Voters), "stranger") {
 		if !rapid.Bool().Draw(t, "votes") {
 			continue
 		}
-		b := drawBallot(t, p)
+		b := genBallot(t, p)
 		if p.Mode == poll.Secret {
 			if who != "stranger" {
 				v.Secret = append(v.Secret, b)
@@ -97,17 +97,17 @@ func drawVotes(t *rapid.T, p poll.Poll, roll poll.Roll) poll.Votes {
 	return v
 }
 
-func drawRoll(t *rapid.T) poll.Roll {
+func genVoterRoll(t *rapid.T) poll.Roll {
 	n := rapid.IntRange(0, 9).Draw(t, "members")
-	return rollOf(n, rapid.IntRange(0, n).Draw(t, "absent"))
+	return newVoterRoll(n, rapid.IntRange(0, n).Draw(t, "absent"))
 }
 
-var modes = []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret}
+var disclosureModes = []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret}
 
 func TestEveryBallotCountsOnce(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := drawPoll(rt, modes...), drawRoll(rt)
-		votes := drawVotes(rt, p, roll)
+		p, roll := genPoll(rt, disclosureModes...), genVoterRoll(rt)
+		votes := genVotes(rt, p, roll)
 		r := poll.Tally(p, roll, votes)
 		legal := slices.Clone(votes.Secret)
 		for who, b := range votes.Named {
@@ -139,8 +139,8 @@ func TestEveryBallotCountsOnce(t *testing.T) {
 
 func TestTallyIgnoresBallotOrder(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := drawPoll(rt, poll.Secret), drawRoll(rt)
-		votes := drawVotes(rt, p, roll)
+		p, roll := genPoll(rt, poll.Secret), genVoterRoll(rt)
+		votes := genVotes(rt, p, roll)
 		want := fmt.Sprintf("%+v", poll.Tally(p, roll, votes))
 		votes.Secret = slices.Clone(votes.Secret)
 		rand.Shuffle(len(votes.Secret), func(i, j int) { votes.Secret[i], votes.Secret[j] = votes.Secret[j], votes.Secret[i] })
@@ -152,15 +152,15 @@ func TestTallyIgnoresBallotOrder(t *testing.T) {
 
 func TestChangingOneBallotAffectsOnlyItsMarks(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := drawPoll(rt, poll.NamedLive, poll.NamedAfterResult), drawRoll(rt)
-		votes := drawVotes(rt, p, roll)
+		p, roll := genPoll(rt, poll.NamedLive, poll.NamedAfterResult), genVoterRoll(rt)
+		votes := genVotes(rt, p, roll)
 		if len(roll.Voters) == 0 {
 			return
 		}
 		who := rapid.SampledFrom(roll.Voters).Draw(rt, "who")
 		before := poll.Tally(p, roll, votes)
 		old, had := votes.Named[who]
-		next := drawBallot(rt, p)
+		next := genBallot(rt, p)
 		votes.Named = maps.Clone(votes.Named)
 		votes.Named[who] = next
 		after := poll.Tally(p, roll, votes)
@@ -187,12 +187,12 @@ func boolToInt(b bool) int {
 	return 0
 }
 
-// With a fixed base, one more vote in favour never turns passed into failed. (With the Chairman's tie-break it can, as
-// the law prescribes.)
+// If the total from which the majority is computed is fixed, one more vote in favour never makes a passed vote fail.
+// (It can with the Chairman's tie-break, as the law prescribes.)
 func TestTallyIsMonotonic(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := approvalPoll(rt, poll.SetCouncil, poll.NamedLive), drawRoll(rt)
-		votes := drawVotes(rt, p, roll)
+		p, roll := approvalPoll(rt, poll.RuleSetCouncil, poll.NamedLive), genVoterRoll(rt)
+		votes := genVotes(rt, p, roll)
 		if len(roll.Voters) == 0 || poll.Tally(p, roll, votes).Verdict != poll.Passed {
 			return
 		}
@@ -205,8 +205,8 @@ func TestTallyIsMonotonic(t *testing.T) {
 
 func TestResultSurvivesJSON(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		p, roll := drawPoll(rt, modes...), drawRoll(rt)
-		r := poll.Tally(p, roll, drawVotes(rt, p, roll))
+		p, roll := genPoll(rt, disclosureModes...), genVoterRoll(rt)
+		r := poll.Tally(p, roll, genVotes(rt, p, roll))
 		data, err := json.Marshal(r)
 		if err != nil {
 			rt.Fatal(err)
@@ -225,10 +225,10 @@ func TestInvalidBallotsAreRefused(t *testing.T) {
 		}
 		return out
 	}
-	own := poll.Rule{Set: poll.SetOwn, Plurality: true}
-	approve := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.Answers(poll.AnswersOpinion, true), Rule: own}
+	own := poll.Rule{Set: poll.RuleSetCustom, Plurality: true}
+	approve := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.StandardAnswers(poll.AnswerSetOpinion, true), Rule: own}
 	some := poll.Poll{Method: poll.ChooseMany, Mode: poll.NamedLive, Options: option(5), MaxChoices: 2, Rule: own}
-	grade := poll.Poll{Method: poll.Grade, Mode: poll.NamedLive, Options: option(2), Grades: poll.ConfidenceGrades(), Rule: poll.Rule{Set: poll.SetOwn}}
+	grade := poll.Poll{Method: poll.Grade, Mode: poll.NamedLive, Options: option(2), Grades: poll.ConfidenceGrades(), Rule: poll.Rule{Set: poll.RuleSetCustom}}
 	for _, c := range []struct {
 		p     poll.Poll
 		b     poll.Ballot
@@ -241,7 +241,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) {
 		{approve, poll.Ballot{Marks: []int{0, 1}}, "marks"},
 		{approve, poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn"}, ""},
 		{approve, poll.Ballot{Marks: []int{0}, Remark: "Đồng ý"}, "remark"},
-		{approve, poll.Ballot{Marks: []int{2}, Remark: strings.Repeat("x", poll.MaxRemark+1)}, "remark"},
+		{approve, poll.Ballot{Marks: []int{2}, Remark: strings.Repeat("x", poll.MaxRemarkLen+1)}, "remark"},
 		{some, poll.Ballot{}, ""},
 		{some, poll.Ballot{Marks: []int{1, 4}}, ""},
 		{some, poll.Ballot{Marks: []int{1, 2, 4}}, "marks"}, // one choice too many
@@ -294,7 +294,7 @@ func TestInvalidPollsAreRefused(t *testing.T) {
 		},
 		"date": func(p *poll.Poll) { p.Rule.Date = "hôm qua" },
 	} {
-		p := approvalPoll(t, poll.SetCommittee, poll.NamedLive)
+		p := approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive)
 		change(&p)
 		if _, field := p.Normalize(); field == "" {
 			t.Errorf("%s: accepted %+v", name, p)
@@ -320,10 +320,10 @@ func FuzzTally(f *testing.F) {
 		if field != "" {
 			return
 		}
-		if v.Manual != nil && v.Manual.Check(clean, rollOf(4, 1)) != "" {
+		if v.Manual != nil && v.Manual.Check(clean, newVoterRoll(4, 1)) != "" {
 			return
 		}
-		r := poll.Tally(clean, rollOf(4, 1), v)
+		r := poll.Tally(clean, newVoterRoll(4, 1), v)
 		if v.Manual != nil {
 			return
 		}

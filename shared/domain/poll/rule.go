@@ -16,7 +16,7 @@ const (
 	OfCast    Base = "cast"    // the ballots cast, including blank and neutral ones
 )
 
-// Share is a fraction of integers. The zero Share requires nothing.
+// Share is a required fraction of votes or members, such as 2/3. The zero Share requires nothing.
 type Share struct {
 	Num  int  `json:"num,omitempty"`
 	Den  int  `json:"den,omitempty"`
@@ -46,12 +46,13 @@ type Tie string
 
 // Tie-break rules.
 const (
-	TieOpen     Tie = ""         // undecided, unless Need makes it fail
-	TieChairman Tie = "chairman" // the Chairman's own vote decides
-	TieLost     Tie = "lost"     // the motion fails
+	TieUndecided       Tie = ""         // undecided, unless Need makes it fail
+	TieChairmanDecides Tie = "chairman" // the Chairman's own vote decides
+	TieFails           Tie = "lost"     // the motion fails
 )
 
-// GradeThreshold is a share of a low grade that has consequences when reached. Key names the consequence.
+// GradeThreshold is a rule for graded votes: if the given share of votes gives a low grade, a consequence applies. Key
+// names the consequence.
 type GradeThreshold struct {
 	Key   string `json:"key"`
 	Grade int    `json:"grade"` // index into Poll.Grades
@@ -60,18 +61,18 @@ type GradeThreshold struct {
 
 // Rule turns vote counts into a verdict. Rules are data with a legal source, never constants in the code.
 type Rule struct {
-	// Set names the rule: a built-in one or the ID of a committee's own.
+	// Set is the name of a built-in rule or the ID of a committee's custom rule.
 	Set string `json:"set"`
 	// Source is the document that defines the rule, and Date its issue date (2006-01-02). Confirmed is true if the
 	// committee has confirmed the rule.
 	Source    string `json:"source,omitempty"`
 	Date      string `json:"date,omitempty"`
 	Confirmed bool   `json:"confirmed,omitempty"`
-	// Version is the 1-based version of a committee's own rule.
+	// Version is the 1-based version number of a committee's custom rule.
 	Version int `json:"version,omitempty"`
 
-	// Need is the share of Base required to pass. Without Need and Plurality the vote is non-binding, as in a straw
-	// poll.
+	// Need is the fraction of Base that is required to pass. If neither Need nor Plurality is set, the vote is
+	// non-binding, like an opinion poll.
 	Base Base  `json:"base,omitempty"`
 	Need Share `json:"need,omitzero"`
 	// Plurality lets the options with the most votes win; if Need is set, only among those that reach it.
@@ -100,10 +101,10 @@ func (r Rule) IsBinding() bool { return !r.Need.isZero() || r.Plurality }
 func (p Poll) normalizeRule() (Poll, string) {
 	r := &p.Rule
 	var ok bool
-	if !text.ValidID(r.Set) || len(r.Set) > MaxKey {
+	if !text.ValidID(r.Set) || len(r.Set) > MaxOptionKeyLen {
 		return p, "rule.set"
 	}
-	if r.Source, ok = text.CleanLine(r.Source, 0, MaxLabel); !ok {
+	if r.Source, ok = text.CleanLine(r.Source, 0, MaxOptionLabelLen); !ok {
 		return p, "rule.source"
 	}
 	if r.Date != "" && !validDate(r.Date) {
@@ -119,7 +120,7 @@ func (p Poll) normalizeRule() (Poll, string) {
 	if !r.Need.valid() || !r.Quorum.valid() {
 		return p, "rule.need"
 	}
-	if !slices.Contains([]Tie{TieOpen, TieChairman, TieLost}, r.Tie) || (r.Tie != TieOpen && p.Method != Approve) {
+	if !slices.Contains([]Tie{TieUndecided, TieChairmanDecides, TieFails}, r.Tie) || (r.Tie != TieUndecided && p.Method != Approve) {
 		return p, "rule.tie"
 	}
 	if r.Seats < 0 || r.Seats > len(p.Options) || (r.Seats > 1 && p.Method != ChooseMany) {
@@ -134,7 +135,7 @@ func (p Poll) checkThresholds() string {
 	}
 	for _, m := range p.Rule.Thresholds {
 		if p.Method != Grade || m.Grade < 0 || m.Grade >= len(p.Grades) || m.Share.isZero() || !m.Share.valid() ||
-			!text.ValidID(m.Key) || len(m.Key) > MaxKey {
+			!text.ValidID(m.Key) || len(m.Key) > MaxOptionKeyLen {
 			return "rule.marks"
 		}
 	}
@@ -156,30 +157,30 @@ func validDate(s string) bool {
 
 // Names of rule sets.
 const (
-	SetCommittee  = "committee"  // Ủy ban nhân dân
-	SetPresent    = "present"    // requires more than half of those present
-	SetCouncil    = "council"    // Hội đồng nhân dân
-	SetRemoval    = "removal"    // removal of a Council deputy
-	SetConfidence = "confidence" // lấy phiếu tín nhiệm
-	SetStraw      = "straw"      // non-binding
-	SetOwn        = "own"        // a custom rule
+	RuleSetCommittee         = "committee"  // Ủy ban nhân dân
+	RuleSetMajorityOfPresent = "present"    // requires more than half of those present
+	RuleSetCouncil           = "council"    // Hội đồng nhân dân
+	RuleSetRemoval           = "removal"    // removal of a Council deputy
+	RuleSetConfidence        = "confidence" // lấy phiếu tín nhiệm
+	RuleSetStrawPoll         = "straw"      // non-binding
+	RuleSetCustom            = "own"        // a custom rule
 )
 
-// BuiltinRules returns the default rules. None is confirmed: the first vote asks the committee for its own (document
-// number, date, majority, tie-break, quorum). A repealed law is never cited as a source, but its values may serve as
-// defaults until then.
+// BuiltinRules returns the default rules. They are all unconfirmed, so the first vote asks the committee to enter its
+// own rule (document number, date, majority, tie-break, quorum). Until then, values from a repealed law may serve as
+// defaults, but that law is never cited as the source.
 func BuiltinRules() []Rule {
 	const law, council = "Luật Tổ chức chính quyền địa phương số 72/2025/QH15", "Nghị quyết số 96/2023/QH15"
 	half := Share{Num: 1, Den: 2, More: true}
 	thirds := Share{Num: 2, Den: 3}
 	return []Rule{
-		{Set: SetCommittee, Source: law, Date: "2025-06-16", Base: OfMembers, Need: half, Quorum: thirds, Tie: TieChairman},
-		{Set: SetPresent, Base: OfPresent, Need: half},
-		{Set: SetCouncil, Source: law, Date: "2025-06-16", Base: OfMembers, Need: half, Quorum: thirds},
-		{Set: SetRemoval, Source: law, Date: "2025-06-16", Base: OfMembers, Need: thirds, Quorum: thirds},
-		{Set: SetConfidence, Source: council, Date: "2023-06-23", Base: OfCast, Thresholds: []GradeThreshold{
+		{Set: RuleSetCommittee, Source: law, Date: "2025-06-16", Base: OfMembers, Need: half, Quorum: thirds, Tie: TieChairmanDecides},
+		{Set: RuleSetMajorityOfPresent, Base: OfPresent, Need: half},
+		{Set: RuleSetCouncil, Source: law, Date: "2025-06-16", Base: OfMembers, Need: half, Quorum: thirds},
+		{Set: RuleSetRemoval, Source: law, Date: "2025-06-16", Base: OfMembers, Need: thirds, Quorum: thirds},
+		{Set: RuleSetConfidence, Source: council, Date: "2023-06-23", Base: OfCast, Thresholds: []GradeThreshold{
 			{Key: "may_resign", Grade: 2, Share: half}, {Key: "removal_vote", Grade: 2, Share: thirds}}},
-		{Set: SetStraw},
+		{Set: RuleSetStrawPoll},
 	}
 }
 
@@ -195,21 +196,21 @@ func BuiltinRule(name string) (Rule, bool) {
 
 // Names of the standard answer sets.
 const (
-	AnswersLaw     = "law"     // approve / disapprove / abstain (tán thành / không tán thành / không biểu quyết)
-	AnswersOpinion = "opinion" // agree / disagree / other, with a text (đồng ý / không đồng ý / ý kiến khác)
-	AnswersCouncil = "council" // agree / disagree / blank (đồng ý / không đồng ý / phiếu trắng)
+	AnswerSetLaw     = "law"     // approve / disapprove / abstain (tán thành / không tán thành / không biểu quyết)
+	AnswerSetOpinion = "opinion" // agree / disagree / other, with a text (đồng ý / không đồng ý / ý kiến khác)
+	AnswerSetCouncil = "council" // agree / disagree / blank (đồng ý / không đồng ý / phiếu trắng)
 )
 
-// Answers returns the options of a standard answer set, or nil for an unknown name. If allowRemarks is false, no option
-// asks the voter for a comment.
-func Answers(set string, allowRemarks bool) []Option {
+// StandardAnswers returns the options of a standard answer set, or nil for an unknown name. If allowRemarks is false,
+// no option asks the voter for a comment.
+func StandardAnswers(set string, allowRemarks bool) []Option {
 	switch set {
-	case AnswersLaw:
+	case AnswerSetLaw:
 		return []Option{{Key: "approve", Side: For}, {Key: "disapprove", Side: Against}, {Key: "no_vote", Side: Neutral}}
-	case AnswersOpinion:
+	case AnswerSetOpinion:
 		return []Option{{Key: "agree", Side: For}, {Key: "disagree", Side: Against, Remark: allowRemarks},
 			{Key: "other_opinion", Side: Neutral, Remark: allowRemarks}}
-	case AnswersCouncil:
+	case AnswerSetCouncil:
 		return []Option{{Key: "agree", Side: For}, {Key: "disagree", Side: Against}, {Key: "blank", Side: Neutral}}
 	}
 	return nil

@@ -29,7 +29,7 @@ type ManualTally struct {
 
 // Check returns the name of the first field that is inconsistent with the others, the poll or the roll, or "".
 func (f ManualTally) Check(p Poll, roll Roll) (invalidField string) {
-	if f.Cast < 0 || f.Cast > roll.VotersPresent() {
+	if f.Cast < 0 || f.Cast > roll.CountVotersPresent() {
 		return "cast"
 	}
 	if p.Method == Grade {
@@ -52,8 +52,8 @@ func (f ManualTally) Check(p Poll, roll Roll) (invalidField string) {
 	return ""
 }
 
-// checkGrades checks that no option has more grades than there are ballots. It may have fewer, since a line can be
-// left blank.
+// checkGrades checks that no option received more grades than there are ballots. An option may receive fewer, because a
+// voter can leave its line blank.
 func (f ManualTally) checkGrades(p Poll) (invalidField string) {
 	if len(f.Counts) > 0 {
 		return "counts"
@@ -86,8 +86,8 @@ func sumCounts(counts []int, limit int) (sum int, ok bool) {
 // Verdict is the outcome of a vote under its rule.
 type Verdict string
 
-// NotAdopted reports whether the vote failed or is undecided.
-func (v Verdict) NotAdopted() bool { return v == Failed || v == Undecided }
+// IsNotAdopted reports whether the vote failed or is undecided.
+func (v Verdict) IsNotAdopted() bool { return v == Failed || v == Undecided }
 
 // Values of Verdict.
 const (
@@ -109,10 +109,10 @@ const (
 	TiedChairmanAbsent     Reason = "equal_absent"
 	TiedChairmanDidNotVote Reason = "equal_silent"
 	TiedChairmanNeutral    Reason = "equal_neutral"
-	ChairmanFor            Reason = "chairman_for"     // the Chairman's vote broke the tie in favour
-	ChairmanAgainst        Reason = "chairman_against" // the Chairman's vote broke the tie against
+	ChairmanVotedFor       Reason = "chairman_for"     // the Chairman's vote broke the tie in favour
+	ChairmanVotedAgainst   Reason = "chairman_against" // the Chairman's vote broke the tie against
 	NoQuorum               Reason = "no_quorum"        // too few members are present
-	EmptyBase              Reason = "nobody"           // the base is zero
+	NobodyToCount          Reason = "nobody"           // the base is zero
 	TooManyBallots         Reason = "too_many_ballots" // more secret ballots than were issued
 	TiedForLastSeat        Reason = "equal_last"       // more options tie than there are seats left
 )
@@ -121,8 +121,8 @@ const (
 type Outcome struct {
 	Count  int   `json:"count"`
 	Grades []int `json:"grades,omitempty"`
-	// Reached is true if Count meets the rule's threshold, Won if the option wins, and Tied if it is in a tie for the
-	// last seats.
+	// Reached is true if Count meets the rule's threshold. Won is true if the option wins. Tied is true if the option
+	// is in a tie for the last seats.
 	Reached bool `json:"reached,omitempty"`
 	Won     bool `json:"won,omitempty"`
 	Tied    bool `json:"tied,omitempty"`
@@ -149,8 +149,8 @@ type Result struct {
 	Neutral int       `json:"neutral,omitempty"`
 	Options []Outcome `json:"options"`
 
-	// Base is the total to which the share applies, Needed the resulting threshold, and Quorum the minimum number of
-	// members present.
+	// Base is the total from which the required majority is computed. Needed is the number of votes required. Quorum is
+	// the minimum number of members present.
 	Base   int `json:"base,omitempty"`
 	Needed int `json:"needed,omitempty"`
 	Quorum int `json:"quorum,omitempty"`
@@ -177,7 +177,7 @@ func (r Result) Equal(q Result) bool {
 // The poll must have passed Normalize.
 func Tally(p Poll, roll Roll, votes Votes) Result {
 	r := Result{
-		Rule: p.Rule, Members: len(roll.Members), Present: roll.MembersPresent(),
+		Rule: p.Rule, Members: len(roll.Members), Present: roll.CountMembersPresent(),
 		Voters: len(roll.Voters) + len(roll.Late), Late: len(roll.Late), Options: make([]Outcome, len(p.Options)),
 	}
 	if p.Method == Grade {
@@ -185,7 +185,7 @@ func Tally(p Poll, roll Roll, votes Votes) Result {
 			r.Options[i].Grades = make([]int, len(p.Grades))
 		}
 	}
-	absent := countCommon(roll.Absent, roll.Voters)
+	absent := intersectionSize(roll.Absent, roll.Voters)
 	if votes.Manual != nil {
 		r.addManualTally(p, *votes.Manual)
 		r.Absent = absent
@@ -194,8 +194,9 @@ func Tally(p Poll, roll Roll, votes Votes) Result {
 			r.addBallot(p, b)
 		}
 		r.Absent = min(absent, max(0, r.Voters-r.Cast))
-		// Some people marked absent have voted. It is unknown who, so assume that non-members are among them.
-		r.Present += max(0, countCommon(roll.Absent, intersect(roll.Voters, roll.Members))-r.Absent)
+		// Some people who were marked absent have voted, but their identity is unknown. Assume that the absent
+		// non-members voted first, so that the number of members present is not overstated.
+		r.Present += max(0, intersectionSize(roll.Absent, intersect(roll.Voters, roll.Members))-r.Absent)
 	} else {
 		r.Absent = absent
 		for who, b := range votes.Named {
@@ -217,7 +218,7 @@ func Tally(p Poll, roll Roll, votes Votes) Result {
 
 // addBallot counts a ballot and reports whether it was valid.
 func (r *Result) addBallot(p Poll, b Ballot) bool {
-	if !p.validMarks(b.Marks) {
+	if !p.areMarksValid(b.Marks) {
 		r.InvalidBallots++
 		return false
 	}
@@ -280,7 +281,7 @@ func (r *Result) decide(p Poll, roll Roll, votes Votes) {
 		return
 	}
 	if r.Rule.Base != "" && r.Base == 0 {
-		r.setVerdict(Undecided, EmptyBase)
+		r.setVerdict(Undecided, NobodyToCount)
 		return
 	}
 	r.applyGradeThresholds(p)
@@ -329,23 +330,23 @@ func (r *Result) decideApproval(p Poll, roll Roll, votes Votes) {
 	case r.For != r.Against || r.For == 0:
 		// With no votes on either side, there is no tie to break.
 		r.setVerdict(Failed, TooFewVotes)
-	case r.Rule.Tie == TieChairman:
+	case r.Rule.Tie == TieChairmanDecides:
 		r.breakTieByChairman(p, roll, votes)
-	case r.Rule.Tie == TieLost || !r.Rule.Need.isZero() && !r.Rule.Plurality:
+	case r.Rule.Tie == TieFails || !r.Rule.Need.isZero() && !r.Rule.Plurality:
 		r.setVerdict(Failed, Tied)
 	default:
 		r.setVerdict(Undecided, Tied)
 	}
 }
 
-// breakTieByChairman breaks a tie by the Chairman's vote, even if both sides together are fewer than half, since the
-// law sets no minimum. The verdict is a proposal that the chair confirms.
+// breakTieByChairman lets the Chairman's vote decide a tie. It does so even if the votes for and against together are
+// fewer than half, because the law sets no minimum. The chair must confirm the verdict.
 func (r *Result) breakTieByChairman(p Poll, roll Roll, votes Votes) {
 	b, voted := votes.Named[roll.Chairman]
 	if f := votes.Manual; f != nil && f.Chairman >= 0 {
 		b, voted = Ballot{Marks: []int{f.Chairman}}, true
 	}
-	voted = voted && roll.MayVote(roll.Chairman) && p.validMarks(b.Marks)
+	voted = voted && roll.MayVote(roll.Chairman) && p.areMarksValid(b.Marks)
 	switch {
 	case p.Mode == Secret:
 		r.setVerdict(Undecided, TiedSecret)
@@ -354,10 +355,10 @@ func (r *Result) breakTieByChairman(p Poll, roll Roll, votes Votes) {
 	case !voted:
 		r.setVerdict(Undecided, TiedChairmanDidNotVote)
 	case p.Options[b.Marks[0]].Side == For:
-		r.setVerdict(Passed, ChairmanFor)
+		r.setVerdict(Passed, ChairmanVotedFor)
 		r.NeedsConfirmation = true
 	case p.Options[b.Marks[0]].Side == Against:
-		r.setVerdict(Failed, ChairmanAgainst)
+		r.setVerdict(Failed, ChairmanVotedAgainst)
 		r.NeedsConfirmation = true
 	default:
 		r.setVerdict(Undecided, TiedChairmanNeutral)
@@ -365,7 +366,7 @@ func (r *Result) breakTieByChairman(p Poll, roll Roll, votes Votes) {
 }
 
 // decideElection gives the seats to the options with the most votes among those that reached the threshold. Options
-// that tie for the last seats do not win; that takes another ballot.
+// that tie for the last seats do not win; another round of voting must decide between them.
 func (r *Result) decideElection() {
 	seats := max(1, r.Rule.Seats)
 	var in []int
@@ -405,15 +406,15 @@ func (r *Result) decideElection() {
 	}
 }
 
-// Shortfall explains why a vote opened with this roll cannot pass: there is no quorum, or there are fewer voters than
-// votes needed. It returns an empty Phrase if the vote can pass.
-func (p Poll) Shortfall(roll Roll) Phrase {
+// WhyCannotPass explains why a vote opened with this roll cannot pass: there is no quorum, or there are fewer voters
+// than votes needed. It returns an empty Phrase if the vote can pass.
+func (p Poll) WhyCannotPass(roll Roll) Phrase {
 	r := p.Rule
-	if quorum := r.Quorum.Threshold(len(roll.Members)); roll.MembersPresent() < quorum {
-		return phrase("vote.result.no_quorum", roll.MembersPresent(), len(roll.Members), quorum)
+	if quorum := r.Quorum.Threshold(len(roll.Members)); roll.CountMembersPresent() < quorum {
+		return phrase("vote.result.no_quorum", roll.CountMembersPresent(), len(roll.Members), quorum)
 	}
-	if needed := r.Need.Threshold(len(roll.Members)); r.IsBinding() && r.Base == OfMembers && roll.VotersPresent() < needed {
-		return phrase("vote.lacks_voters", roll.VotersPresent(), needed)
+	if needed := r.Need.Threshold(len(roll.Members)); r.IsBinding() && r.Base == OfMembers && roll.CountVotersPresent() < needed {
+		return phrase("vote.lacks_voters", roll.CountVotersPresent(), needed)
 	}
 	return Phrase{}
 }

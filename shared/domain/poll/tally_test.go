@@ -8,12 +8,12 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// rollOf returns a roll of members who may all vote. The first is the Chairman, and the last absent members are not
-// present.
-func rollOf(members, absent int) poll.Roll {
+// newVoterRoll returns a voter roll in which all members may vote. The first member is the Chairman. The given number
+// of members at the end of the list are absent.
+func newVoterRoll(members, absent int) poll.Roll {
 	r := poll.Roll{Members: []poll.PersonID{}, Voters: []poll.PersonID{}}
 	for i := range members {
-		id := person(i)
+		id := personIDForIndex(i)
 		r.Members = append(r.Members, id)
 		if i >= members-absent {
 			r.Absent = append(r.Absent, id)
@@ -21,20 +21,20 @@ func rollOf(members, absent int) poll.Roll {
 	}
 	r.Voters = slices.Clone(r.Members)
 	if members > 0 {
-		r.Chairman = person(0)
+		r.Chairman = personIDForIndex(0)
 	}
 	return r
 }
 
-func person(i int) poll.PersonID { return poll.PersonID(fmt.Sprintf("m%04d", i)) }
+func personIDForIndex(i int) poll.PersonID { return poll.PersonID(fmt.Sprintf("m%04d", i)) }
 
-// tester is a test or one run of a property test.
-type tester interface {
+// testingT is the part of testing.T and rapid.T that the helpers need.
+type testingT interface {
 	Helper()
 	Fatal(args ...any)
 }
 
-func builtinRule(t tester, name string) poll.Rule {
+func builtinRule(t testingT, name string) poll.Rule {
 	t.Helper()
 	r, ok := poll.BuiltinRule(name)
 	if !ok {
@@ -43,9 +43,9 @@ func builtinRule(t tester, name string) poll.Rule {
 	return r
 }
 
-func approvalPoll(t tester, set string, mode poll.Mode) poll.Poll {
+func approvalPoll(t testingT, set string, mode poll.Mode) poll.Poll {
 	t.Helper()
-	p, field := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: builtinRule(t, set)}.Normalize()
+	p, field := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: builtinRule(t, set)}.Normalize()
 	if field != "" {
 		t.Fatal("poll: " + field)
 	}
@@ -58,17 +58,17 @@ func parseVotes(s string) poll.Votes {
 	for i, c := range s {
 		switch c {
 		case '+':
-			v.Named[person(i)] = poll.Ballot{Marks: []int{0}}
+			v.Named[personIDForIndex(i)] = poll.Ballot{Marks: []int{0}}
 		case '-':
-			v.Named[person(i)] = poll.Ballot{Marks: []int{1}}
+			v.Named[personIDForIndex(i)] = poll.Ballot{Marks: []int{1}}
 		case '0':
-			v.Named[person(i)] = poll.Ballot{Marks: []int{2}}
+			v.Named[personIDForIndex(i)] = poll.Ballot{Marks: []int{2}}
 		}
 	}
 	return v
 }
 
-func repeat(parts ...any) (s string) {
+func repeatStrings(parts ...any) (s string) {
 	for i := 0; i < len(parts); i += 2 {
 		for range parts[i].(int) {
 			s += parts[i+1].(string)
@@ -88,37 +88,37 @@ func TestCommitteeRuleExamples(t *testing.T) {
 		verdict         poll.Verdict
 		reason          poll.Reason
 	}{
-		{"12 of 19", 19, 2, repeat(12, "+", 3, "-", 2, "0"), 10, poll.Passed, poll.Majority},
-		{"10 of 19 is more than half", 19, 0, repeat(10, "+", 9, "-"), 10, poll.Passed, poll.Majority},
-		{"9 of 19 is not, whatever the others do", 19, 6, repeat(9, "+", 4, "0"), 10, poll.Failed, poll.TooFewVotes},
-		{"11 of 20", 20, 0, repeat(11, "+", 9, "-"), 11, poll.Passed, poll.Majority},
-		{"half of 20 with the Chairman", 20, 0, repeat(10, "+", 10, "-"), 11, poll.Passed, poll.ChairmanFor},
-		{"half of 20 against the Chairman", 20, 0, repeat(10, "-", 10, "+"), 11, poll.Failed, poll.ChairmanAgainst},
-		{"half of 20, none against", 20, 0, repeat(10, "+", 10, "0"), 11, poll.Failed, poll.TooFewVotes},
-		{"equal below half, with the Chairman", 19, 0, repeat(8, "+", 8, "-", 3, "0"), 10, poll.Passed, poll.ChairmanFor},
-		{"equal, the Chairman takes no side", 19, 0, repeat(1, "0", 9, "+", 9, "-"), 10, poll.Undecided, poll.TiedChairmanNeutral},
-		{"equal, the Chairman is silent", 19, 0, repeat(1, ".", 9, "+", 9, "-"), 10, poll.Undecided, poll.TiedChairmanDidNotVote},
-		{"all take no side", 19, 0, repeat(19, "0"), 10, poll.Failed, poll.TooFewVotes},
+		{"12 of 19", 19, 2, repeatStrings(12, "+", 3, "-", 2, "0"), 10, poll.Passed, poll.Majority},
+		{"10 of 19 is more than half", 19, 0, repeatStrings(10, "+", 9, "-"), 10, poll.Passed, poll.Majority},
+		{"9 of 19 is not, whatever the others do", 19, 6, repeatStrings(9, "+", 4, "0"), 10, poll.Failed, poll.TooFewVotes},
+		{"11 of 20", 20, 0, repeatStrings(11, "+", 9, "-"), 11, poll.Passed, poll.Majority},
+		{"half of 20 with the Chairman", 20, 0, repeatStrings(10, "+", 10, "-"), 11, poll.Passed, poll.ChairmanVotedFor},
+		{"half of 20 against the Chairman", 20, 0, repeatStrings(10, "-", 10, "+"), 11, poll.Failed, poll.ChairmanVotedAgainst},
+		{"half of 20, none against", 20, 0, repeatStrings(10, "+", 10, "0"), 11, poll.Failed, poll.TooFewVotes},
+		{"equal below half, with the Chairman", 19, 0, repeatStrings(8, "+", 8, "-", 3, "0"), 10, poll.Passed, poll.ChairmanVotedFor},
+		{"equal, the Chairman takes no side", 19, 0, repeatStrings(1, "0", 9, "+", 9, "-"), 10, poll.Undecided, poll.TiedChairmanNeutral},
+		{"equal, the Chairman is silent", 19, 0, repeatStrings(1, ".", 9, "+", 9, "-"), 10, poll.Undecided, poll.TiedChairmanDidNotVote},
+		{"all take no side", 19, 0, repeatStrings(19, "0"), 10, poll.Failed, poll.TooFewVotes},
 		{"nobody votes", 19, 0, "", 10, poll.Failed, poll.TooFewVotes},
-		{"all against", 19, 0, repeat(19, "-"), 10, poll.Failed, poll.TooFewVotes},
-		{"13 of 19 are a quorum", 19, 6, repeat(13, "+"), 10, poll.Passed, poll.Majority},
-		{"12 of 19 are none", 19, 7, repeat(12, "+"), 10, poll.Undecided, poll.NoQuorum},
-		{"no members", 0, 0, "", 1, poll.Undecided, poll.EmptyBase},
+		{"all against", 19, 0, repeatStrings(19, "-"), 10, poll.Failed, poll.TooFewVotes},
+		{"13 of 19 are a quorum", 19, 6, repeatStrings(13, "+"), 10, poll.Passed, poll.Majority},
+		{"12 of 19 are none", 19, 7, repeatStrings(12, "+"), 10, poll.Undecided, poll.NoQuorum},
+		{"no members", 0, 0, "", 1, poll.Undecided, poll.NobodyToCount},
 		{"one member for", 1, 0, "+", 1, poll.Passed, poll.Majority},
 		{"one member against", 1, 0, "-", 1, poll.Failed, poll.TooFewVotes},
 		{"one member takes no side", 1, 0, "0", 1, poll.Failed, poll.TooFewVotes},
 		{"two members agree", 2, 0, "++", 2, poll.Passed, poll.Majority},
-		{"two members differ", 2, 0, "+-", 2, poll.Passed, poll.ChairmanFor},
-		{"two members differ, the other way", 2, 0, "-+", 2, poll.Failed, poll.ChairmanAgainst},
+		{"two members differ", 2, 0, "+-", 2, poll.Passed, poll.ChairmanVotedFor},
+		{"two members differ, the other way", 2, 0, "-+", 2, poll.Failed, poll.ChairmanVotedAgainst},
 		{"one of two", 2, 0, "+0", 2, poll.Failed, poll.TooFewVotes},
 		{"three members", 3, 1, "++", 2, poll.Passed, poll.Majority},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			r := poll.Tally(approvalPoll(t, poll.SetCommittee, poll.NamedLive), rollOf(c.members, c.absent), parseVotes(c.votes))
+			r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive), newVoterRoll(c.members, c.absent), parseVotes(c.votes))
 			if r.Verdict != c.verdict || r.Reason != c.reason || r.Needed != c.needed || r.Base != c.members {
 				t.Errorf("%s because of %s, %d of %d needed: %+v", r.Verdict, r.Reason, r.Needed, r.Base, r)
 			}
-			if want := c.reason == poll.ChairmanFor || c.reason == poll.ChairmanAgainst; r.NeedsConfirmation != want {
+			if want := c.reason == poll.ChairmanVotedFor || c.reason == poll.ChairmanVotedAgainst; r.NeedsConfirmation != want {
 				t.Errorf("a proposal to the chair: %v", r.NeedsConfirmation)
 			}
 			if r.For+r.Against+r.Neutral != r.Cast || r.Cast+r.NotVoted+r.Absent != r.Voters {
@@ -129,12 +129,12 @@ func TestCommitteeRuleExamples(t *testing.T) {
 }
 
 func TestTieWithChairmanAbsent(t *testing.T) {
-	p := approvalPoll(t, poll.SetCommittee, poll.NamedLive)
-	away := rollOf(5, 0)
-	away.Absent = []poll.PersonID{person(0)}
-	none := rollOf(5, 0)
+	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive)
+	away := newVoterRoll(5, 0)
+	away.Absent = []poll.PersonID{personIDForIndex(0)}
+	none := newVoterRoll(5, 0)
 	none.Chairman = ""
-	elsewhere := rollOf(5, 0)
+	elsewhere := newVoterRoll(5, 0)
 	elsewhere.Voters = elsewhere.Voters[1:] // the Chairman may not see this item
 	for name, roll := range map[string]poll.Roll{"away": away, "no Chairman": none, "no voter": elsewhere} {
 		if r := poll.Tally(p, roll, parseVotes(".++--")); r.Verdict != poll.Undecided || r.Reason != poll.TiedChairmanAbsent {
@@ -144,13 +144,13 @@ func TestTieWithChairmanAbsent(t *testing.T) {
 }
 
 func TestSecretTieAsksForAnOpenVote(t *testing.T) {
-	p := approvalPoll(t, poll.SetCommittee, poll.Secret)
+	p := approvalPoll(t, poll.RuleSetCommittee, poll.Secret)
 	list := []poll.Ballot{{Marks: []int{0}}, {Marks: []int{1}}, {Marks: []int{0}}, {Marks: []int{1}}}
-	r := poll.Tally(p, rollOf(4, 0), poll.Votes{Secret: list, BallotsIssued: 4})
+	r := poll.Tally(p, newVoterRoll(4, 0), poll.Votes{Secret: list, BallotsIssued: 4})
 	if r.Verdict != poll.Undecided || r.Reason != poll.TiedSecret {
 		t.Errorf("%s, %s", r.Verdict, r.Reason)
 	}
-	r = poll.Tally(p, rollOf(4, 0), poll.Votes{Secret: list, BallotsIssued: 3})
+	r = poll.Tally(p, newVoterRoll(4, 0), poll.Votes{Secret: list, BallotsIssued: 3})
 	if r.Verdict != poll.Undecided || r.Reason != poll.TooManyBallots {
 		t.Errorf("4 ballots of 3 people: %s, %s", r.Verdict, r.Reason)
 	}
@@ -178,7 +178,7 @@ func TestShareThresholds(t *testing.T) {
 
 func TestMajorityBases(t *testing.T) {
 	// 20 members, 4 of them absent; 9 for, 5 against, 1 neutral, 1 not voting.
-	votes := parseVotes(repeat(9, "+", 5, "-", 1, "0", 1, "."))
+	votes := parseVotes(repeatStrings(9, "+", 5, "-", 1, "0", 1, "."))
 	for _, c := range []struct {
 		base    poll.Base
 		of      int
@@ -186,40 +186,40 @@ func TestMajorityBases(t *testing.T) {
 	}{
 		{poll.OfMembers, 20, poll.Failed}, {poll.OfPresent, 16, poll.Passed}, {poll.OfCast, 15, poll.Passed},
 	} {
-		p := approvalPoll(t, poll.SetPresent, poll.NamedLive)
+		p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamedLive)
 		p.Rule.Base = c.base
-		r := poll.Tally(p, rollOf(20, 4), votes)
+		r := poll.Tally(p, newVoterRoll(20, 4), votes)
 		if r.Base != c.of || r.Verdict != c.verdict || r.NotVoted != 1 || r.Absent != 4 {
 			t.Errorf("%s: %+v", c.base, r)
 		}
 	}
-	p := approvalPoll(t, poll.SetPresent, poll.NamedLive)
+	p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamedLive)
 	p.Rule.Base = poll.OfCast
-	if r := poll.Tally(p, rollOf(3, 0), poll.Votes{}); r.Reason != poll.EmptyBase {
+	if r := poll.Tally(p, newVoterRoll(3, 0), poll.Votes{}); r.Reason != poll.NobodyToCount {
 		t.Errorf("more than half of no ballots: %+v", r)
 	}
 }
 
 func TestPluralityAndStrawPolls(t *testing.T) {
-	p := approvalPoll(t, poll.SetStraw, poll.NamedLive)
-	if r := poll.Tally(p, rollOf(3, 0), parseVotes("++-")); r.Verdict != poll.NonBinding || r.For != 2 {
+	p := approvalPoll(t, poll.RuleSetStrawPoll, poll.NamedLive)
+	if r := poll.Tally(p, newVoterRoll(3, 0), parseVotes("++-")); r.Verdict != poll.NonBinding || r.For != 2 {
 		t.Errorf("straw poll: %+v", r)
 	}
 	p.Rule.Plurality = true
 	for votes, want := range map[string]poll.Verdict{"+00": poll.Passed, "--+": poll.Failed, "+-0": poll.Undecided, "000": poll.Failed} {
-		if r := poll.Tally(p, rollOf(3, 0), parseVotes(votes)); r.Verdict != want {
+		if r := poll.Tally(p, newVoterRoll(3, 0), parseVotes(votes)); r.Verdict != want {
 			t.Errorf("plurality of %s: %s", votes, r.Verdict)
 		}
 	}
-	p.Rule.Tie = poll.TieLost
-	if r := poll.Tally(p, rollOf(3, 0), parseVotes("+-0")); r.Verdict != poll.Failed {
+	p.Rule.Tie = poll.TieFails
+	if r := poll.Tally(p, newVoterRoll(3, 0), parseVotes("+-0")); r.Verdict != poll.Failed {
 		t.Errorf("lost at equal votes: %s", r.Verdict)
 	}
 }
 
 func TestLateVotersDoNotChangeThreshold(t *testing.T) {
-	p := approvalPoll(t, poll.SetPresent, poll.NamedLive)
-	roll := rollOf(4, 0)
+	p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamedLive)
+	roll := newVoterRoll(4, 0)
 	roll.Late = []poll.PersonID{"zlate"}
 	v := parseVotes("++--")
 	v.Named["zlate"] = poll.Ballot{Marks: []int{0}}
@@ -230,7 +230,7 @@ func TestLateVotersDoNotChangeThreshold(t *testing.T) {
 }
 
 func TestAbsentMemberWhoVotesIsNotAbsent(t *testing.T) {
-	r := poll.Tally(approvalPoll(t, poll.SetCommittee, poll.NamedLive), rollOf(3, 1), parseVotes("+-+"))
+	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive), newVoterRoll(3, 1), parseVotes("+-+"))
 	if r.Absent != 0 || r.NotVoted != 0 || r.Cast != 3 || r.Present != 3 {
 		t.Errorf("%+v", r)
 	}
@@ -239,7 +239,7 @@ func TestAbsentMemberWhoVotesIsNotAbsent(t *testing.T) {
 // runElection tallies an election in which each option gets the given number of votes.
 func runElection(t *testing.T, seats int, need poll.Share, counts ...int) poll.Result {
 	t.Helper()
-	p := poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, MaxChoices: seats, Rule: poll.Rule{Set: poll.SetOwn, Plurality: true, Seats: seats, Need: need}}
+	p := poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, MaxChoices: seats, Rule: poll.Rule{Set: poll.RuleSetCustom, Plurality: true, Seats: seats, Need: need}}
 	if need != (poll.Share{}) {
 		p.Rule.Base = poll.OfMembers
 	}
@@ -256,7 +256,7 @@ func runElection(t *testing.T, seats int, need poll.Share, counts ...int) poll.R
 	if field != "" {
 		t.Fatal(field)
 	}
-	return poll.Tally(p, rollOf(voters, 0), poll.Votes{Secret: list, BallotsIssued: voters})
+	return poll.Tally(p, newVoterRoll(voters, 0), poll.Votes{Secret: list, BallotsIssued: voters})
 }
 
 func TestElections(t *testing.T) {
@@ -294,7 +294,7 @@ func TestElections(t *testing.T) {
 }
 
 func TestVoteOfConfidence(t *testing.T) {
-	p, field := poll.Poll{Method: poll.Grade, Mode: poll.Secret, Grades: poll.ConfidenceGrades(), Rule: builtinRule(t, poll.SetConfidence),
+	p, field := poll.Poll{Method: poll.Grade, Mode: poll.Secret, Grades: poll.ConfidenceGrades(), Rule: builtinRule(t, poll.RuleSetConfidence),
 		Options: []poll.Option{{Label: "A"}, {Label: "B"}, {Label: "C"}, {Label: "D"}}}.Normalize()
 	if field != "" {
 		t.Fatal(field)
@@ -302,7 +302,7 @@ func TestVoteOfConfidence(t *testing.T) {
 	// Of 6 ballots, A gets "low confidence" on 3, B on 4, C on all and D on none.
 	list := []poll.Ballot{{Marks: []int{2, 2, 2, 0}}, {Marks: []int{2, 2, 2, 0}}, {Marks: []int{2, 2, 2, 1}},
 		{Marks: []int{1, 2, 2, 1}}, {Marks: []int{0, 1, 2, 1}}, {Marks: []int{0, 0, 2, 0}}}
-	r := poll.Tally(p, rollOf(7, 1), poll.Votes{Secret: list, BallotsIssued: 6})
+	r := poll.Tally(p, newVoterRoll(7, 1), poll.Votes{Secret: list, BallotsIssued: 6})
 	for i, want := range []string{"", "removal_vote", "removal_vote", ""} {
 		if r.Options[i].Mark != want {
 			t.Errorf("option %d of %d ballots: %+v", i, r.Base, r.Options[i])
@@ -311,7 +311,7 @@ func TestVoteOfConfidence(t *testing.T) {
 	if !slices.Equal(r.Options[0].Grades, []int{2, 1, 3}) || r.Verdict != poll.NonBinding || r.Cast != 6 || r.Absent != 1 {
 		t.Errorf("%+v", r)
 	}
-	r = poll.Tally(p, rollOf(7, 0), poll.Votes{Secret: append(list, poll.Ballot{Marks: []int{2, 0, 0, 0}}), BallotsIssued: 7})
+	r = poll.Tally(p, newVoterRoll(7, 0), poll.Votes{Secret: append(list, poll.Ballot{Marks: []int{2, 0, 0, 0}}), BallotsIssued: 7})
 	if r.Options[0].Mark != "may_resign" { // 4 of 7: more than half, not two thirds
 		t.Errorf("%+v", r.Options[0])
 	}
@@ -320,9 +320,9 @@ func TestVoteOfConfidence(t *testing.T) {
 func TestInvalidBallotsAreNotCounted(t *testing.T) {
 	v := parseVotes("++-")
 	v.Named["stranger"] = poll.Ballot{Marks: []int{0}}
-	v.Named[person(3)] = poll.Ballot{Marks: []int{3}}
-	v.Named[person(4)] = poll.Ballot{Marks: []int{0, 1}}
-	r := poll.Tally(approvalPoll(t, poll.SetCommittee, poll.NamedLive), rollOf(5, 0), v)
+	v.Named[personIDForIndex(3)] = poll.Ballot{Marks: []int{3}}
+	v.Named[personIDForIndex(4)] = poll.Ballot{Marks: []int{0, 1}}
+	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive), newVoterRoll(5, 0), v)
 	if r.Cast != 3 || r.InvalidBallots != 3 || r.For != 2 || r.NotVoted != 2 {
 		t.Errorf("%+v", r)
 	}
@@ -330,17 +330,17 @@ func TestInvalidBallotsAreNotCounted(t *testing.T) {
 
 func TestDigest(t *testing.T) {
 	list := []poll.ListedBallot{{Token: [32]byte{2}, Marks: []int{1, 2}}, {Token: [32]byte{1}}, {Token: [32]byte{3}, Marks: []int{0}}}
-	poll.SortList(list)
+	poll.SortBallotsByToken(list)
 	if list[0].Token[0] != 1 || list[2].Token[0] != 3 {
 		t.Fatal("not sorted")
 	}
 	// printf 'phonghop ballots 1 m/i/v\n01000… \n0200… 1,2\n0300… 0\n' | sha256sum
-	if got := poll.Digest("m/i/v", list); got != "59a945779e5053dcf43c816aafbd41cf5610bd9af83f76a605e05d8d062fd602" {
+	if got := poll.BallotListDigest("m/i/v", list); got != "59a945779e5053dcf43c816aafbd41cf5610bd9af83f76a605e05d8d062fd602" {
 		t.Error(got)
 	}
-	other := poll.Digest("m/i/w", list)
+	other := poll.BallotListDigest("m/i/w", list)
 	list[2].Marks = []int{1}
-	if a := poll.Digest("m/i/v", list); a == other || a == poll.Digest("m/i/v", list[:2]) {
+	if a := poll.BallotListDigest("m/i/v", list); a == other || a == poll.BallotListDigest("m/i/v", list[:2]) {
 		t.Error("different lists have one digest")
 	}
 }
@@ -354,11 +354,11 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 		}
 		return p
 	}
-	own := poll.Rule{Set: poll.SetOwn, Plurality: true}
-	graded := clean(poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: people, Grades: poll.ConfidenceGrades(), Rule: builtinRule(t, poll.SetConfidence)})
+	own := poll.Rule{Set: poll.RuleSetCustom, Plurality: true}
+	graded := clean(poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: people, Grades: poll.ConfidenceGrades(), Rule: builtinRule(t, poll.RuleSetConfidence)})
 	one := clean(poll.Poll{Method: poll.ChooseOne, Mode: poll.NamedLive, Options: people, Rule: own})
 	some := clean(poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: people, MaxChoices: 2, Rule: own})
-	paper, hands := approvalPoll(t, poll.SetCommittee, poll.Secret), approvalPoll(t, poll.SetCommittee, poll.NamedAfterResult)
+	paper, hands := approvalPoll(t, poll.RuleSetCommittee, poll.Secret), approvalPoll(t, poll.RuleSetCommittee, poll.NamedAfterResult)
 	grades := func(cast int, rows ...[]int) poll.ManualTally {
 		return poll.ManualTally{Grades: rows, Cast: cast, Chairman: -1}
 	}
@@ -393,27 +393,27 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 		"paper, too many":           {paper, counts(9, 5, 4, 1), "counts"},
 		"hands that are for nobody": {hands, counts(9, 5, 2, 1), "counts"},
 	} {
-		if field := c.f.Check(c.p, rollOf(20, 2)); field != c.wrong {
+		if field := c.f.Check(c.p, newVoterRoll(20, 2)); field != c.wrong {
 			t.Errorf("%s: %q is wrong", name, field)
 		}
 		if c.wrong != "" {
 			continue
 		}
-		r := poll.Tally(c.p, rollOf(20, 2), poll.Votes{Manual: &c.f})
+		r := poll.Tally(c.p, newVoterRoll(20, 2), poll.Votes{Manual: &c.f})
 		if r.Cast != 9 || r.Cast+r.NotVoted+r.Absent != r.Voters {
 			t.Errorf("%s: %+v", name, r)
 		}
 	}
 	f := grades(9, []int{9, 0, 0}, []int{0, 3, 6})
-	r := poll.Tally(graded, rollOf(20, 2), poll.Votes{Manual: &f})
+	r := poll.Tally(graded, newVoterRoll(20, 2), poll.Votes{Manual: &f})
 	if !slices.Equal(r.Options[1].Grades, []int{0, 3, 6}) || r.Options[0].Mark != "" || r.Options[1].Mark != "removal_vote" || r.Verdict != poll.NonBinding {
 		t.Errorf("%+v", r)
 	}
 }
 
 func TestManualTally(t *testing.T) {
-	p := approvalPoll(t, poll.SetCommittee, poll.NamedLive)
-	roll := rollOf(20, 2)
+	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive)
+	roll := newVoterRoll(20, 2)
 	for _, c := range []struct {
 		f       poll.ManualTally
 		wrong   string
@@ -422,7 +422,7 @@ func TestManualTally(t *testing.T) {
 	}{
 		{poll.ManualTally{Counts: []int{11, 5, 2}, Cast: 18, Chairman: -1}, "", poll.Passed, poll.Majority},
 		{poll.ManualTally{Counts: []int{9, 9, 0}, Cast: 18, Chairman: -1}, "", poll.Undecided, poll.TiedChairmanDidNotVote},
-		{poll.ManualTally{Counts: []int{9, 9, 0}, Cast: 18, Chairman: 1}, "", poll.Failed, poll.ChairmanAgainst},
+		{poll.ManualTally{Counts: []int{9, 9, 0}, Cast: 18, Chairman: 1}, "", poll.Failed, poll.ChairmanVotedAgainst},
 		{poll.ManualTally{Counts: []int{9, 3, 0}, Cast: 12, Chairman: -1}, "", poll.Failed, poll.TooFewVotes},
 		{poll.ManualTally{Counts: []int{11, 5, 3}, Cast: 19, Chairman: -1}, "cast", "", ""}, // 18 are present
 		{poll.ManualTally{Counts: []int{11, 5, 1}, Cast: 18, Chairman: -1}, "counts", "", ""},
@@ -446,20 +446,20 @@ func TestManualTally(t *testing.T) {
 
 // The test committee has seven members and a quorum of five.
 func TestShortfall(t *testing.T) {
-	p := approvalPoll(t, poll.SetCommittee, poll.NamedLive)
+	p := approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive)
 	for there, want := range map[int]string{7: "", 5: "", 4: "vote.result.no_quorum", 3: "vote.result.no_quorum"} {
-		if got := p.Shortfall(rollOf(7, 7-there)); got.Key != want {
+		if got := p.WhyCannotPass(newVoterRoll(7, 7-there)); got.Key != want {
 			t.Errorf("%d of 7 are there: %+v", there, got)
 		}
 	}
 	p.Rule.Quorum = poll.Share{}
-	if got := p.Shortfall(rollOf(7, 4)); got.Key != "vote.lacks_voters" || got.Args[0] != 3 || got.Args[1] != 4 {
+	if got := p.WhyCannotPass(newVoterRoll(7, 4)); got.Key != "vote.lacks_voters" || got.Args[0] != 3 || got.Args[1] != 4 {
 		t.Errorf("3 of 7, 4 in favour needed: %+v", got)
 	}
 }
 
 func TestNamedVotesNeverExceedMembersPresent(t *testing.T) {
-	r := poll.Tally(approvalPoll(t, poll.SetCommittee, poll.NamedLive), rollOf(7, 4), parseVotes("++++"))
+	r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.NamedLive), newVoterRoll(7, 4), parseVotes("++++"))
 	if r.Present < r.For || r.Present != 4 && r.Present != 7 {
 		t.Errorf("%d in favour, %d there", r.For, r.Present)
 	}
@@ -468,20 +468,20 @@ func TestNamedVotesNeverExceedMembersPresent(t *testing.T) {
 // Members marked absent who vote count as present, even in a secret vote.
 func TestTallyCountsAbsentVoterAsPresent(t *testing.T) {
 	agree := poll.Ballot{Marks: []int{0}}
-	roll := rollOf(5, 0)
+	roll := newVoterRoll(5, 0)
 	roll.Absent = roll.Members[2:]
 	for mode, votes := range map[poll.Mode]poll.Votes{
 		poll.Secret:    {Secret: []poll.Ballot{agree, agree, agree, agree}, BallotsIssued: 4},
 		poll.NamedLive: {Named: map[poll.PersonID]poll.Ballot{roll.Members[0]: agree, roll.Members[1]: agree, roll.Members[2]: agree, roll.Members[3]: agree}},
 	} {
-		r := poll.Tally(approvalPoll(t, poll.SetCommittee, mode), roll, votes)
+		r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, mode), roll, votes)
 		if r.Present != 4 || r.Absent != 1 || r.NotVoted != 0 || r.Verdict != poll.Passed {
 			t.Errorf("%s: %+v", mode, r)
 		}
 	}
 	roll.Voters = append(slices.Clone(roll.Voters), "zz-guest") // the guest may be the one who arrived
 	roll.Absent = append(slices.Clone(roll.Absent), "zz-guest")
-	if r := poll.Tally(approvalPoll(t, poll.SetCommittee, poll.Secret), roll, poll.Votes{Secret: []poll.Ballot{agree, agree, agree}, BallotsIssued: 3}); r.Present != 2 {
+	if r := poll.Tally(approvalPoll(t, poll.RuleSetCommittee, poll.Secret), roll, poll.Votes{Secret: []poll.Ballot{agree, agree, agree}, BallotsIssued: 3}); r.Present != 2 {
 		t.Errorf("%+v", r)
 	}
 }

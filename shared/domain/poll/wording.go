@@ -11,8 +11,8 @@ type Phrase struct {
 
 func phrase(key string, args ...any) Phrase { return Phrase{key, args} }
 
-// Literal returns a Phrase for text that needs no translation.
-func Literal(text string) Phrase { return phrase("", text) }
+// LiteralPhrase returns a Phrase for text that needs no translation.
+func LiteralPhrase(text string) Phrase { return phrase("", text) }
 
 // Empty reports whether the phrase has no content.
 func (p Phrase) Empty() bool { return p.Key == "" && len(p.Args) == 0 }
@@ -38,32 +38,33 @@ func (p Phrase) Render(translate func(key string, values ...any) string) string 
 	return strings.Join(parts, ", ")
 }
 
-// Phrase returns the option's label.
-func (o Option) Phrase() Phrase {
+// LabelPhrase returns the option's label.
+func (o Option) LabelPhrase() Phrase {
 	if o.Label != "" {
-		return Literal(o.Label)
+		return LiteralPhrase(o.Label)
 	}
 	return phrase("vote.option." + o.Key)
 }
 
-// inlineForLabel returns the label of the option in favour, as used inside a sentence.
-func (p Poll) inlineForLabel() Phrase {
+// inFavourLabelInSentence returns the label of the option in favour, as used inside a sentence.
+func (p Poll) inFavourLabelInSentence() Phrase {
 	for _, o := range p.Options {
 		if o.Side != For {
 			continue
 		}
 		if o.Label != "" {
-			return Literal(o.Label)
+			return LiteralPhrase(o.Label)
 		}
 		return phrase("vote.within." + o.Key)
 	}
 	return phrase("vote.within.approve")
 }
 
-func (b Base) phrase() Phrase { return phrase("vote.base." + string(b)) }
-func (b Base) unit() Phrase   { return phrase("vote.unit." + string(b)) }
+func (b Base) phrase() Phrase     { return phrase("vote.base." + string(b)) }
+func (b Base) unitPhrase() Phrase { return phrase("vote.unit." + string(b)) }
 
-// Phrase describes the share of a base: "quá nửa tổng số thành viên".
+// Phrase describes the required majority in words, for example "quá nửa tổng số thành viên" (more than half of all
+// members).
 func (s Share) Phrase(b Base) Phrase {
 	kind := "least"
 	if s.More {
@@ -80,9 +81,10 @@ func (s Share) Phrase(b Base) Phrase {
 	return phrase("vote.share."+kind, s.Num, s.Den, b.phrase())
 }
 
-// Requirement describes what the poll needs to pass with the given roll: "Cần ít nhất 10/19 thành viên tán thành (quá
-// nửa tổng số thành viên)". It gives no numbers for a base that is unknown before the tally.
-func (p Poll) Requirement(roll Roll) Phrase {
+// DescribeRequiredVotes describes how many votes the poll needs to pass with the given voter roll, for example "Cần ít
+// nhất 10/19 thành viên tán thành (quá nửa tổng số thành viên)" (at least 10 of 19 members must approve). It omits the
+// numbers if they depend on the ballots cast.
+func (p Poll) DescribeRequiredVotes(roll Roll) Phrase {
 	r := p.Rule
 	switch {
 	case p.Method == Grade:
@@ -99,17 +101,17 @@ func (p Poll) Requirement(roll Roll) Phrase {
 	case OfMembers:
 		base = len(roll.Members)
 	case OfPresent:
-		base = roll.MembersPresent()
+		base = roll.CountMembersPresent()
 	case OfCast:
 	}
 	if base == 0 {
-		return phrase("vote.needs.share", p.inlineForLabel(), r.Need.Phrase(r.Base))
+		return phrase("vote.needs.share", p.inFavourLabelInSentence(), r.Need.Phrase(r.Base))
 	}
-	return phrase("vote.needs.count", r.Need.Threshold(base), base, r.Base.unit(), p.inlineForLabel(), r.Need.Phrase(r.Base))
+	return phrase("vote.needs.count", r.Need.Threshold(base), base, r.Base.unitPhrase(), p.inFavourLabelInSentence(), r.Need.Phrase(r.Base))
 }
 
-// Headline returns the verdict in one or two words.
-func (r Result) Headline(p Poll) Phrase {
+// VerdictHeadline returns the verdict in one or two words.
+func (r Result) VerdictHeadline(p Poll) Phrase {
 	if r.Verdict == Passed && p.Method != Approve {
 		return phrase("vote.head.elected")
 	}
@@ -119,9 +121,9 @@ func (r Result) Headline(p Poll) Phrase {
 	return phrase("vote.head." + string(r.Verdict))
 }
 
-// Sentence returns the verdict with its reason and numbers: "Thông qua: 12/19 thành viên tán thành (quá nửa tổng số
-// thành viên)".
-func (r Result) Sentence(p Poll) Phrase {
+// VerdictSentence returns the verdict with its reason and numbers, for example "Thông qua: 12/19 thành viên tán thành
+// (quá nửa tổng số thành viên)" (passed: 12 of 19 members approved).
+func (r Result) VerdictSentence(p Poll) Phrase {
 	if r.Verdict == Undecided && r.Reason != Tied {
 		return r.undecidedSentence(p)
 	}
@@ -152,19 +154,19 @@ func (r Result) approvalSentence(p Poll) Phrase {
 	share := r.Rule.Need.Phrase(r.Rule.Base)
 	switch {
 	case r.Verdict == NonBinding:
-		return phrase("vote.result.noted", r.For, p.inlineForLabel(), r.Against, r.Cast)
-	case !r.NeedsConfirmation && (r.Reason == ChairmanFor || r.Reason == ChairmanAgainst):
+		return phrase("vote.result.noted", r.For, p.inFavourLabelInSentence(), r.Against, r.Cast)
+	case !r.NeedsConfirmation && (r.Reason == ChairmanVotedFor || r.Reason == ChairmanVotedAgainst):
 		return phrase("vote.result."+string(r.Reason)+"_confirmed", r.For, r.Against)
-	case r.Reason == ChairmanFor, r.Reason == ChairmanAgainst, r.Reason == Tied && (r.Verdict == Undecided || share.Empty()):
+	case r.Reason == ChairmanVotedFor, r.Reason == ChairmanVotedAgainst, r.Reason == Tied && (r.Verdict == Undecided || share.Empty()):
 		return phrase("vote.result."+string(r.Reason), r.For, r.Against)
 	case share.Empty() && r.Verdict == Passed:
-		return phrase("vote.result.passed_most", r.For, r.Against, p.inlineForLabel())
+		return phrase("vote.result.passed_most", r.For, r.Against, p.inFavourLabelInSentence())
 	case share.Empty():
-		return phrase("vote.result.failed_most", r.For, r.Against, p.inlineForLabel())
+		return phrase("vote.result.failed_most", r.For, r.Against, p.inFavourLabelInSentence())
 	case r.Verdict == Passed:
-		return phrase("vote.result.passed", r.For, r.Base, r.Rule.Base.unit(), p.inlineForLabel(), share)
+		return phrase("vote.result.passed", r.For, r.Base, r.Rule.Base.unitPhrase(), p.inFavourLabelInSentence(), share)
 	}
-	return phrase("vote.result.failed", r.For, r.Base, r.Rule.Base.unit(), p.inlineForLabel(), r.Needed, share)
+	return phrase("vote.result.failed", r.For, r.Base, r.Rule.Base.unitPhrase(), p.inFavourLabelInSentence(), r.Needed, share)
 }
 
 func (r Result) electionSentence(p Poll) Phrase {
@@ -187,7 +189,7 @@ func (r Result) listOptions(p Poll, include func(Outcome) bool) Phrase {
 	out := Phrase{}
 	for i, o := range r.Options {
 		if i < len(p.Options) && include(o) {
-			out.Args = append(out.Args, phrase("vote.result.got", p.Options[i].Phrase(), o.Count))
+			out.Args = append(out.Args, phrase("vote.result.got", p.Options[i].LabelPhrase(), o.Count))
 		}
 	}
 	return out
@@ -196,8 +198,8 @@ func (r Result) listOptions(p Poll, include func(Outcome) bool) Phrase {
 // SourceWithStatus describes the rule's source for those who manage rules, and flags a rule that the committee has not
 // confirmed.
 func (r Rule) SourceWithStatus() Phrase {
-	if r.Confirmed || r.Set == SetStraw {
-		return r.Phrase()
+	if r.Confirmed || r.Set == RuleSetStrawPoll {
+		return r.SourcePhrase()
 	}
 	return phrase("vote.source.unconfirmed", r.source())
 }
@@ -206,12 +208,12 @@ func (r Rule) source() Phrase {
 	if r.Source == "" {
 		return phrase("vote.set." + r.Set)
 	}
-	return Literal(r.Source)
+	return LiteralPhrase(r.Source)
 }
 
-// Phrase describes the rule's source for projectors and reports: a law, the committee's own document, or the name of
-// the rule set.
-func (r Rule) Phrase() Phrase {
+// SourcePhrase describes the rule's source for projectors and reports: a law, the committee's own document, or the
+// name of the rule set.
+func (r Rule) SourcePhrase() Phrase {
 	where := r.source()
 	if r.Confirmed && r.Version > 0 && r.Date != "" {
 		return phrase("vote.source.dated", where, formatDate(r.Date))
@@ -221,16 +223,16 @@ func (r Rule) Phrase() Phrase {
 
 // DescribeBallot returns a valid ballot's choices, one per mark, or nil for an invalid ballot.
 func (p Poll) DescribeBallot(b Ballot) []Phrase {
-	if !p.validMarks(b.Marks) {
+	if !p.areMarksValid(b.Marks) {
 		return nil
 	}
 	out := make([]Phrase, 0, len(b.Marks))
 	for i, m := range b.Marks {
 		if p.Method == Grade {
-			out = append(out, phrase("vote.graded", p.Options[i].Phrase(), p.Grades[m].Phrase()))
+			out = append(out, phrase("vote.graded", p.Options[i].LabelPhrase(), p.Grades[m].LabelPhrase()))
 			continue
 		}
-		out = append(out, p.Options[m].Phrase())
+		out = append(out, p.Options[m].LabelPhrase())
 	}
 	if len(out) == 0 {
 		out = append(out, phrase("vote.option.blank"))

@@ -28,7 +28,7 @@ func wantPhrase(t *testing.T, p poll.Phrase, want string) {
 func TestApprovalWording(t *testing.T) {
 	const share = "share.more_half[base.members]"
 	majority, plurality := poll.Rule{Base: poll.OfMembers, Need: moreThanHalf}, poll.Rule{Plurality: true}
-	p := poll.Poll{Method: poll.Approve, Options: poll.Answers(poll.AnswersOpinion, false)}
+	p := poll.Poll{Method: poll.Approve, Options: poll.StandardAnswers(poll.AnswerSetOpinion, false)}
 	for _, c := range []struct {
 		rule    poll.Rule
 		verdict poll.Verdict
@@ -39,8 +39,8 @@ func TestApprovalWording(t *testing.T) {
 		{majority, poll.Failed, poll.TooFewVotes, "failed[7 19 unit.members within.agree 10 " + share + "]"},
 		{majority, poll.Failed, poll.Tied, "failed[7 19 unit.members within.agree 10 " + share + "]"},
 		{majority, poll.Undecided, poll.Tied, "equal[7 5]"},
-		{majority, poll.Passed, poll.ChairmanFor, "chairman_for_confirmed[7 5]"},
-		{majority, poll.Failed, poll.ChairmanAgainst, "chairman_against_confirmed[7 5]"},
+		{majority, poll.Passed, poll.ChairmanVotedFor, "chairman_for_confirmed[7 5]"},
+		{majority, poll.Failed, poll.ChairmanVotedAgainst, "chairman_against_confirmed[7 5]"},
 		{majority, poll.Undecided, poll.TiedSecret, "equal_secret[7 5]"},
 		{majority, poll.Undecided, poll.NoQuorum, "no_quorum[16 20 13]"},
 		{majority, poll.Undecided, poll.TooManyBallots, "too_many_ballots[17]"},
@@ -52,8 +52,8 @@ func TestApprovalWording(t *testing.T) {
 		// All numbers differ, so that swapped arguments are noticed.
 		r := poll.Result{Rule: c.rule, Verdict: c.verdict, Reason: c.reason,
 			For: 7, Against: 5, Cast: 15, InvalidBallots: 2, Members: 20, Present: 16, Base: 19, Needed: 10, Quorum: 13}
-		wantPhrase(t, r.Sentence(p), "result."+c.want)
-		wantPhrase(t, r.Headline(p), "head."+string(c.verdict))
+		wantPhrase(t, r.VerdictSentence(p), "result."+c.want)
+		wantPhrase(t, r.VerdictHeadline(p), "head."+string(c.verdict))
 	}
 }
 
@@ -77,8 +77,8 @@ func TestElectionWording(t *testing.T) {
 	} {
 		for _, method := range []poll.Method{poll.ChooseOne, poll.ChooseMany} {
 			p := poll.Poll{Method: method, Options: []poll.Option{{Label: "An"}, {Label: "Bình"}, {Label: "Chi"}}}
-			wantPhrase(t, c.result.Headline(p), "head."+c.headline)
-			wantPhrase(t, c.result.Sentence(p), "result."+c.sentence)
+			wantPhrase(t, c.result.VerdictHeadline(p), "head."+c.headline)
+			wantPhrase(t, c.result.VerdictSentence(p), "result."+c.sentence)
 		}
 	}
 }
@@ -111,7 +111,7 @@ func TestRequirementWording(t *testing.T) {
 		{poll.Approve, of(poll.OfCast), "share[Yes share.more_half[base.cast]]"},
 	} {
 		p := poll.Poll{Method: c.method, Rule: c.rule, Options: []poll.Option{{Label: "No", Side: poll.Against}, {Label: "Yes", Side: poll.For}}}
-		wantPhrase(t, p.Requirement(rollOf(19, 4)), "needs."+c.want)
+		wantPhrase(t, p.DescribeRequiredVotes(newVoterRoll(19, 4)), "needs."+c.want)
 	}
 }
 
@@ -126,9 +126,9 @@ func TestRuleSourceWording(t *testing.T) {
 		{poll.Rule{Source: "12/QĐ", Confirmed: true, Date: date}, "named[12/QĐ]", "named[12/QĐ]"},
 		{poll.Rule{Source: "12/QĐ", Confirmed: true, Version: 1}, "named[12/QĐ]", "named[12/QĐ]"},
 		{poll.Rule{Source: "12/QĐ", Version: 1, Date: date}, "named[12/QĐ]", "unconfirmed[12/QĐ]"},
-		{poll.Rule{Set: poll.SetStraw}, "named[set.straw]", "named[set.straw]"},
+		{poll.Rule{Set: poll.RuleSetStrawPoll}, "named[set.straw]", "named[set.straw]"},
 	} {
-		wantPhrase(t, c.rule.Phrase(), "source."+c.plain)
+		wantPhrase(t, c.rule.SourcePhrase(), "source."+c.plain)
 		wantPhrase(t, c.rule.SourceWithStatus(), "source."+c.withStatus)
 	}
 }
@@ -137,7 +137,7 @@ func TestGradeAndBallotWording(t *testing.T) {
 	options := []poll.Option{{Label: "An"}, {Label: "Bình"}}
 	graded := poll.Poll{Method: poll.Grade, Options: options, Grades: poll.ConfidenceGrades()}
 	many := poll.Poll{Method: poll.ChooseMany, Options: options, MaxChoices: 2}
-	wantPhrase(t, poll.Result{Verdict: poll.NonBinding, Cast: 15}.Sentence(graded), "result.grades[2 15]")
+	wantPhrase(t, poll.Result{Verdict: poll.NonBinding, Cast: 15}.VerdictSentence(graded), "result.grades[2 15]")
 	describe := func(p poll.Poll, marks ...int) (list poll.Phrase) {
 		for _, choice := range p.DescribeBallot(poll.Ballot{Marks: marks}) {
 			list.Args = append(list.Args, choice)

@@ -12,29 +12,29 @@ import (
 )
 
 const (
-	// minAnchorLetters is the number of letters that a line needs to be matched by its text alone.
-	minAnchorLetters = 10
-	// minRunLetters is the number of letters that a run of lines needs to be trusted when its neighbours did not move
-	// with it.
-	minRunLetters = 30
-	// marginRows is the number of rows at the top and bottom of a page that may be headers or footers.
-	marginRows = 2
+	// minLettersToMatchLine is the number of letters that a line needs to be matched by its text alone.
+	minLettersToMatchLine = 10
+	// minLettersInMatchedRun is the minimum number of letters in a group of consecutive matched lines. A shorter group
+	// is accepted only if a longer group moved between the same two pages.
+	minLettersInMatchedRun = 30
+	// headerFooterRowCount is the number of rows at the top and bottom of a page that may be headers or footers.
+	headerFooterRowCount = 2
 	// tolerancePoints is the largest difference, in points, at which two offsets or sizes count as equal.
 	tolerancePoints = 0.6
 )
 
-// Between returns the Map from the pages of an old document version to the pages of a new one.
+// MapBetweenVersions returns the Map from the pages of an old document version to the pages of a new one.
 //
 // It first matches the pages and lines that are unique in both, then extends each match to equal neighbouring lines,
 // across page breaks (Heckel, "A technique for isolating differences between files", 1978). Headers, footers and page
 // numbers are skipped, since they stay with the page and not with the text. Whole pages may have been reordered.
-func Between(oldPages, newPages []Page) Map {
+func MapBetweenVersions(oldPages, newPages []Page) Map {
 	a, b := newDocument(oldPages), newDocument(newPages)
 	to := matchLines(a, b)
 	dropWeakMatches(a, b, to)
 	out := Map{Pages: make([]int, len(oldPages)), Areas: []Area{}}
 	for p := range oldPages {
-		out.Pages[p] = majorityPage(a, b, to, p)
+		out.Pages[p] = pageWithMostMatchedText(a, b, to, p)
 		out.Areas = append(out.Areas, matchedAreas(a, b, to, p)...)
 	}
 	return out
@@ -42,11 +42,11 @@ func Between(oldPages, newPages []Page) Map {
 
 // document holds all lines of one version, in order.
 type document struct {
-	pages     []Page
-	lines     []line
-	pageStart []int // index of each page's first line, plus a sentinel
-	rows      [][]row
-	bodyLines []int // the lines that are not headers or footers
+	pages           []Page
+	lines           []line
+	firstLineByPage []int // index of each page's first line, plus a sentinel
+	rows            [][]row
+	bodyLineIndexes []int // the lines that are not headers or footers
 }
 
 type line struct {
@@ -55,17 +55,17 @@ type line struct {
 	matchKey    string
 	letterCount int
 	rowIndex    int
-	bodyIndex   int // index in document.bodyLines, or -1 for a header or footer
+	bodyIndex   int // index in document.bodyLineIndexes, or -1 for a header or footer
 }
 
 func newDocument(pages []Page) document {
 	r := document{pages: pages}
 	for n, p := range pages {
-		r.pageStart = append(r.pageStart, len(r.lines))
+		r.firstLineByPage = append(r.firstLineByPage, len(r.lines))
 		if len(p.Lines) == 0 { // treat the whole page as one line, identified by its image hash
 			l := line{Line: Line{"\x00" + p.ImageHash, ink.Box{MaxX: p.Width, MaxY: p.Height}}, page: n}
 			if p.ImageHash != "" {
-				l.matchKey, l.letterCount = l.Text, minRunLetters
+				l.matchKey, l.letterCount = l.Text, minLettersInMatchedRun
 			}
 			r.lines = append(r.lines, l)
 		}
@@ -74,16 +74,16 @@ func newDocument(pages []Page) document {
 			_, l.letterCount = maskNumbers(of.Text)
 			r.lines = append(r.lines, l)
 		}
-		r.rows = append(r.rows, groupRows(r.lines[r.pageStart[n]:], r.pageStart[n]))
+		r.rows = append(r.rows, groupRows(r.lines[r.firstLineByPage[n]:], r.firstLineByPage[n]))
 	}
-	r.pageStart = append(r.pageStart, len(r.lines))
+	r.firstLineByPage = append(r.firstLineByPage, len(r.lines))
 	titles := r.headersAndFooters()
 	for i := range r.lines {
 		if l := &r.lines[i]; titles[i] {
 			l.matchKey, l.bodyIndex = "", -1
 		} else {
-			l.bodyIndex = len(r.bodyLines)
-			r.bodyLines = append(r.bodyLines, i)
+			l.bodyIndex = len(r.bodyLineIndexes)
+			r.bodyLineIndexes = append(r.bodyLineIndexes, i)
 		}
 	}
 	return r
@@ -99,10 +99,10 @@ func (r document) headersAndFooters() map[int]bool {
 	at, out := map[place][]int{}, map[int]bool{}
 	for page, rows := range r.rows {
 		for i, row := range rows {
-			if i >= marginRows {
+			if i >= headerFooterRowCount {
 				i -= len(rows)
 			}
-			if i < -marginRows || len(r.pages[page].Lines) == 0 {
+			if i < -headerFooterRowCount || len(r.pages[page].Lines) == 0 {
 				continue
 			}
 			for _, l := range row.lines {
@@ -172,22 +172,22 @@ func matchLines(oldDoc, newDoc document) []int {
 		}
 	}
 	matchUnique(len(oldDoc.pages), len(newDoc.pages), oldDoc.pageText, newDoc.pageText, func(p, q int) {
-		for i := range oldDoc.pageStart[p+1] - oldDoc.pageStart[p] {
-			pair(oldDoc.pageStart[p]+i, newDoc.pageStart[q]+i)
+		for i := range oldDoc.firstLineByPage[p+1] - oldDoc.firstLineByPage[p] {
+			pair(oldDoc.firstLineByPage[p]+i, newDoc.firstLineByPage[q]+i)
 		}
 	})
 	matchUnique(len(oldDoc.lines), len(newDoc.lines), oldDoc.matchKey, newDoc.matchKey, pair)
 	pair(oldDoc.bodyLineAt(-1, 1), newDoc.bodyLineAt(-1, 1))
-	pair(oldDoc.bodyLineAt(len(oldDoc.bodyLines), -1), newDoc.bodyLineAt(len(newDoc.bodyLines), -1))
+	pair(oldDoc.bodyLineAt(len(oldDoc.bodyLineIndexes), -1), newDoc.bodyLineAt(len(newDoc.bodyLineIndexes), -1))
 	follow := func(i, by int) {
 		if to[i] >= 0 && newDoc.lines[to[i]].bodyIndex >= 0 {
 			pair(oldDoc.bodyLineAt(oldDoc.lines[i].bodyIndex, by), newDoc.bodyLineAt(newDoc.lines[to[i]].bodyIndex, by))
 		}
 	}
-	for _, i := range oldDoc.bodyLines {
+	for _, i := range oldDoc.bodyLineIndexes {
 		follow(i, 1)
 	}
-	for _, i := range slices.Backward(oldDoc.bodyLines) {
+	for _, i := range slices.Backward(oldDoc.bodyLineIndexes) {
 		follow(i, -1)
 	}
 	return to
@@ -195,15 +195,15 @@ func matchLines(oldDoc, newDoc document) []int {
 
 // bodyLineAt returns the index of the body line (not a header or footer) that is offset lines after bodyIndex, or -1.
 func (r document) bodyLineAt(bodyIndex, offset int) int {
-	if bodyIndex += offset; bodyIndex < 0 || bodyIndex >= len(r.bodyLines) {
+	if bodyIndex += offset; bodyIndex < 0 || bodyIndex >= len(r.bodyLineIndexes) {
 		return -1
 	}
-	return r.bodyLines[bodyIndex]
+	return r.bodyLineIndexes[bodyIndex]
 }
 
 // matchKey returns the text by which a line is matched, or "" if it is too short.
 func (r document) matchKey(line int) string {
-	if r.lines[line].letterCount < minAnchorLetters {
+	if r.lines[line].letterCount < minLettersToMatchLine {
 		return ""
 	}
 	return r.lines[line].matchKey
@@ -212,13 +212,14 @@ func (r document) matchKey(line int) string {
 // pageText returns the whole text of a page.
 func (r document) pageText(page int) string {
 	var all strings.Builder
-	for _, l := range r.lines[r.pageStart[page]:r.pageStart[page+1]] {
+	for _, l := range r.lines[r.firstLineByPage[page]:r.firstLineByPage[page+1]] {
 		all.WriteString(l.Text + "\n")
 	}
 	return all.String()
 }
 
-// matchUnique calls onMatch for each pair whose key occurs exactly once in both lists.
+// matchUnique calls onMatch(i, j) for each key that occurs exactly once in list A, at index i, and exactly once in list
+// B, at index j.
 func matchUnique(countA, countB int, keyA, keyB func(int) string, onMatch func(i, j int)) {
 	type times struct{ a, b, at int }
 	seen := map[string]times{}
@@ -244,26 +245,27 @@ func sameTextAndSize(a, b line) bool {
 	return a.Text == b.Text && math.Abs(a.Box.MaxX-a.Box.MinX-b.Box.MaxX+b.Box.MinX) < tolerancePoints && math.Abs(a.Box.MaxY-a.Box.MinY-b.Box.MaxY+b.Box.MinY) < tolerancePoints
 }
 
-// dropWeakMatches removes short, isolated matches, unless a longer run links the same two pages.
+// dropWeakMatches removes short, isolated line matches. It keeps such a match if a longer group of matched lines moved
+// between the same two pages.
 func dropWeakMatches(oldDoc, newDoc document, matches []int) {
 	type way struct{ from, to int }
 	sure := map[way]bool{}
 	var weak [][]int
-	for f := 0; f < len(oldDoc.bodyLines); {
-		i := oldDoc.bodyLines[f]
+	for f := 0; f < len(oldDoc.bodyLineIndexes); {
+		i := oldDoc.bodyLineIndexes[f]
 		if matches[i] < 0 {
 			f++
 			continue
 		}
 		end, letters := f+1, oldDoc.lines[i].letterCount
-		for end < len(oldDoc.bodyLines) && matches[oldDoc.bodyLines[end]] >= 0 && newDoc.bodyLineAt(newDoc.lines[matches[oldDoc.bodyLines[end-1]]].bodyIndex, 1) == matches[oldDoc.bodyLines[end]] {
-			letters += oldDoc.lines[oldDoc.bodyLines[end]].letterCount
+		for end < len(oldDoc.bodyLineIndexes) && matches[oldDoc.bodyLineIndexes[end]] >= 0 && newDoc.bodyLineAt(newDoc.lines[matches[oldDoc.bodyLineIndexes[end-1]]].bodyIndex, 1) == matches[oldDoc.bodyLineIndexes[end]] {
+			letters += oldDoc.lines[oldDoc.bodyLineIndexes[end]].letterCount
 			end++
 		}
-		if letters < minRunLetters {
-			weak = append(weak, oldDoc.bodyLines[f:end])
+		if letters < minLettersInMatchedRun {
+			weak = append(weak, oldDoc.bodyLineIndexes[f:end])
 		} else {
-			for _, k := range oldDoc.bodyLines[f:end] {
+			for _, k := range oldDoc.bodyLineIndexes[f:end] {
 				sure[way{oldDoc.lines[k].page, newDoc.lines[matches[k]].page}] = true
 			}
 		}
@@ -278,10 +280,11 @@ func dropWeakMatches(oldDoc, newDoc document, matches []int) {
 	}
 }
 
-// majorityPage returns the 1-based page of newDoc that has more than half of the page's letters, or 0.
-func majorityPage(oldDoc, newDoc document, matches []int, page int) int {
+// pageWithMostMatchedText returns the 1-based page of newDoc that contains more than half of the letters of the given
+// old page, or 0.
+func pageWithMostMatchedText(oldDoc, newDoc document, matches []int, page int) int {
 	all, went := 0, map[int]int{}
-	for i := oldDoc.pageStart[page]; i < oldDoc.pageStart[page+1]; i++ {
+	for i := oldDoc.firstLineByPage[page]; i < oldDoc.firstLineByPage[page+1]; i++ {
 		n := oldDoc.lines[i].letterCount + 1
 		all += n
 		if matches[i] >= 0 {
@@ -326,7 +329,7 @@ func groupRows(lines []line, firstLine int) []row {
 	return out
 }
 
-// displacement is the target page and offset of something that moved.
+// displacement describes where a line or row moved: the target page and the offset on that page.
 type displacement struct {
 	page int // 0-based
 	x, y float64
@@ -340,8 +343,8 @@ func displacementOf(a, b line) displacement {
 	return displacement{b.page, b.Box.MinX - a.Box.MinX, b.Box.MinY - a.Box.MinY}
 }
 
-// matchedAreas returns the matched parts of a page: a full-width band for each run of unchanged rows, and single lines
-// of the other rows.
+// matchedAreas returns the parts of a page that also appear in the new version. Consecutive unchanged rows form one
+// full-width area. In other rows, each matched line forms its own area.
 func matchedAreas(oldDoc, newDoc document, matches []int, page int) (out []Area) {
 	all := oldDoc.rows[page]
 	for r := 0; r < len(all); {
@@ -359,7 +362,7 @@ func matchedAreas(oldDoc, newDoc document, matches []int, page int) (out []Area)
 			}
 			end++
 		}
-		out = append(out, rowRunArea(oldDoc, newDoc, page, [2]int{r, end}, m, at))
+		out = append(out, areaOfConsecutiveRows(oldDoc, newDoc, page, [2]int{r, end}, m, at))
 		r = end
 	}
 	return out
@@ -392,8 +395,9 @@ func lineAreas(oldDoc, newDoc document, matches []int, r row) (out []Area) {
 	return out
 }
 
-// rowRunArea returns the area of a run of rows, extended halfway into the gaps above and below, or to the page's edge.
-func rowRunArea(oldDoc, newDoc document, page int, rowRange [2]int, shift displacement, targetRow int) Area {
+// areaOfConsecutiveRows returns the area of a run of rows, extended halfway into the gaps above and below, or to the
+// page's edge.
+func areaOfConsecutiveRows(oldDoc, newDoc document, page int, rowRange [2]int, shift displacement, targetRow int) Area {
 	old, now := oldDoc.rows[page], newDoc.rows[shift.page]
 	first, last := old[rowRange[0]], old[rowRange[1]-1]
 	top := first.top - min(gapAbove(old, rowRange[0]), gapAbove(now, targetRow))

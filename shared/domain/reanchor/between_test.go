@@ -42,8 +42,8 @@ func highlightStroke(t interface{ Fatal(...any) }, page int, l reanchor.Line) in
 	return ink.Stroke{ID: "s-1", Page: page, Version: 1, Tool: ink.TextHighlight, Ink: points}
 }
 
-// textUnder returns the text of the line under a highlight.
-func textUnder(pages []reanchor.Page, s ink.Stroke) string {
+// textUnderHighlight returns the text of the line under a highlight.
+func textUnderHighlight(pages []reanchor.Page, s ink.Stroke) string {
 	points, _ := ink.Unpack(s.Ink)
 	middle := (points[0].Y + points[1].Y) / 2
 	for _, l := range pages[s.Page-1].Lines {
@@ -90,17 +90,17 @@ func TestHighlightNeverMovesToOtherText(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		lines := rapid.SliceOfN(rapid.Custom(genLine), 1, 150).Draw(t, "lines")
 		old, now := paginate(lines), paginate(randomlyEdit(t, lines))
-		m := reanchor.Between(old, now)
+		m := reanchor.MapBetweenVersions(old, now)
 		for p, page := range old {
 			for _, l := range page.Lines {
-				s, ok := m.Stroke(highlightStroke(t, p+1, l), 2)
+				s, ok := m.MapStroke(highlightStroke(t, p+1, l), 2)
 				if !ok {
 					continue
 				}
 				if s.Version != 2 || s.Page < 1 || s.Page > len(now) {
 					t.Fatalf("%q went to page %d of version %d", l.Text, s.Page, s.Version)
 				}
-				if got := textUnder(now, s); got != l.Text {
+				if got := textUnderHighlight(now, s); got != l.Text {
 					t.Fatalf("what was written on %q lies on %q", l.Text, got)
 				}
 			}
@@ -121,10 +121,10 @@ func TestUniqueLinesAreAlwaysMatched(t *testing.T) {
 		lines := uniqueLines(rapid.IntRange(1, 120).Draw(t, "lines"))
 		at := rapid.IntRange(0, len(lines)).Draw(t, "at")
 		old, now := paginate(lines), paginate(slices.Insert(slices.Clone(lines), at, rapid.SliceOfN(rapid.Custom(genLine), 0, 70).Draw(t, "new")...))
-		m := reanchor.Between(old, now)
+		m := reanchor.MapBetweenVersions(old, now)
 		for p, page := range old {
 			for _, l := range page.Lines[1:] {
-				if _, ok := m.Stroke(highlightStroke(t, p+1, l), 2); !ok {
+				if _, ok := m.MapStroke(highlightStroke(t, p+1, l), 2); !ok {
 					t.Fatalf("%q of page %d is not found", l.Text, p+1)
 				}
 			}
@@ -144,17 +144,17 @@ func penStroke(t *testing.T, page int, points ...ink.Point) ink.Stroke {
 func TestInsertedCoverPage(t *testing.T) {
 	old := paginate(uniqueLines(70))
 	now := append([]reanchor.Page{{Width: width, Height: height, Lines: []reanchor.Line{lineAt("TÀI LIỆU KỲ HỌP", 10)}}}, old...)
-	m := reanchor.Between(old, now)
+	m := reanchor.MapBetweenVersions(old, now)
 	if fmt.Sprint(m.Pages) != "[2 3 4]" || len(m.Areas) != 3 {
 		t.Errorf("pages %v in %d areas", m.Pages, len(m.Areas))
 	}
 	for _, s := range []ink.Stroke{penStroke(t, 2, ink.Point{X: 5, Y: 5}, ink.Point{X: 580, Y: 830}), penStroke(t, 1, ink.Point{X: -20, Y: 860})} {
-		got, ok := m.Stroke(s, 2)
+		got, ok := m.MapStroke(s, 2)
 		if want := s.Page + 1; !ok || got.Page != want || got.Ink != s.Ink {
 			t.Errorf("%v is on page %d (%v)", s, got.Page, ok)
 		}
 	}
-	if m.NearestPage(3) != 4 || m.NearestPage(99) != 4 || m.NearestPage(0) != 1 || (reanchor.Map{}).NearestPage(7) != 1 || (reanchor.Map{}).Page(1) != 0 {
+	if m.NearestPage(3) != 4 || m.NearestPage(99) != 4 || m.NearestPage(0) != 1 || (reanchor.Map{}).NearestPage(7) != 1 || (reanchor.Map{}).MapPage(1) != 0 {
 		t.Error("where to go on reading")
 	}
 }
@@ -164,7 +164,7 @@ func TestAnnotationsOnChangedLineAreNotMapped(t *testing.T) {
 	lines := uniqueLines(20)
 	old := paginate(lines)
 	lines[7] = "Nội dung mới"
-	m := reanchor.Between(old, paginate(lines))
+	m := reanchor.MapBetweenVersions(old, paginate(lines))
 	middle := func(n int) float64 { return 60 + float64(n+1)*20 + 7 }
 	for what, c := range map[string]struct {
 		s    ink.Stroke
@@ -175,29 +175,29 @@ func TestAnnotationsOnChangedLineAreNotMapped(t *testing.T) {
 		"around the next one": {penStroke(t, 1, ink.Point{X: 80, Y: middle(8) - 11}, ink.Point{X: 200, Y: middle(8) + 11}), true},
 		"over all":            {penStroke(t, 1, ink.Point{X: 40, Y: middle(1)}, ink.Point{X: 40, Y: middle(18)}), false},
 	} {
-		if _, ok := m.Stroke(c.s, 2); ok != c.want {
+		if _, ok := m.MapStroke(c.s, 2); ok != c.want {
 			t.Errorf("%s: carried over: %v", what, ok)
 		}
 	}
-	if m.Page(1) != 1 {
+	if m.MapPage(1) != 1 {
 		t.Error("the page is another one for a line")
 	}
 }
 
-// A changed number in a table is not mapped with its row.
+// If a number in a table row changes, an annotation on that number is not moved to the new version.
 func TestChangedTableCellIsNotMapped(t *testing.T) {
 	table := func(figure string) []reanchor.Page {
 		p := paginate(uniqueLines(12))
 		p[0].Lines = append(p[0].Lines, reanchor.Line{Text: figure, Box: ink.Box{MinX: 420, MinY: 160, MaxX: 460, MaxY: 174}})
 		return p
 	}
-	m := reanchor.Between(table("107,2"), table("108,4"))
+	m := reanchor.MapBetweenVersions(table("107,2"), table("108,4"))
 	row := penStroke(t, 1, ink.Point{X: 80, Y: 167}, ink.Point{X: 110, Y: 167})
 	figure := penStroke(t, 1, ink.Point{X: 422, Y: 167}, ink.Point{X: 458, Y: 167})
-	if _, ok := m.Stroke(row, 2); !ok {
+	if _, ok := m.MapStroke(row, 2); !ok {
 		t.Error("what is said in the row is the same")
 	}
-	if _, ok := m.Stroke(figure, 2); ok {
+	if _, ok := m.MapStroke(figure, 2); ok {
 		t.Error("the figure is another one")
 	}
 }
@@ -215,18 +215,18 @@ func TestHeadersAndShortLines(t *testing.T) {
 	old := paginate(lines)
 	later := slices.Clone(lines)
 	later[linesPerPage], later[linesPerPage+1] = "Câu này chỉ có trong bản mới", "Và câu này cũng vậy, không đâu khác"
-	m := reanchor.Between(old, paginate(append(moved, later...)))
+	m := reanchor.MapBetweenVersions(old, paginate(append(moved, later...)))
 	if fmt.Sprint(m.Pages) != "[2 3 4]" {
 		t.Errorf("pages %v", m.Pages)
 	}
 	for _, l := range old[1].Lines[:2] {
-		if s, ok := m.Stroke(highlightStroke(t, 2, l), 2); ok {
+		if s, ok := m.MapStroke(highlightStroke(t, 2, l), 2); ok {
 			t.Errorf("what was written on %q of page 2 is on page %d", l.Text, s.Page)
 		}
 	}
 }
 
-// Pages that differ only in their numbers are matched whole, and from both ends.
+// Pages that differ only in the numbers that they contain are each matched with the right page.
 func TestPagesDifferingOnlyInNumbers(t *testing.T) {
 	var lines []string
 	for i := range 4 * linesPerPage {
@@ -235,7 +235,7 @@ func TestPagesDifferingOnlyInNumbers(t *testing.T) {
 	later := slices.Clone(lines)
 	later[linesPerPage+3] = "Thu ngân sách của đơn vị số 999"
 	old, now := paginate(lines), paginate(later)
-	m := reanchor.Between(old, append([]reanchor.Page{{Width: width, Height: height, ImageHash: "cover"}}, now...))
+	m := reanchor.MapBetweenVersions(old, append([]reanchor.Page{{Width: width, Height: height, ImageHash: "cover"}}, now...))
 	if fmt.Sprint(m.Pages) != "[2 3 4 5]" || len(m.Areas) != 5 {
 		t.Errorf("pages %v, %d areas", m.Pages, len(m.Areas))
 	}
@@ -248,11 +248,11 @@ func TestRowsDifferingOnlyInNumbers(t *testing.T) {
 		lines = append(lines, fmt.Sprintf("Thu ngân sách của đơn vị số %d", i))
 	}
 	old := paginate(lines)
-	m := reanchor.Between(old, paginate(append([]string{"Mở đầu", "Căn cứ", "Phạm vi"}, lines...)))
+	m := reanchor.MapBetweenVersions(old, paginate(append([]string{"Mở đầu", "Căn cứ", "Phạm vi"}, lines...)))
 	lost := 0
 	for p, page := range old {
 		for _, l := range page.Lines[1:] {
-			if _, ok := m.Stroke(highlightStroke(t, p+1, l), 2); !ok {
+			if _, ok := m.MapStroke(highlightStroke(t, p+1, l), 2); !ok {
 				lost++
 			}
 		}
@@ -267,10 +267,10 @@ func TestNoteInFilledGapIsNotMapped(t *testing.T) {
 	old, now := paginate(uniqueLines(9)), paginate(uniqueLines(9))
 	old[0].Lines = slices.Delete(old[0].Lines, 4, 6)
 	note := penStroke(t, 1, ink.Point{X: 80, Y: 150}, ink.Point{X: 110, Y: 168})
-	if _, ok := reanchor.Between(old, old).Stroke(note, 2); !ok {
+	if _, ok := reanchor.MapBetweenVersions(old, old).MapStroke(note, 2); !ok {
 		t.Error("it is the same room")
 	}
-	if _, ok := reanchor.Between(old, now).Stroke(note, 2); ok {
+	if _, ok := reanchor.MapBetweenVersions(old, now).MapStroke(note, 2); ok {
 		t.Error("there are words now")
 	}
 }
@@ -283,21 +283,21 @@ func TestScannedPagesMatchByImageHash(t *testing.T) {
 		}
 		return out
 	}
-	m := reanchor.Between(scan("a", "b", "", "c", "d"), scan("cover", "a", "b", "", "x", "d"))
+	m := reanchor.MapBetweenVersions(scan("a", "b", "", "c", "d"), scan("cover", "a", "b", "", "x", "d"))
 	if fmt.Sprint(m.Pages) != "[2 3 4 0 6]" {
 		t.Errorf("pages %v", m.Pages)
 	}
-	if s, ok := m.Stroke(penStroke(t, 2, ink.Point{X: 100, Y: 100}), 2); !ok || s.Page != 3 {
+	if s, ok := m.MapStroke(penStroke(t, 2, ink.Point{X: 100, Y: 100}), 2); !ok || s.Page != 3 {
 		t.Errorf("on page %d (%v)", s.Page, ok)
 	}
-	if got := reanchor.Between(nil, scan("a")); len(got.Pages)+len(got.Areas) != 0 {
+	if got := reanchor.MapBetweenVersions(nil, scan("a")); len(got.Pages)+len(got.Areas) != 0 {
 		t.Errorf("of nothing: %+v", got)
 	}
 }
 
 func TestIdentityMap(t *testing.T) {
 	s := penStroke(t, 2, ink.Point{X: -30, Y: 100}, ink.Point{X: 600, Y: 850})
-	got, ok := reanchor.Identity(paginate(uniqueLines(2*linesPerPage))).Stroke(s, 3)
+	got, ok := reanchor.IdentityMap(paginate(uniqueLines(2*linesPerPage))).MapStroke(s, 3)
 	if s.Version = 3; !ok || got != s {
 		t.Errorf("%+v, %v", got, ok)
 	}

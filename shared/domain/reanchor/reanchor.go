@@ -40,36 +40,36 @@ type Area struct {
 	Page       int        `json:"page"` // 1-based
 	Box        [4]float64 `json:"box"`  // left, top, right, bottom
 	TargetPage int        `json:"to"`   // page in the other version
-	// OffsetX and Y are the offset to the right and down.
+	// OffsetX and OffsetY are how far the area moved to the right and down.
 	OffsetX float64 `json:"x,omitempty"`
 	OffsetY float64 `json:"y,omitempty"`
 }
 
-// MaxOverhang is how far, in points, a stroke may extend beyond its area. Hand-drawn marks rarely stay within a line's
-// height.
-const MaxOverhang = 8
+// MaxPointsOutsideArea is how far, in points, a stroke may extend beyond its area. Hand-drawn marks rarely stay within
+// a line's height.
+const MaxPointsOutsideArea = 8
 
-// Page returns the other version's page that has most of the page's text, or 0.
-func (m Map) Page(page int) int {
+// MapPage returns the other version's page that has most of the page's text, or 0.
+func (m Map) MapPage(page int) int {
 	if page < 1 || page > len(m.Pages) {
 		return 0
 	}
 	return m.Pages[page-1]
 }
 
-// NearestPage returns where to continue reading: the mapping of the page or of the last mapped page before it, and at
-// least 1.
+// NearestPage returns the page of the other version at which to continue reading. It maps the given page or, if that
+// has no match, the closest earlier page that has one. The result is at least 1.
 func (m Map) NearestPage(page int) int {
 	for p := min(page, len(m.Pages)); p > 0; p-- {
-		if to := m.Page(p); to > 0 {
+		if to := m.MapPage(p); to > 0 {
 			return to
 		}
 	}
 	return 1
 }
 
-// Stroke moves a stroke to its position in the given version. ok is false if the position is uncertain.
-func (m Map) Stroke(s ink.Stroke, version int) (moved ink.Stroke, ok bool) {
+// MapStroke moves a stroke to its position in the given version. ok is false if the position is uncertain.
+func (m Map) MapStroke(s ink.Stroke, version int) (moved ink.Stroke, ok bool) {
 	points, err := ink.Unpack(s.Ink)
 	if err != nil || len(points) == 0 {
 		return s, false
@@ -117,9 +117,9 @@ func boundingBox(points []ink.Point) ink.Box {
 	return b
 }
 
-// areaContaining returns the area that contains the box, allowing for MaxOverhang.
+// areaContaining returns the area that contains the box, allowing for MaxPointsOutsideArea.
 func (m Map) areaContaining(page int, b ink.Box) (Area, bool) {
-	x, y := min(MaxOverhang, (b.MaxX-b.MinX)/2), min(MaxOverhang, (b.MaxY-b.MinY)/2)
+	x, y := min(MaxPointsOutsideArea, (b.MaxX-b.MinX)/2), min(MaxPointsOutsideArea, (b.MaxY-b.MinY)/2)
 	b = ink.Box{MinX: b.MinX + x, MinY: b.MinY + y, MaxX: b.MaxX - x, MaxY: b.MaxY - y}
 	first, _ := slices.BinarySearchFunc(m.Areas, page, func(a Area, page int) int { return cmp.Compare(a.Page, page) })
 	for _, a := range m.Areas[first:] {
@@ -133,8 +133,8 @@ func (m Map) areaContaining(page int, b ink.Box) (Area, bool) {
 	return Area{}, false
 }
 
-// Identity returns the map between two versions with identical content.
-func Identity(pages []Page) Map {
+// IdentityMap returns the map between two versions with identical content.
+func IdentityMap(pages []Page) Map {
 	out := Map{Pages: make([]int, len(pages)), Areas: make([]Area, len(pages))}
 	for i, p := range pages {
 		out.Pages[i], out.Areas[i] = i+1, Area{Page: i + 1, Box: [4]float64{-ink.EdgeMargin, -ink.EdgeMargin, p.Width + ink.EdgeMargin, p.Height + ink.EdgeMargin}, TargetPage: i + 1}

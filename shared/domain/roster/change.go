@@ -18,7 +18,7 @@ func (r *Refusal) Error() string { return fmt.Sprintf("%s: %s", r.Code, r.What) 
 // Actor is the sender of a command.
 type Actor struct {
 	Person PersonID
-	// IsOwner is set for the server's own administration, such as the first start.
+	// IsOwner is true if the server itself sends the command, for example during its first start.
 	IsOwner bool
 }
 
@@ -33,8 +33,8 @@ type SetRoomName struct {
 // SetPerson adds or updates a person.
 type SetPerson struct {
 	Person Person `json:"person"`
-	// Returning permits the id of a removed person. The server sets it only when
-	// the directory of a cluster confirms that this is the same person.
+	// Returning allows the ID of a removed person to be used again. The server sets it only if the cluster's directory
+	// confirms that this is the same person.
 	Returning bool `json:"-"`
 }
 
@@ -94,7 +94,7 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 	case SetPerson:
 		return decideSetPerson(s, c)
 	case SetList:
-		return decideList(s, c)
+		return decideSetList(s, c)
 	case RemovePerson:
 		p, ok := s.People[c.Person]
 		if !ok {
@@ -105,14 +105,14 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 		}
 		return []Event{PersonRemoved(c)}, nil
 	case SetRule:
-		return decideRule(s, c.Rule)
+		return decideSetRule(s, c.Rule)
 	case RemoveRule:
 		if _, ok := s.Rules[c.Rule]; !ok {
 			return nil, nil
 		}
 		return []Event{RuleRemoved(c)}, nil
 	case SetDaysOff:
-		return decideDaysOff(s, c)
+		return decideSetDaysOff(s, c)
 	case RemoveDaysOff:
 		if _, ok := s.DaysOff[c.Year]; !ok {
 			return nil, nil
@@ -171,7 +171,7 @@ func (s State) checkNewPersonID(id PersonID, returning bool) error {
 	switch {
 	case s.Removed[id] && !returning:
 		return &Refusal{"exists", "person.id"}
-	case len(s.People) >= MaxPeople, len(s.People)+len(s.Removed) >= MaxIDs:
+	case len(s.People) >= MaxPeople, len(s.People)+len(s.Removed) >= MaxPersonIDs:
 		return &Refusal{"too_many", "people"}
 	}
 	return nil

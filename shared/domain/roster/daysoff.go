@@ -11,10 +11,10 @@ import (
 
 // Limits on the yearly holiday schedules.
 const (
-	MaxYears   = 50  // years with a schedule
-	MaxDaysOff = 100 // days off per year, and likewise make-up working days
-	firstYear  = 2000
-	lastYear   = 2199
+	MaxYears       = 50  // years with a schedule
+	MaxDaysOff     = 100 // days off per year, and likewise make-up working days
+	minHolidayYear = 2000
+	maxHolidayYear = 2199
 )
 
 // SetDaysOff sets or replaces the holiday schedule of a year.
@@ -50,8 +50,8 @@ func (DaysOffSet) Kind() string { return "days_off.set" }
 // Kind implements Event.
 func (DaysOffRemoved) Kind() string { return "days_off.removed" }
 
-func decideDaysOff(s State, c SetDaysOff) ([]Event, error) {
-	if c.Year < firstYear || c.Year > lastYear {
+func decideSetDaysOff(s State, c SetDaysOff) ([]Event, error) {
+	if c.Year < minHolidayYear || c.Year > maxHolidayYear {
 		return nil, &Refusal{"invalid", "year"}
 	}
 	n := c.Notice

@@ -19,7 +19,7 @@ func TestSetDaysOffPerYear(t *testing.T) {
 	if got := s.DaysOff[2028]; !slices.Equal(got.Off, []string{"2028-01-25", "2028-01-26"}) || got.Source != first.Notice.Source {
 		t.Errorf("%+v", got)
 	}
-	if s.DaysOff.Is(time.Date(2028, 1, 25, 9, 0, 0, 0, workday.Zone)) {
+	if s.DaysOff.Is(time.Date(2028, 1, 25, 9, 0, 0, 0, workday.VietnamTimeZone)) {
 		t.Error("the day is worked")
 	}
 	if events, err := Decide(s, Actor{Person: "s"}, first); err != nil || len(events) > 0 {
@@ -51,12 +51,12 @@ func TestDaysOffLimits(t *testing.T) {
 		"too_many notice.worked":             {2028, newSchedule(nil, make([]string, MaxDaysOff+1))},
 		`invalid notice.worked "25 tháng 1"`: {2028, newSchedule(nil, []string{"25 tháng 1"})},
 	} {
-		if _, err := Decide(stateWithAdmin(), Actor{Person: "s"}, c); codeOf(err) != want {
+		if _, err := Decide(stateWithAdmin(), Actor{Person: "s"}, c); refusalCodeOf(err) != want {
 			t.Errorf("%v, want %s", err, want)
 		}
 	}
 	for _, c := range []Command{SetDaysOff{2028, newSchedule(nil, nil)}, RemoveDaysOff{2028}} {
-		if _, err := Decide(stateWithAdmin(), Actor{Person: "p"}, c); codeOf(err) == "" {
+		if _, err := Decide(stateWithAdmin(), Actor{Person: "p"}, c); refusalCodeOf(err) == "" {
 			t.Errorf("%T by anybody", c)
 		}
 	}
@@ -64,7 +64,7 @@ func TestDaysOffLimits(t *testing.T) {
 	for i := range MaxYears {
 		s = mustApply(t, s, SetDaysOff{2030 + i, newSchedule(nil, nil)})
 	}
-	if _, err := Decide(s, Actor{Person: "s"}, SetDaysOff{2029, newSchedule(nil, nil)}); codeOf(err) != "too_many years" {
+	if _, err := Decide(s, Actor{Person: "s"}, SetDaysOff{2029, newSchedule(nil, nil)}); refusalCodeOf(err) != "too_many years" {
 		t.Errorf("one too many: %v", err)
 	}
 }

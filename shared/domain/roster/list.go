@@ -12,19 +12,19 @@ type ListName string
 
 // Autocomplete lists.
 const (
-	ListMeetings  ListName = "meetings"  // kinds of meeting
-	ListPlaces    ListName = "places"    // venues
-	ListPositions ListName = "positions" // job titles
-	ListUnits     ListName = "units"     // units of people and of items
-	ListDocuments ListName = "documents" // kinds of document
-	ListIssuers   ListName = "issuers"   // bodies that issue invitations and documents
-	// ListRecipients lists the recipients of notices and resolutions ("Nơi nhận"), in order.
-	ListRecipients ListName = "recipients"
+	ListOfMeetingKinds  ListName = "meetings"  // kinds of meeting
+	ListOfPlaces        ListName = "places"    // venues
+	ListOfPositions     ListName = "positions" // job titles
+	ListOfUnits         ListName = "units"     // units of people and of items
+	ListOfDocumentKinds ListName = "documents" // kinds of document
+	ListOfIssuers       ListName = "issuers"   // bodies that issue invitations and documents
+	// ListOfRecipients lists the recipients of notices and resolutions ("Nơi nhận"), in order.
+	ListOfRecipients ListName = "recipients"
 )
 
 // ListNames returns all list names in display order.
 func ListNames() []ListName {
-	return []ListName{ListMeetings, ListPlaces, ListPositions, ListUnits, ListDocuments, ListIssuers, ListRecipients}
+	return []ListName{ListOfMeetingKinds, ListOfPlaces, ListOfPositions, ListOfUnits, ListOfDocumentKinds, ListOfIssuers, ListOfRecipients}
 }
 
 // Limits on a list.
@@ -53,7 +53,7 @@ type ListSet struct {
 // Kind implements Event.
 func (ListSet) Kind() string { return "list.set" }
 
-func decideList(s State, c SetList) ([]Event, error) {
+func decideSetList(s State, c SetList) ([]Event, error) {
 	if !slices.Contains(ListNames(), c.List) {
 		return nil, &Refusal{"invalid", "list"}
 	}

@@ -48,15 +48,15 @@ func decideAndApply(t rapid.TB, s roster.State, c roster.Command) (roster.State,
 
 func TestSetList(t *testing.T) {
 	s := stateWithClerk()
-	s, n := decideAndApply(t, s, roster.SetList{List: roster.ListPlaces, Entries: []string{" Phòng   họp số 1 ", "", "Hội trường Thống Nhất", "Phòng họp số 1"}})
-	if want := []string{"Phòng họp số 1", "Hội trường Thống Nhất"}; n != 1 || !slices.Equal(s.Lists[roster.ListPlaces], want) {
+	s, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfPlaces, Entries: []string{" Phòng   họp số 1 ", "", "Hội trường Thống Nhất", "Phòng họp số 1"}})
+	if want := []string{"Phòng họp số 1", "Hội trường Thống Nhất"}; n != 1 || !slices.Equal(s.Lists[roster.ListOfPlaces], want) {
 		t.Fatalf("%d events, %q", n, s.Lists)
 	}
-	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListPlaces, Entries: s.Lists[roster.ListPlaces]}); n != 0 {
+	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfPlaces, Entries: s.Lists[roster.ListOfPlaces]}); n != 0 {
 		t.Error("the same list again is an event")
 	}
-	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListUnits})
-	if l, ok := s.Lists[roster.ListUnits]; !ok || len(l) > 0 {
+	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfUnits})
+	if l, ok := s.Lists[roster.ListOfUnits]; !ok || len(l) > 0 {
 		t.Errorf("a list without words: %q", s.Lists)
 	}
 	snapshot, err := s.Snapshot()
@@ -66,12 +66,12 @@ func TestSetList(t *testing.T) {
 	if again, err := roster.Restore(snapshot); err != nil || !reflect.DeepEqual(again, s) {
 		t.Errorf("%+v came back as %+v, %v", s, again, err)
 	}
-	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListUnits, Defaults: true})
-	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListPlaces, Defaults: true})
+	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfUnits, Defaults: true})
+	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfPlaces, Defaults: true})
 	if s.Lists != nil {
 		t.Errorf("after the way back: %q", s.Lists)
 	}
-	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListPlaces, Defaults: true}); n != 0 {
+	if _, n := decideAndApply(t, s, roster.SetList{List: roster.ListOfPlaces, Defaults: true}); n != 0 {
 		t.Error("back to where it is, is an event")
 	}
 }
@@ -86,21 +86,21 @@ func TestInvalidListsAreRefused(t *testing.T) {
 		set  roster.SetList
 		want string
 	}{
-		"a delegate":    {"an", roster.SetList{List: roster.ListUnits}, "not_allowed"},
-		"an unknown":    {"nobody", roster.SetList{List: roster.ListUnits}, "not_allowed"},
+		"a delegate":    {"an", roster.SetList{List: roster.ListOfUnits}, "not_allowed"},
+		"an unknown":    {"nobody", roster.SetList{List: roster.ListOfUnits}, "not_allowed"},
 		"no such list":  {"clerk", roster.SetList{List: "secrets"}, "invalid"},
-		"too many":      {"clerk", roster.SetList{List: roster.ListUnits, Entries: many}, "too_many"},
-		"far too many":  {"clerk", roster.SetList{List: roster.ListUnits, Entries: make([]string, 100*roster.MaxEntries)}, "too_many"},
-		"too long":      {"clerk", roster.SetList{List: roster.ListUnits, Entries: []string{strings.Repeat("ỗ", roster.MaxEntry+1)}}, "invalid"},
-		"bytes no text": {"clerk", roster.SetList{List: roster.ListUnits, Entries: []string{"\xff"}}, "invalid"},
+		"too many":      {"clerk", roster.SetList{List: roster.ListOfUnits, Entries: many}, "too_many"},
+		"far too many":  {"clerk", roster.SetList{List: roster.ListOfUnits, Entries: make([]string, 100*roster.MaxEntries)}, "too_many"},
+		"too long":      {"clerk", roster.SetList{List: roster.ListOfUnits, Entries: []string{strings.Repeat("ỗ", roster.MaxEntry+1)}}, "invalid"},
+		"bytes no text": {"clerk", roster.SetList{List: roster.ListOfUnits, Entries: []string{"\xff"}}, "invalid"},
 	} {
 		if _, err := roster.Decide(stateWithClerk(), roster.Actor{Person: c.who}, c.set); refusalCode(err) != c.want {
 			t.Errorf("%s: %v, want %s", name, err, c.want)
 		}
 	}
-	full := roster.SetList{List: roster.ListUnits, Entries: append(many[:roster.MaxEntries:roster.MaxEntries], many[:3]...)}
-	if s, _ := decideAndApply(t, stateWithClerk(), full); len(s.Lists[roster.ListUnits]) != roster.MaxEntries {
-		t.Errorf("%d entries of the most there may be", len(s.Lists[roster.ListUnits]))
+	full := roster.SetList{List: roster.ListOfUnits, Entries: append(many[:roster.MaxEntries:roster.MaxEntries], many[:3]...)}
+	if s, _ := decideAndApply(t, stateWithClerk(), full); len(s.Lists[roster.ListOfUnits]) != roster.MaxEntries {
+		t.Errorf("%d entries of the most there may be", len(s.Lists[roster.ListOfUnits]))
 	}
 }
 

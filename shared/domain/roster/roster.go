@@ -20,12 +20,12 @@ type PersonID string
 
 // Limits on roster data, in runes unless noted.
 const (
-	MaxPeople   = 5000   // people per room
-	MaxIDs      = 50_000 // present and former people of one room
-	MaxName     = 120    // name of a person or of the room
-	MaxPosition = 200    // length of a job title, e.g. "Phó Chủ tịch"
-	MaxUnit     = 200    // length of a department name, e.g. "Sở Tài chính"
-	MaxOrder    = 1_000_000
+	MaxPeople    = 5000   // people per room
+	MaxPersonIDs = 50_000 // present and former people of one room
+	MaxName      = 120    // name of a person or of the room
+	MaxPosition  = 200    // length of a job title, e.g. "Phó Chủ tịch"
+	MaxUnit      = 200    // length of a department name, e.g. "Sở Tài chính"
+	MaxOrder     = 1_000_000
 )
 
 // Kind is the type of an account.
@@ -54,8 +54,8 @@ type Person struct {
 type State struct {
 	Name   string              `json:"name"`
 	People map[PersonID]Person `json:"people"`
-	// Removed has the ids of former people. Notes, audiences and tasks refer to
-	// people by id, so an id is never given to anybody else.
+	// Removed holds the IDs of removed people. Notes, audiences and tasks refer to people by ID, so an ID is never
+	// given to anybody else.
 	Removed map[PersonID]bool `json:"removed,omitempty"`
 	// Lists holds the autocomplete lists that the room has customized.
 	Lists map[ListName][]string `json:"lists,omitempty"`
@@ -65,8 +65,8 @@ type State struct {
 	DaysOff workday.Calendar `json:"days_off,omitempty"`
 }
 
-// Sorted returns the people ordered by precedence, then name, then ID.
-func (s State) Sorted() []Person {
+// SortedPeople returns the people ordered by precedence, then name, then ID.
+func (s State) SortedPeople() []Person {
 	all := slices.Collect(maps.Values(s.People))
 	text.SortPeople(all, func(p Person) (int, string, string) { return p.Order, p.Name, string(p.ID) })
 	return all

@@ -22,12 +22,12 @@ const (
 
 // Values of Rule.Base and Rule.Tie. They mirror those in package poll.
 const (
-	OfMembers   = "members" // all members on the committee's roll
-	OfPresent   = "present" // the members present
-	OfCast      = "cast"    // the ballots cast
-	TieOpen     = ""        // a tie leaves the vote undecided
-	TieChairman = "chairman"
-	TieLost     = "lost"
+	OfMembers          = "members" // all members on the committee's roll
+	OfPresent          = "present" // the members present
+	OfCast             = "cast"    // the ballots cast
+	TieUndecided       = ""        // a tie leaves the vote undecided
+	TieChairmanDecides = "chairman"
+	TieFails           = "lost"
 )
 
 // Share is a fraction above 0 and at most 1. As a quorum, the zero Share requires nobody.
@@ -37,8 +37,8 @@ type Share struct {
 	More bool `json:"more,omitempty"` // strictly more than the fraction; otherwise at least
 }
 
-// Rule is a voting rule from the committee's own regulations. Entering it counts as confirming it. Votes keep a copy,
-// so a change affects only votes prepared later.
+// Rule is a voting rule from the committee's own regulations. A rule that the committee enters counts as confirmed.
+// Each vote stores a copy of its rule, so a change affects only votes that are prepared later.
 type Rule struct {
 	ID RuleID `json:"id"`
 	// Version starts at 1 and grows with each change. SetRule must carry the version it replaces, or 0 for a new rule.
@@ -94,7 +94,7 @@ func (s State) SortedRules() []Rule {
 	})
 }
 
-func decideRule(s State, r Rule) ([]Event, error) {
+func decideSetRule(s State, r Rule) ([]Event, error) {
 	old, exists := s.Rules[r.ID]
 	given := r.Version
 	r, err := r.normalize()
@@ -134,7 +134,7 @@ func (r Rule) normalize() (Rule, error) {
 		return r, &Refusal{"invalid", "rule.need"}
 	case r.Quorum != (Share{}) && !r.Quorum.valid():
 		return r, &Refusal{"invalid", "rule.quorum"}
-	case !slices.Contains([]string{TieOpen, TieChairman, TieLost}, r.Tie):
+	case !slices.Contains([]string{TieUndecided, TieChairmanDecides, TieFails}, r.Tie):
 		return r, &Refusal{"invalid", "rule.tie"}
 	}
 	return r, nil

@@ -9,7 +9,7 @@ import (
 
 func sampleCustomRule() Rule {
 	return Rule{ID: "r-1", Name: "Quy chế làm việc", Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: OfMembers,
-		Need: Share{Num: 1, Den: 2, More: true}, Tie: TieChairman, Quorum: Share{Num: 2, Den: 3}}
+		Need: Share{Num: 1, Den: 2, More: true}, Tie: TieChairmanDecides, Quorum: Share{Num: 2, Den: 3}}
 }
 
 // stateWithAdmin returns a roster with one administrator.
@@ -36,7 +36,7 @@ func mustApply(t *testing.T, s State, c Command) State {
 	return s
 }
 
-func codeOf(err error) string {
+func refusalCodeOf(err error) string {
 	var r *Refusal
 	if errors.As(err, &r) {
 		return r.Code + " " + r.What
@@ -60,7 +60,7 @@ func TestRulesAreVersionedAndIdempotent(t *testing.T) {
 	}
 	old := sampleCustomRule()
 	old.Name, old.Version = "Khác", 1
-	if _, err := Decide(later, Actor{Person: "s"}, SetRule{old}); codeOf(err) != "exists rule.version" {
+	if _, err := Decide(later, Actor{Person: "s"}, SetRule{old}); refusalCodeOf(err) != "exists rule.version" {
 		t.Errorf("a change of what was changed meanwhile: %v", err)
 	}
 	gone := mustApply(t, later, RemoveRule{"r-1"})
@@ -81,7 +81,7 @@ func TestRulesAreVersionedAndIdempotent(t *testing.T) {
 
 func TestOnlyAdminsEditRules(t *testing.T) {
 	for _, c := range []Command{SetRule{sampleCustomRule()}, RemoveRule{"r-1"}} {
-		if _, err := Decide(stateWithAdmin(), Actor{Person: "p"}, c); codeOf(err) == "" {
+		if _, err := Decide(stateWithAdmin(), Actor{Person: "p"}, c); refusalCodeOf(err) == "" {
 			t.Errorf("%T by anybody", c)
 		}
 	}
@@ -100,14 +100,14 @@ func TestRuleLimits(t *testing.T) {
 	} {
 		r := sampleCustomRule()
 		change(&r)
-		if _, err := Decide(stateWithAdmin(), Actor{Person: "s"}, SetRule{r}); codeOf(err) != "invalid "+what {
+		if _, err := Decide(stateWithAdmin(), Actor{Person: "s"}, SetRule{r}); refusalCodeOf(err) != "invalid "+what {
 			t.Errorf("%s: %v", what, err)
 		}
 	}
 	for _, share := range []Share{{}, {Num: 1}, {Num: 1, Den: 1, More: true}, {Num: 1, Den: 1001}} {
 		r := sampleCustomRule()
 		r.Need = share
-		if _, err := Decide(stateWithAdmin(), Actor{Person: "s"}, SetRule{r}); codeOf(err) != "invalid rule.need" {
+		if _, err := Decide(stateWithAdmin(), Actor{Person: "s"}, SetRule{r}); refusalCodeOf(err) != "invalid rule.need" {
 			t.Errorf("%+v: %v", share, err)
 		}
 	}
@@ -117,7 +117,7 @@ func TestRuleLimits(t *testing.T) {
 		r.ID = RuleID(fmt.Sprint("r", i))
 		s = mustApply(t, s, SetRule{r})
 	}
-	if _, err := Decide(s, Actor{Person: "s"}, SetRule{sampleCustomRule()}); codeOf(err) != "too_many rules" {
+	if _, err := Decide(s, Actor{Person: "s"}, SetRule{sampleCustomRule()}); refusalCodeOf(err) != "too_many rules" {
 		t.Errorf("one too many: %v", err)
 	}
 }

@@ -24,25 +24,25 @@ type entry struct {
 // and current conclusion.
 func New(s meeting.State) (out Index) {
 	add := func(to *[]entry, at protocol.MeetingHit, content string) {
-		if exact, folded := text.Index(content); folded != "" {
+		if exact, folded := text.SearchableForms(content); folded != "" {
 			*to = append(*to, entry{at, content, exact, folded})
 		}
 	}
 	for _, content := range []string{s.Title, s.Description.Kind, s.Place} {
-		add(&out.texts, protocol.MeetingHit{In: protocol.InMeeting}, content)
+		add(&out.texts, protocol.MeetingHit{In: protocol.HitInMeeting}, content)
 	}
-	numbers := s.Numbers()
+	numbers := s.ItemNumbers()
 	for _, id := range s.Agenda {
 		brief, c := s.ItemDetails(id), s.Contents[id]
-		at := protocol.MeetingHit{In: protocol.InItem, Item: string(id), Number: numbers[id], Title: brief.Title}
+		at := protocol.MeetingHit{In: protocol.HitInItem, Item: string(id), Number: numbers[id], Title: brief.Title}
 		add(&out.texts, at, brief.Title)
 		add(&out.units, at, brief.Unit)
-		at.In = protocol.InConclusion
+		at.In = protocol.HitInConclusion
 		stands, _ := c.Conclusion()
 		add(&out.texts, at, stands.Text)
-		at.In = protocol.InDocument
+		at.In = protocol.HitInDocument
 		for _, d := range c.Documents {
-			at.Document, at.Version, at.Title = string(d.ID), d.Latest().Number, d.Title
+			at.Document, at.Version, at.Title = string(d.ID), d.LatestVersion().Number, d.Title
 			add(&out.texts, at, d.Title)
 		}
 	}
@@ -51,7 +51,7 @@ func New(s meeting.State) (out Index) {
 
 // matches reports whether the text contains the phrase and the person may see it now.
 func (e entry) matches(s meeting.State, who meeting.PersonID, q text.Query) bool {
-	return q.Matches(e.exact, e.folded) && (e.location.Item == "" || s.MaySee(who, meeting.ItemID(e.location.Item)))
+	return q.Matches(e.exact, e.folded) && (e.location.Item == "" || s.MaySeeItem(who, meeting.ItemID(e.location.Item)))
 }
 
 // Find returns the first hits for q that the person may see now, at most limit.

@@ -43,7 +43,7 @@ func TestFindRespectsVisibility(t *testing.T) { // [H24a]
 		t.Error("the unit of an item is known to others than its audience")
 	}
 	got := index.Find(s, "a", mustParseQuery(t, "to trinh"), 9)
-	if len(got) != 1 || got[0] != (protocol.MeetingHit{In: protocol.InDocument, Item: "i2", Number: "2", Title: "Tờ trình nhân sự", Document: "d1", Version: 2, Match: "Tờ trình", After: "nhân sự"}) {
+	if len(got) != 1 || got[0] != (protocol.MeetingHit{In: protocol.HitInDocument, Item: "i2", Number: "2", Title: "Tờ trình nhân sự", Document: "d1", Version: 2, Match: "Tờ trình", After: "nhân sự"}) {
 		t.Errorf("the place: %+v", got)
 	}
 }

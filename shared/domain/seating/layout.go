@@ -19,22 +19,22 @@ type Layout struct {
 // the left, and so on outwards; the side tables, or the rows from the front, continue in the same way. With the head
 // at the top, the chair's right is the layout's left.
 func NewLayout(shape Shape, seats int) Layout {
-	seats = min(max(seats, 0), shape.Capacity())
+	seats = min(max(seats, 0), shape.MaxSeatCount())
 	if seats == 0 {
 		return Layout{}
 	}
 	var at []Point
 	switch shape {
-	case U:
-		at = horseshoeSeats(seats)
+	case UShape:
+		at = uShapeSeatPositions(seats)
 	case Round:
-		at = circleSeats(seats)
+		at = circleSeatPositions(seats)
 	case Rows:
-		at = rowSeats(seats, 3, 0)
+		at = rowSeatPositions(seats, 3, 0)
 	default:
-		at = rowSeats(seats, 9, 1)
+		at = rowSeatPositions(seats, 9, 1)
 	}
-	return fitLayout(at)
+	return layoutFromPositions(at)
 }
 
 // offsetFromCentre returns the offset from the centre of the nth seat (0-based) in a row of the given length,
@@ -53,7 +53,7 @@ func offsetFromCentre(n, rowLength int) float64 {
 	return out
 }
 
-func horseshoeSeats(seats int) (positions []Point) {
+func uShapeSeatPositions(seats int) (positions []Point) {
 	head := seats
 	if seats > 3 {
 		head = max(3, seats/4|1)
@@ -68,9 +68,10 @@ func horseshoeSeats(seats int) (positions []Point) {
 	return positions
 }
 
-func circleSeats(seats int) (positions []Point) {
+func circleSeatPositions(seats int) (positions []Point) {
 	step := 2 * math.Pi / float64(seats)
-	// Neighbours are √2 apart, which is at least one unit on one axis at any angle.
+	// Neighbouring seats are √2 apart. At any angle, they are therefore at least one unit apart horizontally or
+	// vertically.
 	radius := max(1, math.Sqrt2/2/math.Sin(step/2))
 	if seats == 1 {
 		radius = 1
@@ -85,8 +86,8 @@ func circleSeats(seats int) (positions []Point) {
 	return positions
 }
 
-// rowSeats lays out a head table and rows that face it, with a central aisle.
-func rowSeats(seats, headSeats int, aisleWidth float64) (positions []Point) {
+// rowSeatPositions lays out a head table and rows that face it, with a central aisle.
+func rowSeatPositions(seats, headSeats int, aisleWidth float64) (positions []Point) {
 	headSeats = min(headSeats, seats)
 	for n := range headSeats {
 		positions = append(positions, Point{offsetFromCentre(n, headSeats), 0})
@@ -100,8 +101,8 @@ func rowSeats(seats, headSeats int, aisleWidth float64) (positions []Point) {
 	return positions
 }
 
-// fitLayout translates the points to the origin and returns their bounding layout.
-func fitLayout(positions []Point) Layout {
+// layoutFromPositions translates the points to the origin and returns their bounding layout.
+func layoutFromPositions(positions []Point) Layout {
 	left, top, right, bottom := math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)
 	for _, p := range positions {
 		left, right = min(left, p.X), max(right, p.X)

@@ -13,22 +13,22 @@ type Shape string
 
 // Room shapes. None means that there is no seating plan.
 const (
-	None  Shape = ""
-	U     Shape = "u"     // a head table with a side table at each end
-	Round Shape = "round" // one round table
-	Rows  Shape = "rows"  // a head table that faces rows of tables
-	Hall  Shape = "hall"  // a long head table that faces rows with an aisle
+	None   Shape = ""
+	UShape Shape = "u"     // a head table with a side table at each end
+	Round  Shape = "round" // one round table
+	Rows   Shape = "rows"  // a head table that faces rows of tables
+	Hall   Shape = "hall"  // a long head table that faces rows with an aisle
 )
 
 // Shapes returns all shapes except None.
-func Shapes() []Shape { return []Shape{U, Round, Rows, Hall} }
+func Shapes() []Shape { return []Shape{UShape, Round, Rows, Hall} }
 
 // MaxSeats is the maximum number of seats in any plan.
 const MaxSeats = 2000
 
-// Capacity returns the maximum number of seats for the shape, or 0 for an unknown shape.
-func (s Shape) Capacity() int {
-	return map[Shape]int{U: 200, Round: 60, Rows: 400, Hall: MaxSeats}[s]
+// MaxSeatCount returns the maximum number of seats for the shape, or 0 for an unknown shape.
+func (s Shape) MaxSeatCount() int {
+	return map[Shape]int{UShape: 200, Round: 60, Rows: 400, Hall: MaxSeats}[s]
 }
 
 // Plan assigns people to seats. It is immutable: methods return modified copies.
@@ -41,7 +41,7 @@ type Plan struct {
 
 // New creates a plan that seats the people in order. Duplicates and people beyond the last seat are left out.
 func New(shape Shape, seats int, people []roster.PersonID) Plan {
-	p := Plan{Shape: shape, Seats: min(max(seats, 0), shape.Capacity())}
+	p := Plan{Shape: shape, Seats: min(max(seats, 0), shape.MaxSeatCount())}
 	if p.Seats == 0 {
 		return Plan{}
 	}
@@ -53,7 +53,7 @@ func New(shape Shape, seats int, people []roster.PersonID) Plan {
 		sits[who] = who != ""
 		p.People = append(p.People, who)
 	}
-	return p.trimmed()
+	return p.withoutTrailingFreeSeats()
 }
 
 // Occupant returns who sits on the seat, or "".
@@ -87,7 +87,7 @@ func (p Plan) Assign(who roster.PersonID, seat int) Plan {
 		people[seat-1] = who
 	}
 	p.People = people
-	return p.trimmed()
+	return p.withoutTrailingFreeSeats()
 }
 
 // Equal reports whether both are the same plan.
@@ -95,8 +95,8 @@ func (p Plan) Equal(q Plan) bool {
 	return p.Shape == q.Shape && p.Seats == q.Seats && slices.Equal(p.People, q.People)
 }
 
-// trimmed drops trailing free seats, so that each plan has one encoding.
-func (p Plan) trimmed() Plan {
+// withoutTrailingFreeSeats drops trailing free seats, so that each plan has one encoding.
+func (p Plan) withoutTrailingFreeSeats() Plan {
 	n := len(p.People)
 	for n > 0 && p.People[n-1] == "" {
 		n--

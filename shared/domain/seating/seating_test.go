@@ -13,10 +13,10 @@ import (
 	"phonghop/shared/domain/seating"
 )
 
-// No seats overlap in any shape, and no seat is above the chair's.
+// In every shape, no seats overlap, and no seat is closer to the top of the layout than the chair's seat.
 func TestSeatsDoNotOverlap(t *testing.T) {
 	for _, shape := range seating.Shapes() {
-		for seats := 1; seats <= shape.Capacity(); seats += 1 + seats/40 {
+		for seats := 1; seats <= shape.MaxSeatCount(); seats += 1 + seats/40 {
 			r := seating.NewLayout(shape, seats)
 			if len(r.Seats) != seats {
 				t.Fatalf("%s with %d seats has %d", shape, seats, len(r.Seats))
@@ -49,15 +49,15 @@ func TestPrecedenceAlternatesFromTheMiddle(t *testing.T) {
 	}
 }
 
-var people = []roster.PersonID{"an", "binh", "chi", "dung", "giang"}
+var testPeople = []roster.PersonID{"an", "binh", "chi", "dung", "giang"}
 
 func TestPlanInvariants(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		seats := rapid.IntRange(1, 7).Draw(rt, "seats")
-		p := seating.New(seating.U, seats, rapid.SliceOfN(rapid.SampledFrom(append(people, "")), 0, 9).Draw(rt, "people"))
+		p := seating.New(seating.UShape, seats, rapid.SliceOfN(rapid.SampledFrom(append(testPeople, "")), 0, 9).Draw(rt, "people"))
 		for range rapid.IntRange(0, 20).Draw(rt, "steps") {
 			was, before := p, fmt.Sprint(p)
-			who, seat := rapid.SampledFrom(people).Draw(rt, "who"), rapid.IntRange(0, seats).Draw(rt, "seat")
+			who, seat := rapid.SampledFrom(testPeople).Draw(rt, "who"), rapid.IntRange(0, seats).Draw(rt, "seat")
 			p = p.Assign(who, seat)
 			if p.SeatOf(who) != seat || was.SeatOf(who) > 0 && seat > 0 && p.Occupant(was.SeatOf(who)) != was.Occupant(seat) && was.SeatOf(who) != seat {
 				rt.Fatalf("%s to %d: %v became %v", who, seat, was, p)

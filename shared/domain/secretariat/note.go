@@ -28,7 +28,7 @@ type NoteID string
 // Note is a secretary's timestamped note.
 type Note struct {
 	ID NoteID `json:"id"`
-	// At is when the words were spoken, and Speaker who had the floor then, if anyone.
+	// At is when the words were spoken. Speaker is the person who was speaking then, if any.
 	At      time.Time `json:"at"`
 	Speaker PersonID  `json:"speaker,omitempty"`
 	By      PersonID  `json:"by"`
@@ -52,7 +52,8 @@ type State struct {
 	Notes []Note `json:"notes,omitempty"`
 	// NotesBytes is the encoded size of Notes in bytes.
 	NotesBytes int `json:"size,omitempty"`
-	// ServiceRequests are set only in the meeting's stream.
+	// ServiceRequests holds the participants' service requests. It is set only in the meeting's secretariat stream, not
+	// in an item's.
 	ServiceRequests ServiceRequests `json:"calls,omitempty"`
 	// Request names who submits the item's documents, and Submissions holds what was submitted.
 	Request     SubmissionRequest `json:"request,omitzero"`
@@ -61,18 +62,18 @@ type State struct {
 
 // Note returns the note with the given ID.
 func (s State) Note(id NoteID) (Note, bool) {
-	if at := s.index(id); at >= 0 {
+	if at := s.noteIndex(id); at >= 0 {
 		return s.Notes[at], true
 	}
 	return Note{}, false
 }
 
-func (s State) index(id NoteID) int {
+func (s State) noteIndex(id NoteID) int {
 	return slices.IndexFunc(s.Notes, func(n Note) bool { return n.ID == id })
 }
 
-// HasRoomFor reports whether the note fits within MaxNotesSize, replacing any note with its ID.
-func (s State) HasRoomFor(n Note) bool {
+// HasSpaceForNote reports whether the note fits within MaxNotesSize, replacing any note with its ID.
+func (s State) HasSpaceForNote(n Note) bool {
 	old, there := s.Note(n.ID)
 	size := s.NotesBytes + n.size()
 	if there {
@@ -83,7 +84,7 @@ func (s State) HasRoomFor(n Note) bool {
 
 // AddNote inserts a note after those with the same or an earlier time, unless its ID exists.
 func (s State) AddNote(n Note) State {
-	if s.index(n.ID) >= 0 {
+	if s.noteIndex(n.ID) >= 0 {
 		return s
 	}
 	at := len(s.Notes)
@@ -97,7 +98,7 @@ func (s State) AddNote(n Note) State {
 
 // EditNote changes the text of a note and keeps its speaker and time.
 func (s State) EditNote(id NoteID, text string, by PersonID, now time.Time) State {
-	at := s.index(id)
+	at := s.noteIndex(id)
 	if at < 0 {
 		return s
 	}
@@ -111,7 +112,7 @@ func (s State) EditNote(id NoteID, text string, by PersonID, now time.Time) Stat
 
 // RemoveNote deletes a note.
 func (s State) RemoveNote(id NoteID) State {
-	at := s.index(id)
+	at := s.noteIndex(id)
 	if at < 0 {
 		return s
 	}

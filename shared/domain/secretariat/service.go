@@ -7,13 +7,13 @@ import (
 
 // Limits on service requests and announcements.
 const (
-	MaxServiceRequests  = 500              // pending requests per meeting
-	MaxServiceText      = 500              // runes of a question to the secretary
-	MaxAnnouncements    = 50               // most recent announcements retained per stream
-	MaxAnnouncementText = 500              // runes per announcement
-	MaxRecent           = 10               // requests per person, or announcements per sender and audience, within RateWindow
-	RateWindow          = 10 * time.Minute // see MaxRecent
-	maxFinishedRequests = 50               // finished requests retained besides the pending ones
+	MaxServiceRequests     = 500              // pending requests per meeting
+	MaxServiceTextLen      = 500              // runes of a question to the secretary
+	MaxAnnouncements       = 50               // most recent announcements retained per stream
+	MaxAnnouncementTextLen = 500              // runes per announcement
+	MaxRecent              = 10               // requests per person, or announcements per sender and audience, within RateWindow
+	RateWindow             = 10 * time.Minute // see MaxRecent
+	maxFinishedRequests    = 50               // finished requests retained besides the pending ones
 )
 
 // ServiceRequestID identifies a service request within its meeting.

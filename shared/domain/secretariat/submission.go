@@ -110,8 +110,8 @@ func (submissions Submissions) Resolve(id SubmissionID, resolution Submission) S
 	return submissions
 }
 
-// Delivered reports whether the requested submitter has a pending or accepted submission.
-func (s State) Delivered() bool {
+// HasRequestedSubmission reports whether the requested submitter has a pending or accepted submission.
+func (s State) HasRequestedSubmission() bool {
 	return slices.ContainsFunc(s.Submissions, func(p Submission) bool {
 		return p.By == s.Request.From && (p.State == Submitted || p.State == Accepted)
 	})

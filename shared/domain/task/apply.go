@@ -17,7 +17,7 @@ func newTask(e Event, b Assigned) Task {
 		ID: b.Task, Description: b.Description, Due: b.Due, Assigner: b.Assigner, Assignee: b.Assignee, Helpers: b.Helpers, Clerk: b.Clerk,
 		Source: b.Source, Parent: b.Parent, Root: b.Root, AncestorAssigners: b.AncestorAssigners, AssignedAt: e.At, Since: e.At, UpdatedAt: e.At,
 	}
-	return t.autoAccept(e.At).appendStep(e)
+	return t.autoAccept(e.At).appendHistoryStep(e)
 }
 
 // autoAccept accepts a self-assigned task, since no other person needs to accept it.
@@ -42,7 +42,7 @@ func (t Task) apply(e Event) Task {
 		t = t.reassign(b.To, e.At).autoAccept(e.At)
 	case TaskSubmitted:
 		t = t.withState(Submitted, e.At).clearRequests()
-		t.Result = stepOf(e)
+		t.Result = historyStepOf(e)
 	case Returned:
 		t = t.withState(Accepted, e.At)
 	case TaskConfirmed:
@@ -57,15 +57,16 @@ func (t Task) apply(e Event) Task {
 		t.Assigner, t.Clerk = b.By, ""
 		t = t.autoAccept(e.At)
 	case PersonRemoved:
-		t = t.markRemoved(b.Person, e.At)
+		t = t.markPersonRemoved(b.Person, e.At)
 	default:
-		t = t.applyRequest(e)
+		t = t.applyRequestEvent(e)
 	}
-	return t.appendStep(e)
+	return t.appendHistoryStep(e)
 }
 
-// applyRequest applies a request to the assigner, or the assigner's response.
-func (t Task) applyRequest(e Event) Task {
+// applyRequestEvent applies an event in which the assignee asks the assigner for something, or in which the assigner
+// responds.
+func (t Task) applyRequestEvent(e Event) Task {
 	switch b := e.Body.(type) {
 	case Asked:
 		t.Question = Request{ID: b.Step, By: e.By, At: e.At, Text: b.Text}
@@ -110,7 +111,7 @@ func (t Task) reassign(assignee Party, at time.Time) Task {
 	return t.clearRequests()
 }
 
-func (t Task) markRemoved(who PersonID, at time.Time) Task {
+func (t Task) markPersonRemoved(who PersonID, at time.Time) Task {
 	if t.Assigner.Person == who {
 		t.Assigner.RemovedAt = at
 	}
@@ -135,9 +136,9 @@ func withoutPerson(parties []Party, who PersonID) []Party {
 	return parties
 }
 
-// appendStep adds the event to the history and drops the oldest steps beyond the limits.
-func (t Task) appendStep(e Event) Task {
-	t.Steps = append(slices.Clip(t.Steps), stepOf(e))
+// appendHistoryStep adds the event to the history and drops the oldest steps beyond the limits.
+func (t Task) appendHistoryStep(e Event) Task {
+	t.Steps = append(slices.Clip(t.Steps), historyStepOf(e))
 	size, from := 0, len(t.Steps)
 	for from > 0 && len(t.Steps)-from < MaxSteps {
 		if size += t.Steps[from-1].size(); size > MaxStepsSize {
@@ -157,8 +158,8 @@ func (s Step) size() int {
 	return n
 }
 
-// stepOf converts an event to a history step.
-func stepOf(e Event) Step {
+// historyStepOf converts an event to a history step.
+func historyStepOf(e Event) Step {
 	s := Step{Kind: e.Body.Kind(), By: e.By, For: e.For, At: e.At}
 	w := messageOf(e.Body)
 	s.ID, s.Text, s.Files = w.Step, w.Text, w.Files

@@ -10,14 +10,14 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// eventKinds maps each event kind (version 1) to its type.
-var eventKinds = indexByKind[Body](
+// eventTypeByKind maps each event kind (version 1) to its type.
+var eventTypeByKind = indexByKind[Body](
 	Assigned{}, SubtaskAssigned{}, TaskAccepted{}, Reported{}, Asked{}, Answered{}, ExtensionRequested{}, DueSet{}, ReassignRequested{}, Reassigned{}, Declined{},
 	TaskSubmitted{}, TaskConfirmed{}, Returned{}, TaskWithdrawn{}, Amended{}, RemindersSet{}, TakenOver{}, PersonRemoved{}, Shown{}, Hidden{},
 )
 
-// commandKinds are the commands that clients may send. Server-only commands cannot be decoded.
-var commandKinds = indexByKind[Command](
+// commandTypeByKind are the commands that clients may send. Server-only commands cannot be decoded.
+var commandTypeByKind = indexByKind[Command](
 	Assign{}, Accept{}, Report{}, Ask{}, Answer{}, SetDue{}, Reassign{}, Decline{}, Submit{}, Confirm{}, Return{}, Withdraw{}, Amend{},
 	SetReminders{}, TakeOver{},
 )
@@ -54,7 +54,7 @@ func DecodeBody(data []byte) (Body, error) {
 	if err := json.Unmarshal(data, &e); err != nil {
 		return nil, fmt.Errorf("event: %w", err)
 	}
-	t, ok := eventKinds[e.Kind]
+	t, ok := eventTypeByKind[e.Kind]
 	if !ok || e.V != 1 {
 		return UnknownBody{e}, nil
 	}
@@ -68,15 +68,15 @@ func EncodeCommand(c Command) ([]byte, error) { return encode(c.Kind(), 0, c) }
 func DecodeCommand(data []byte) (Command, error) {
 	var e meeting.Envelope
 	if err := json.Unmarshal(data, &e); err != nil {
-		return nil, refuse(meeting.Invalid, "command is not JSON")
+		return nil, newRefusal(meeting.Invalid, "command is not JSON")
 	}
-	t, ok := commandKinds[e.Kind]
+	t, ok := commandTypeByKind[e.Kind]
 	if !ok {
-		return nil, refuse(meeting.UnknownKind, "command")
+		return nil, newRefusal(meeting.UnknownKind, "command")
 	}
 	c, err := decode[Command](t, e)
 	if err != nil {
-		return nil, refuse(meeting.Invalid, e.Kind)
+		return nil, newRefusal(meeting.Invalid, e.Kind)
 	}
 	return c, nil
 }
@@ -101,9 +101,11 @@ func decode[T any](t reflect.Type, e meeting.Envelope) (T, error) {
 }
 
 // CommandKinds returns all command kinds, sorted, for documentation and tests.
-func CommandKinds() []string { return slices.Sorted(maps.Keys(commandKinds)) }
+func CommandKinds() []string { return slices.Sorted(maps.Keys(commandTypeByKind)) }
 
 // EventKinds returns all event kinds, sorted, for documentation and tests.
-func EventKinds() []string { return slices.Sorted(maps.Keys(eventKinds)) }
+func EventKinds() []string { return slices.Sorted(maps.Keys(eventTypeByKind)) }
 
-func refuse(code meeting.Code, what string) error { return &meeting.Refusal{Code: code, What: what} }
+func newRefusal(code meeting.Code, what string) error {
+	return &meeting.Refusal{Code: code, What: what}
+}

@@ -17,7 +17,8 @@ var update = flag.Bool("update", false, "write the golden files anew")
 
 // sampleValue returns a value of the type with every field non-zero.
 func sampleValue(typ reflect.Type, field string) reflect.Value {
-	// Sample values derive from field names, so renamed fields use their former names to match the golden files.
+	// Sample values are derived from field names. A renamed field must use its former name, so that the value still
+	// matches the golden files.
 	if old, ok := map[string]string{"Description": "What", "Parent": "Whole", "Root": "Top",
 		"AncestorAssigners": "Above", "FormerAssignees": "Led", "Request": "Wish"}[field]; ok {
 		field = old
@@ -49,7 +50,7 @@ func sampleValue(typ reflect.Type, field string) reflect.Value {
 // change one.
 func TestEveryEventKindHasGoldenFile(t *testing.T) {
 	for _, kind := range task.EventKinds() {
-		want := sampleValue(reflect.TypeOf(task.Sample(kind)), "value").Interface().(task.Body)
+		want := sampleValue(reflect.TypeOf(task.SampleEventBody(kind)), "value").Interface().(task.Body)
 		path := filepath.Join("testdata", "events", kind+".v1.json")
 		encoded, err := task.EncodeBody(want)
 		if err != nil {

@@ -17,7 +17,7 @@ type Ref struct {
 // TaskID returns the ID of the target task.
 func (o Ref) TaskID() ID { return o.Task }
 
-// Message is the text and files attached to a step.
+// Message is the text and the files of one entry (step) in a task's history.
 type Message struct {
 	Step  StepID `json:"step"`
 	Text  string `json:"text,omitempty"` // may have several paragraphs
@@ -27,13 +27,14 @@ type Message struct {
 // Actor is the sender of a command. The server fills it in.
 type Actor struct {
 	Person PersonID
-	// MayAssign is true if the actor may assign tasks in their own name. MayAssignFor lists the others in whose name
-	// they may.
+	// MayAssign is true if the actor may assign tasks in their own name. MayAssignFor lists the people on whose behalf
+	// the actor may assign tasks.
 	MayAssign    bool
 	MayAssignFor []PersonID
 	// IsAdmin is true if the actor manages the roster and may take over from an assigner who was removed.
 	IsAdmin bool
-	// IsServer marks the server's own commands, which report removed people.
+	// IsServer is true for commands that the server itself issues. Such a command reports that a person was removed
+	// from the roster.
 	IsServer bool
 	// OpenTasks counts the unfinished tasks of the assigner named in the command. Only the server knows it.
 	OpenTasks int
@@ -72,8 +73,8 @@ type (
 		Ref
 		Message
 	}
-	// SetDue changes the due date; an empty Due removes it. From the assigner it takes effect. From the assignee it is
-	// a request that needs a reason, and the assigner approves it with the same command.
+	// SetDue changes the due date; an empty Due removes it. If the assigner sends the command, the date changes. If the
+	// assignee sends it, it is only a request and needs a reason. The assigner approves a request by sending SetDue.
 	SetDue struct {
 		Ref
 		Step     StepID    `json:"step"`
@@ -81,8 +82,8 @@ type (
 		Text     string    `json:"text,omitempty"`
 		IssuedAt time.Time `json:"said,omitzero"`
 	}
-	// Reassign changes the assignee. From the assigner it takes effect. From the assignee it is a request that needs a
-	// reason, and the assigner approves it with the same command.
+	// Reassign changes the assignee. If the assigner sends the command, the assignee changes. If the assignee sends it,
+	// it is only a request and needs a reason. The assigner approves a request by sending Reassign.
 	Reassign struct {
 		Ref
 		Step StepID `json:"step"`
@@ -95,9 +96,9 @@ type (
 		Request StepID `json:"wish"`
 		Text    string `json:"text,omitempty"`
 	}
-	// Submit is the assignee's report that the task is done. Last is the previous submission known to the device. If
-	// the assigner has returned a different one since, the message is stored as a progress report and the task stays
-	// in progress.
+	// Submit is the assignee's report that the task is done. Last is the previous submission that the device knows. If
+	// the assigner has since sent back a different submission, this message is stored as a progress report and the task
+	// stays in progress.
 	Submit struct {
 		Ref
 		Message
@@ -127,7 +128,7 @@ type (
 		Description string  `json:"what"`
 		Helpers     []Party `json:"helpers,omitempty"`
 	}
-	// SetReminders lets the assigner set the task's reminder rules. Nil selects the room's.
+	// SetReminders lets the assigner set the task's reminder rules. Nil selects the room's default rules.
 	SetReminders struct {
 		Ref
 		Rules *ReminderRules `json:"rules,omitempty"`

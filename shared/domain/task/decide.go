@@ -18,23 +18,23 @@ func Decide(list List, a Actor, c Command, at time.Time) ([]Event, error) {
 		return nil, err
 	}
 	if len(d.events) > 0 && !a.IsServer && d.task.countRecentSteps(a.Person, at) >= MaxRecentSteps {
-		return nil, refuse(meeting.TooMany, "steps")
+		return nil, newRefusal(meeting.TooMany, "steps")
 	}
 	return d.events, nil
 }
 
 // decision collects the events that one command produces.
 type decision struct {
-	list     List
-	actor    Actor
-	now      time.Time
-	task     Task     // the target task
-	onBehalf PersonID // on whose behalf the actor acts
-	events   []Event
+	list       List
+	actor      Actor
+	now        time.Time
+	task       Task     // the target task
+	onBehalfOf PersonID // on whose behalf the actor acts
+	events     []Event
 }
 
 func (d *decision) emit(b Body) {
-	d.events = append(d.events, Event{By: d.actor.Person, For: d.onBehalf, At: d.now, Body: b})
+	d.events = append(d.events, Event{By: d.actor.Person, For: d.onBehalfOf, At: d.now, Body: b})
 }
 
 func (d *decision) decide(c Command) error {
@@ -50,7 +50,7 @@ func (d *decision) decide(c Command) error {
 		return d.takeOver(c)
 	}
 	if !there || !t.Involves(d.actor.Person) {
-		return refuse(meeting.NotFound, "task")
+		return newRefusal(meeting.NotFound, "task")
 	}
 	switch c := c.(type) {
 	case Accept, Report, Ask, Submit:
@@ -61,7 +61,7 @@ func (d *decision) decide(c Command) error {
 		return d.reassign(c)
 	case Answer, Decline, Confirm, Return, Withdraw, Amend, SetReminders:
 		if !t.MayActAsAssigner(d.actor.Person) {
-			return refuse(meeting.NotAllowed, c.Kind())
+			return newRefusal(meeting.NotAllowed, c.Kind())
 		}
 		d.actForAssigner()
 		return d.decideAssignerCommand(c)
@@ -69,15 +69,15 @@ func (d *decision) decide(c Command) error {
 		if d.actor.IsAdmin && t.Assigner.Person == d.actor.Person {
 			return nil
 		}
-		return refuse(meeting.NotAllowed, c.Kind())
+		return newRefusal(meeting.NotAllowed, c.Kind())
 	}
-	return refuse(meeting.UnknownKind, c.Kind())
+	return newRefusal(meeting.UnknownKind, c.Kind())
 }
 
-// actForAssigner records that the actor acts on the assigner's behalf, if they are someone else.
+// actForAssigner records that the actor acts on the assigner's behalf, unless the actor is the assigner.
 func (d *decision) actForAssigner() {
 	if d.actor.Person != d.task.Assigner.Person {
-		d.onBehalf = d.task.Assigner.Person
+		d.onBehalfOf = d.task.Assigner.Person
 	}
 }
 
@@ -88,33 +88,33 @@ func (d *decision) decideAssigneeCommand(c Command) error {
 	case Accept:
 		switch {
 		case !isAssignee:
-			return refuse(meeting.NotAllowed, c.Kind())
+			return newRefusal(meeting.NotAllowed, c.Kind())
 		case d.task.State == Withdrawn:
-			return refuse(meeting.BadState, string(d.task.State))
+			return newRefusal(meeting.BadState, string(d.task.State))
 		case d.task.State == Open:
 			d.emit(TaskAccepted(c))
 		}
 		return nil
 	case Submit:
 		if !isAssignee {
-			return refuse(meeting.NotAllowed, c.Kind())
+			return newRefusal(meeting.NotAllowed, c.Kind())
 		}
 		return d.submit(c)
 	case Report:
 		if !isAssignee && !d.task.IsHelper(d.actor.Person) {
-			return refuse(meeting.NotAllowed, c.Kind())
+			return newRefusal(meeting.NotAllowed, c.Kind())
 		}
 		return d.emitMessage(Reported(c))
 	case Ask:
 		switch {
 		case !isAssignee && !d.task.IsHelper(d.actor.Person):
-			return refuse(meeting.NotAllowed, c.Kind())
+			return newRefusal(meeting.NotAllowed, c.Kind())
 		case d.task.IsFinished():
-			return refuse(meeting.BadState, string(d.task.State))
+			return newRefusal(meeting.BadState, string(d.task.State))
 		}
 		return d.emitMessage(Asked(c))
 	}
-	return refuse(meeting.UnknownKind, c.Kind())
+	return newRefusal(meeting.UnknownKind, c.Kind())
 }
 
 // emitMessage normalizes and emits an event with a message, unless it is a duplicate.
@@ -124,7 +124,7 @@ func (d *decision) emitMessage(b Body) error {
 		return err
 	}
 	if w.Text == "" && len(w.Files) == 0 {
-		return refuse(meeting.NeedsReason, "text")
+		return newRefusal(meeting.NeedsReason, "text")
 	}
 	if said, err := d.isDuplicate(*w, b.Kind()); said || err != nil {
 		return err
@@ -140,14 +140,15 @@ func (d *decision) emitMessage(b Body) error {
 	return nil
 }
 
-// isDuplicate reports whether the same step already exists. A different step with that ID is refused.
+// isDuplicate reports whether the task's history already contains this message. It returns a refusal if a different
+// entry has the same ID.
 func (d *decision) isDuplicate(msg Message, kind string) (bool, error) {
 	at := slices.IndexFunc(d.task.Steps, func(s Step) bool { return s.ID == msg.Step })
 	if at < 0 {
 		return false, nil
 	}
 	if s := d.task.Steps[at]; s.Kind != kind || s.By != d.actor.Person || !msg.matches(s) {
-		return false, refuse(meeting.Exists, "step")
+		return false, newRefusal(meeting.Exists, "step")
 	}
 	return true, nil
 }
@@ -194,12 +195,12 @@ func (d *decision) decideAssignerCommand(c Command) error {
 			return err
 		}
 		if d.task.IsFinished() {
-			return refuse(meeting.BadState, string(d.task.State))
+			return newRefusal(meeting.BadState, string(d.task.State))
 		}
 		d.emit(RemindersSet(c))
 		return nil
 	}
-	return refuse(meeting.UnknownKind, c.Kind())
+	return newRefusal(meeting.UnknownKind, c.Kind())
 }
 
 func (d *decision) decline(c Decline) error {
@@ -211,7 +212,7 @@ func (d *decision) decline(c Decline) error {
 		if slices.ContainsFunc(d.task.Steps, func(s Step) bool { return s.Kind == (Declined{}).Kind() && s.ID == c.Request }) {
 			return nil
 		}
-		return refuse(meeting.Changed, "wish")
+		return newRefusal(meeting.Changed, "wish")
 	}
 	d.emit(Declined{c.Ref, c.Request, text})
 	return nil
@@ -226,9 +227,9 @@ func (d *decision) confirm(c Confirm) error {
 	case d.task.State == Confirmed:
 		return nil
 	case d.task.State == Withdrawn:
-		return refuse(meeting.BadState, string(d.task.State))
+		return newRefusal(meeting.BadState, string(d.task.State))
 	case !read:
-		return refuse(meeting.Changed, "result")
+		return newRefusal(meeting.Changed, "result")
 	}
 	d.emit(TaskConfirmed{Ref: c.Ref, Text: text})
 	d.finishSubtasks(d.task.ID, func(on Ref, with ID) Body { return TaskConfirmed{Ref: on, With: with} })
@@ -253,15 +254,15 @@ func (d *decision) returnTask(c Return) error {
 	case err != nil:
 		return err
 	case text == "":
-		return refuse(meeting.NeedsReason, "text")
+		return newRefusal(meeting.NeedsReason, "text")
 	case last.Kind == Returned{}.Kind() && last.Text == text:
 		return nil
 	case c.Result != d.task.Result.ID:
-		return refuse(meeting.Changed, "result")
+		return newRefusal(meeting.Changed, "result")
 	case d.task.State == Withdrawn, d.task.Result.ID == "" && d.task.State != Confirmed:
-		return refuse(meeting.BadState, string(d.task.State))
+		return newRefusal(meeting.BadState, string(d.task.State))
 	case parent.IsFinished():
-		return refuse(meeting.BadState, "whole")
+		return newRefusal(meeting.BadState, "whole")
 	case d.task.State == Submitted, d.task.State == Confirmed:
 		d.emit(Returned{c.Ref, text})
 	}
@@ -276,9 +277,9 @@ func (d *decision) withdraw(c Withdraw) error {
 	case d.task.State == Withdrawn:
 		return nil
 	case d.task.State == Confirmed:
-		return refuse(meeting.BadState, string(d.task.State))
+		return newRefusal(meeting.BadState, string(d.task.State))
 	case text == "":
-		return refuse(meeting.NeedsReason, "text")
+		return newRefusal(meeting.NeedsReason, "text")
 	}
 	d.emit(TaskWithdrawn{Ref: c.Ref, Text: text})
 	d.finishSubtasks(d.task.ID, func(on Ref, with ID) Body { return TaskWithdrawn{Ref: on, With: with} })
@@ -295,7 +296,7 @@ func (d *decision) amend(c Amend) error {
 	case err != nil:
 		return err
 	case d.task.IsFinished():
-		return refuse(meeting.BadState, string(d.task.State))
+		return newRefusal(meeting.BadState, string(d.task.State))
 	case what == d.task.Description && slices.EqualFunc(helpers, d.task.Helpers, samePerson):
 		return nil
 	}
@@ -309,10 +310,10 @@ func (d *decision) takeOver(c TakeOver) error {
 		return err
 	}
 	if by.Person != d.actor.Person {
-		return refuse(meeting.Invalid, "by")
+		return newRefusal(meeting.Invalid, "by")
 	}
 	if by.Person == d.task.Assignee.Person {
-		return refuse(meeting.NotAllowed, c.Kind()) // nobody may take over reviewing their own work
+		return newRefusal(meeting.NotAllowed, c.Kind()) // nobody may take over reviewing their own work
 	}
 	d.emit(TakenOver{c.Ref, by})
 	return nil

@@ -8,8 +8,8 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// maxOfflineDelay is how late an offline command may arrive and still have its due date checked against the time it
-// was issued.
+// maxOfflineDelay is the longest delay that is accepted for a command written offline. Within this delay, the command's
+// due date is checked against the time when it was written, not when it arrived.
 const maxOfflineDelay = 60 * 24 * time.Hour
 
 func (d *decision) assign(c Assign) error {
@@ -21,7 +21,7 @@ func (d *decision) assign(c Assign) error {
 		if old.Assigner.Person == given.Assigner.Person && old.Parent == given.Parent && old.Description == given.Description {
 			return nil
 		}
-		return refuse(meeting.Exists, "task")
+		return newRefusal(meeting.Exists, "task")
 	}
 	if err := d.checkAssign(c, given); err != nil {
 		return err
@@ -35,7 +35,7 @@ func (d *decision) assign(c Assign) error {
 		return nil
 	}
 	if given.Assigner.Person != d.actor.Person {
-		given.Clerk, d.onBehalf = d.actor.Person, given.Assigner.Person
+		given.Clerk, d.onBehalfOf = d.actor.Person, given.Assigner.Person
 	}
 	d.emit(given)
 	return nil
@@ -48,7 +48,7 @@ func (d *decision) normalizeAssign(c Assign) (assigned Assigned, err error) {
 		assigned.Assigner.Person = d.actor.Person
 	}
 	if !validID(string(c.Task)) {
-		return assigned, refuse(meeting.Invalid, "task")
+		return assigned, newRefusal(meeting.Invalid, "task")
 	}
 	if assigned.Description, err = cleanText("what", c.Description, 1); err != nil {
 		return assigned, err
@@ -74,13 +74,13 @@ func (d *decision) checkAssign(c Assign, assigned Assigned) error {
 	if c.Parent == "" {
 		own := assigned.Assigner.Person == d.actor.Person
 		if own && !d.actor.MayAssign || !own && !slices.Contains(d.actor.MayAssignFor, assigned.Assigner.Person) {
-			return refuse(meeting.NotAllowed, c.Kind())
+			return newRefusal(meeting.NotAllowed, c.Kind())
 		}
 	} else if err := d.checkSubtask(c, assigned); err != nil {
 		return err
 	}
 	if d.actor.OpenTasks >= MaxOpen {
-		return refuse(meeting.TooMany, "tasks")
+		return newRefusal(meeting.TooMany, "tasks")
 	}
 	return nil
 }
@@ -89,15 +89,15 @@ func (d *decision) checkSubtask(c Assign, assigned Assigned) error {
 	parent, there := d.list.Task(c.Parent)
 	switch {
 	case !there || !parent.Involves(d.actor.Person):
-		return refuse(meeting.NotFound, "whole")
+		return newRefusal(meeting.NotFound, "whole")
 	case parent.Assignee.Person != d.actor.Person || assigned.Assigner.Person != d.actor.Person:
-		return refuse(meeting.NotAllowed, c.Kind())
+		return newRefusal(meeting.NotAllowed, c.Kind())
 	case parent.IsFinished() || parent.State == Submitted:
-		return refuse(meeting.BadState, string(parent.State))
+		return newRefusal(meeting.BadState, string(parent.State))
 	case assigned.Assignee.Person == d.actor.Person || parent.IsInAssignerChain(assigned.Assignee.Person):
-		return refuse(meeting.DelegationCycle, "lead")
-	case len(parent.AncestorAssigners)+1 >= MaxDepth || d.list.treeSize(parent.rootID()) >= MaxTreeSize:
-		return refuse(meeting.TooMany, "parts")
+		return newRefusal(meeting.DelegationCycle, "lead")
+	case len(parent.AncestorAssigners)+1 >= MaxDepth || d.list.countTasksInTree(parent.rootID()) >= MaxTasksInTree:
+		return newRefusal(meeting.TooMany, "parts")
 	}
 	return nil
 }
@@ -117,9 +117,9 @@ func (d *decision) setDue(c SetDue) error {
 	pending := d.task.Extension
 	switch {
 	case !decides && d.task.Assignee.Person != d.actor.Person:
-		return refuse(meeting.NotAllowed, c.Kind())
+		return newRefusal(meeting.NotAllowed, c.Kind())
 	case d.task.IsFinished():
-		return refuse(meeting.BadState, string(d.task.State))
+		return newRefusal(meeting.BadState, string(d.task.State))
 	case same && (pending.IsZero() || !decides):
 		return nil
 	}
@@ -132,11 +132,11 @@ func (d *decision) setDue(c SetDue) error {
 		d.emit(DueSet{c.Ref, due, text})
 		return nil
 	case d.task.State == Submitted:
-		return refuse(meeting.BadState, string(d.task.State))
+		return newRefusal(meeting.BadState, string(d.task.State))
 	case !validID(string(c.Step)):
-		return refuse(meeting.Invalid, "step")
+		return newRefusal(meeting.Invalid, "step")
 	case text == "":
-		return refuse(meeting.NeedsReason, "text")
+		return newRefusal(meeting.NeedsReason, "text")
 	case !pending.IsZero() && pending.Due == due && pending.Text == text:
 		return nil
 	}
@@ -157,28 +157,28 @@ func (d *decision) reassign(c Reassign) error {
 	decides := d.task.MayActAsAssigner(d.actor.Person)
 	switch {
 	case !decides && d.task.Assignee.Person != d.actor.Person:
-		return refuse(meeting.NotAllowed, c.Kind())
+		return newRefusal(meeting.NotAllowed, c.Kind())
 	case d.task.IsFinished():
-		return refuse(meeting.BadState, string(d.task.State))
+		return newRefusal(meeting.BadState, string(d.task.State))
 	case to.Person == d.task.Assignee.Person:
 		return nil
 	case slices.Contains(d.task.AncestorAssigners, to.Person):
-		return refuse(meeting.DelegationCycle, "to")
+		return newRefusal(meeting.DelegationCycle, "to")
 	case len(d.task.FormerAssignees) >= MaxFormerAssignees:
-		return refuse(meeting.TooMany, "led")
+		return newRefusal(meeting.TooMany, "led")
 	case decides:
 		d.actForAssigner()
 		d.emit(Reassigned{c.Ref, to, text})
 		d.transferSubtasks(to)
 		return nil
 	case d.task.State == Submitted:
-		return refuse(meeting.BadState, string(d.task.State))
+		return newRefusal(meeting.BadState, string(d.task.State))
 	case to.Person == d.task.Assigner.Person || slices.Contains(d.task.FormerAssignees, to.Person):
-		return refuse(meeting.DelegationCycle, "to")
+		return newRefusal(meeting.DelegationCycle, "to")
 	case !validID(string(c.Step)):
-		return refuse(meeting.Invalid, "step")
+		return newRefusal(meeting.Invalid, "step")
 	case text == "":
-		return refuse(meeting.NeedsReason, "text")
+		return newRefusal(meeting.NeedsReason, "text")
 	case d.task.Reassignment.To.Person == to.Person && d.task.Reassignment.Text == text:
 		return nil
 	}
@@ -203,13 +203,13 @@ func (d *decision) checkDueDate(due string, issuedAt time.Time) (string, error) 
 	}
 	day, err := time.Parse(time.DateOnly, due)
 	if err != nil || day.Year() < 2000 || day.Year() > 2199 {
-		return "", refuse(meeting.Invalid, "due")
+		return "", newRefusal(meeting.Invalid, "due")
 	}
 	if issuedAt.IsZero() || issuedAt.After(d.now) || d.now.Sub(issuedAt) > maxOfflineDelay {
 		issuedAt = d.now
 	}
-	if due < issuedAt.In(workday.Zone).Format(time.DateOnly) {
-		return "", refuse(meeting.Invalid, "due")
+	if due < issuedAt.In(workday.VietnamTimeZone).Format(time.DateOnly) {
+		return "", newRefusal(meeting.Invalid, "due")
 	}
 	return due, nil
 }

@@ -93,7 +93,8 @@ type (
 		Ref
 		Message
 	}
-	// TaskConfirmed records that the task is done. With is the parent task, if its confirmation caused this one.
+	// TaskConfirmed records that the task is done. If the task was confirmed because its parent task was confirmed,
+	// With is the parent's ID.
 	TaskConfirmed struct {
 		Ref
 		Text string `json:"text,omitempty"`
@@ -133,7 +134,7 @@ type (
 	}
 )
 
-// Events in a person's stream that are not steps of a task.
+// These events add a task to a person's list or remove it. They are not part of the task's history.
 type (
 	// Shown adds an existing task to the list of someone who becomes involved.
 	Shown struct {

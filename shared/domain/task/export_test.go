@@ -2,9 +2,9 @@ package task
 
 import "reflect"
 
-// Sample returns an empty event of the kind, or nil for an unknown kind.
-func Sample(kind string) Body {
-	t, ok := eventKinds[kind]
+// SampleEventBody returns an empty event of the kind, or nil for an unknown kind.
+func SampleEventBody(kind string) Body {
+	t, ok := eventTypeByKind[kind]
 	if !ok {
 		return nil
 	}

@@ -14,21 +14,21 @@ import (
 
 // Test participants. The chair assigns tasks, the clerk enters them for the chair, and admin manages the roster.
 const (
-	chair  task.PersonID = "chair"
-	clerk  task.PersonID = "clerk"
-	lead   task.PersonID = "lead"
-	helper task.PersonID = "helper"
-	staff  task.PersonID = "staff"
-	junior task.PersonID = "junior"
-	admin  task.PersonID = "desk"
-	guest  task.PersonID = "guest"
+	chair        task.PersonID = "chair"
+	clerk        task.PersonID = "clerk"
+	leadAssignee task.PersonID = "lead"
+	helper       task.PersonID = "helper"
+	staff        task.PersonID = "staff"
+	junior       task.PersonID = "junior"
+	admin        task.PersonID = "desk"
+	guest        task.PersonID = "guest"
 )
 
-var allPeople = []task.PersonID{chair, clerk, lead, helper, staff, junior, admin, guest}
+var allPeople = []task.PersonID{chair, clerk, leadAssignee, helper, staff, junior, admin, guest}
 
 // parseTime parses a time in Vietnam's zone.
 func parseTime(s string) time.Time {
-	t, err := time.ParseInLocation("2006-01-02 15:04", s, workday.Zone)
+	t, err := time.ParseInLocation("2006-01-02 15:04", s, workday.VietnamTimeZone)
 	if err != nil {
 		panic(err)
 	}
@@ -37,7 +37,7 @@ func parseTime(s string) time.Time {
 
 var noon = parseTime("2026-11-24 12:00")
 
-func party(who task.PersonID) task.Party {
+func newParty(who task.PersonID) task.Party {
 	return task.Party{Person: who, Name: "Ông " + string(who), Unit: "Sở " + string(who)}
 }
 
@@ -58,7 +58,7 @@ type fixture struct {
 }
 
 func newFixture() *fixture {
-	return &fixture{allTasks: task.List{}.Unbounded(), listsByPerson: map[task.PersonID]task.List{}, now: noon}
+	return &fixture{allTasks: task.List{}.WithoutSizeLimit(), listsByPerson: map[task.PersonID]task.List{}, now: noon}
 }
 
 func (w *fixture) do(who task.PersonID, c task.Command) ([]task.Event, error) {
@@ -67,7 +67,7 @@ func (w *fixture) do(who task.PersonID, c task.Command) ([]task.Event, error) {
 		before, _ := w.allTasks.Task(e.Body.TaskID())
 		w.allTasks = task.Apply(w.allTasks, e)
 		after, _ := w.allTasks.Task(e.Body.TaskID())
-		for _, c := range task.FanOut(before, after, e) {
+		for _, c := range task.DeliveriesForEvent(before, after, e) {
 			w.listsByPerson[c.To] = task.Apply(w.listsByPerson[c.To], w.listsByPerson[c.To].AdaptEvent(c.Event, after))
 		}
 	}
@@ -124,8 +124,8 @@ func newMessage(step string, text ...string) task.Message {
 func newFixtureWithTask(t rapid.TB) *fixture {
 	w := newFixture()
 	w.mustDo(t, clerk, task.Assign{
-		Ref: taskRef, Description: "Trình phương án sắp xếp trụ sở", Due: "2026-12-15", Assignee: party(lead), Helpers: []task.Party{party(helper)},
-		Assigner: party(chair), Source: task.Source{Meeting: "m-0041", Item: "i-03", Conclusion: 1, Paper: "Thông báo kết luận số 45/TB-VP"},
+		Ref: taskRef, Description: "Trình phương án sắp xếp trụ sở", Due: "2026-12-15", Assignee: newParty(leadAssignee), Helpers: []task.Party{newParty(helper)},
+		Assigner: newParty(chair), Source: task.Source{Meeting: "m-0041", Item: "i-03", Conclusion: 1, Paper: "Thông báo kết luận số 45/TB-VP"},
 	})
 	return w
 }

@@ -26,8 +26,9 @@ type List struct {
 	evictionDisabled bool
 }
 
-// Unbounded returns the list with eviction disabled. The server decides with such a list.
-func (list List) Unbounded() List {
+// WithoutSizeLimit returns a list with the same tasks that never evicts any. The server uses such a list to validate
+// commands.
+func (list List) WithoutSizeLimit() List {
 	list.evictionDisabled = true
 	return list
 }
@@ -65,8 +66,8 @@ func (list List) Subtasks(parent ID) []Task {
 	return slices.DeleteFunc(list.All(), func(t Task) bool { return t.Parent != parent })
 }
 
-// treeSize counts a root task and all its descendants.
-func (list List) treeSize(root ID) (n int) {
+// countTasksInTree counts a root task and all its descendants.
+func (list List) countTasksInTree(root ID) (n int) {
 	for _, t := range list.tasks {
 		if t.rootID() == root {
 			n++
@@ -96,7 +97,7 @@ func Apply(list List, events ...Event) List {
 				list.put(t.apply(e))
 			}
 		}
-		list.evict()
+		list.evictFinishedTasks()
 	}
 	return list
 }
@@ -128,15 +129,16 @@ func (list *List) remove(id ID) {
 	delete(list.bytesByTask, id)
 }
 
-// evict trims a device's list. It drops the oldest finished tasks; then, while the list is too large, the history of
-// the least recently changed tasks, and finally those tasks. The server keeps everything.
-func (list *List) evict() {
+// evictFinishedTasks reduces a device's list to its size limits. It first removes the oldest finished tasks. While the
+// list is still too large, it removes the history of the least recently changed tasks, and finally those tasks
+// themselves. The server's lists are never reduced.
+func (list *List) evictFinishedTasks() {
 	if list.evictionDisabled {
 		return
 	}
 	var over []Task
 	if len(list.tasks) > maxFinishedTasks {
-		over = slices.DeleteFunc(list.byLastChange(), func(t Task) bool { return !t.IsFinished() })
+		over = slices.DeleteFunc(list.sortedByLastChange(), func(t Task) bool { return !t.IsFinished() })
 	}
 	for _, t := range over[:max(0, len(over)-maxFinishedTasks)] {
 		list.remove(t.ID)
@@ -144,7 +146,7 @@ func (list *List) evict() {
 	if list.totalBytes <= MaxListSize {
 		return
 	}
-	all := list.byLastChange()
+	all := list.sortedByLastChange()
 	for _, t := range all {
 		if list.totalBytes <= MaxListSize {
 			return
@@ -162,8 +164,8 @@ func (list *List) evict() {
 	}
 }
 
-// byLastChange returns the tasks, least recently changed first.
-func (list *List) byLastChange() []Task {
+// sortedByLastChange returns the tasks, least recently changed first.
+func (list *List) sortedByLastChange() []Task {
 	return slices.SortedFunc(maps.Values(list.tasks), func(x, y Task) int {
 		return cmp.Or(x.UpdatedAt.Compare(y.UpdatedAt), cmp.Compare(x.ID, y.ID))
 	})
@@ -187,8 +189,8 @@ func Restore(snapshot []byte) (List, error) {
 	return NewList(in.Tasks...), nil
 }
 
-// AdaptEvent returns the event to send to this list. If the list has evicted the task, the event is replaced by a
-// Shown with the task's state after it.
+// AdaptEvent returns the event to send to the owner of this list. If the list no longer contains the task, it returns a
+// Shown event with the task's full new state instead of e.
 func (list List) AdaptEvent(e Event, after Task) Event {
 	switch e.Body.(type) {
 	case Assigned, Shown, Hidden:
@@ -200,33 +202,34 @@ func (list List) AdaptEvent(e Event, after Task) Event {
 	return e
 }
 
-// Delivery is an event as it is written to one person's stream.
-type Delivery struct {
+// EventDelivery is an event as it is written to one person's stream.
+type EventDelivery struct {
 	To    PersonID
 	Event Event
 }
 
-// FanOut returns what each person's stream receives for an event, given the task before and after it. People who
-// become involved get Shown with the whole task; people no longer involved get only Hidden.
-func FanOut(before, after Task, e Event) []Delivery {
-	var out []Delivery
-	for _, who := range after.People() {
+// DeliveriesForEvent returns the event that each person's stream receives, given the task's state before and after e.
+// A person who becomes involved gets a Shown event with the whole task. A person who is no longer involved gets only a
+// Hidden event.
+func DeliveriesForEvent(before, after Task, e Event) []EventDelivery {
+	var out []EventDelivery
+	for _, who := range after.InvolvedPeople() {
 		if before.ID != "" && !before.Involves(who) {
 			shown := e
 			shown.Body = Shown{Ref{after.ID}, after}
-			out = append(out, Delivery{who, shown})
+			out = append(out, EventDelivery{who, shown})
 		} else {
-			out = append(out, Delivery{who, e})
+			out = append(out, EventDelivery{who, e})
 		}
 	}
 	if before.ID == "" {
 		return out
 	}
-	for _, who := range before.People() {
+	for _, who := range before.InvolvedPeople() {
 		if !after.Involves(who) {
 			hidden := e
 			hidden.Body = Hidden{Ref{after.ID}}
-			out = append(out, Delivery{who, hidden})
+			out = append(out, EventDelivery{who, hidden})
 		}
 	}
 	return out

@@ -13,14 +13,14 @@ func validID(s string) bool { return text.ValidID(s) }
 func cleanText(field, s string, minLen int) (string, error) {
 	out, ok := text.CleanParagraphs(s, minLen, MaxText)
 	if !ok {
-		return "", refuse(meeting.Invalid, field)
+		return "", newRefusal(meeting.Invalid, field)
 	}
 	return out, nil
 }
 
 func (p Party) normalize(field string) (Party, error) {
 	if !validID(string(p.Person)) {
-		return p, refuse(meeting.Invalid, field)
+		return p, newRefusal(meeting.Invalid, field)
 	}
 	out := Party{Person: p.Person}
 	for _, f := range []struct {
@@ -30,7 +30,7 @@ func (p Party) normalize(field string) (Party, error) {
 	}{{&out.Name, p.Name, roster.MaxName}, {&out.Position, p.Position, roster.MaxPosition}, {&out.Unit, p.Unit, roster.MaxUnit}} {
 		var ok bool
 		if *f.to, ok = text.CleanLine(f.from, 0, f.most); !ok {
-			return p, refuse(meeting.Invalid, field)
+			return p, newRefusal(meeting.Invalid, field)
 		}
 	}
 	return out, nil
@@ -41,7 +41,7 @@ func samePerson(a, b Party) bool { return a.Person == b.Person }
 // normalizeHelpers validates the helpers and removes duplicates and the assignee.
 func normalizeHelpers(parties []Party, assignee PersonID) ([]Party, error) {
 	if len(parties) > MaxHelpers {
-		return nil, refuse(meeting.TooMany, "helpers")
+		return nil, newRefusal(meeting.TooMany, "helpers")
 	}
 	var out []Party
 	for _, p := range parties {
@@ -59,18 +59,18 @@ func normalizeHelpers(parties []Party, assignee PersonID) ([]Party, error) {
 func (s Source) normalize() (Source, error) {
 	for _, id := range []string{s.Meeting, string(s.Item), string(s.Document), string(s.Vote)} {
 		if id != "" && !validID(id) {
-			return s, refuse(meeting.Invalid, "source")
+			return s, newRefusal(meeting.Invalid, "source")
 		}
 	}
 	ofItem := s.Document != "" || s.Vote != "" || s.Conclusion != 0
 	if s.Meeting == "" && s.Item != "" || s.Item == "" && ofItem || s.Document == "" && (s.Version != 0 || s.Page != 0) ||
 		s.Version < 0 || s.Version > meeting.MaxVersions || s.Page < 0 || s.Page > meeting.MaxPages ||
 		s.Conclusion < 0 || s.Conclusion > meeting.MaxConclusions {
-		return s, refuse(meeting.Invalid, "source")
+		return s, newRefusal(meeting.Invalid, "source")
 	}
 	var ok bool
-	if s.Paper, ok = text.CleanLine(s.Paper, 0, MaxSourceTitle); !ok {
-		return s, refuse(meeting.Invalid, "source.paper")
+	if s.Paper, ok = text.CleanLine(s.Paper, 0, MaxSourceTitleLen); !ok {
+		return s, newRefusal(meeting.Invalid, "source.paper")
 	}
 	return s, nil
 }
@@ -78,14 +78,14 @@ func (s Source) normalize() (Source, error) {
 // normalize validates and normalizes the message in place.
 func (msg *Message) normalize() error {
 	if !validID(string(msg.Step)) {
-		return refuse(meeting.Invalid, "step")
+		return newRefusal(meeting.Invalid, "step")
 	}
 	var err error
 	if msg.Text, err = cleanText("text", msg.Text, 0); err != nil {
 		return err
 	}
 	if len(msg.Files) > MaxFiles {
-		return refuse(meeting.TooMany, "files")
+		return newRefusal(meeting.TooMany, "files")
 	}
 	msg.Files = slices.Clone(msg.Files)
 	for i := range msg.Files {
@@ -101,14 +101,14 @@ func (msg *Message) normalize() error {
 
 func (f *File) normalize() error {
 	if len(f.Hash) != 64 || slices.ContainsFunc([]byte(f.Hash), func(c byte) bool { return (c < '0' || c > '9') && (c < 'a' || c > 'f') }) {
-		return refuse(meeting.Invalid, "hash")
+		return newRefusal(meeting.Invalid, "hash")
 	}
 	if f.Pages < 0 || f.Pages > meeting.MaxPages || f.Bytes < 0 || f.Bytes > meeting.MaxBytes {
-		return refuse(meeting.Invalid, "files")
+		return newRefusal(meeting.Invalid, "files")
 	}
 	var ok bool
 	if f.Name, ok = text.CleanLine(f.Name, 1, meeting.MaxFileName); !ok {
-		return refuse(meeting.Invalid, "name")
+		return newRefusal(meeting.Invalid, "name")
 	}
 	return nil
 }

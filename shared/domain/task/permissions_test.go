@@ -15,14 +15,14 @@ import (
 // sampleCommands returns one valid command of each kind.
 func sampleCommands() []task.Command {
 	return []task.Command{
-		task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Báo cáo tiến độ", Due: "2026-12-10", Assignee: party(staff), IssuedAt: noon},
-		task.Assign{Ref: task.Ref{Task: "t3"}, Description: "Rà soát số liệu", Assignee: party(staff), Parent: "t1"},
+		task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Báo cáo tiến độ", Due: "2026-12-10", Assignee: newParty(staff), IssuedAt: noon},
+		task.Assign{Ref: task.Ref{Task: "t3"}, Description: "Rà soát số liệu", Assignee: newParty(staff), Parent: "t1"},
 		task.Accept{Ref: taskRef},
 		task.Report{Ref: taskRef, Message: newMessage("s1", "Đã xong phần một")},
 		task.Ask{Ref: taskRef, Message: newMessage("s2", "Có gồm trụ sở cũ không?")},
 		task.Answer{Ref: taskRef, Message: newMessage("s3", "Có")},
 		task.SetDue{Ref: taskRef, Step: "s4", Due: "2026-12-31", Text: "Chờ số liệu"},
-		task.Reassign{Ref: taskRef, Step: "s5", To: party(junior), Text: "Đi công tác"},
+		task.Reassign{Ref: taskRef, Step: "s5", To: newParty(junior), Text: "Đi công tác"},
 		task.Decline{Ref: taskRef, Request: "wish", Text: "Cần đúng hạn"},
 		task.Submit{Ref: taskRef, Message: newMessage("s6", "Đã trình")},
 		task.Confirm{Ref: taskRef, Result: "result"},
@@ -30,11 +30,11 @@ func sampleCommands() []task.Command {
 		task.Withdraw{Ref: taskRef, Text: "Không cần nữa"},
 		task.Amend{Ref: taskRef, Description: "Trình phương án khác"},
 		task.SetReminders{Ref: taskRef, Rules: &task.ReminderRules{Before: []int{1}}},
-		task.TakeOver{Ref: taskRef, By: party(admin)},
+		task.TakeOver{Ref: taskRef, By: newParty(admin)},
 	}
 }
 
-// The golden table lists the permissions in each state. Change it only when a permission is meant to change.
+// The golden file lists the permissions in each state. Change that file only when a permission is meant to change.
 func TestPermissionMatrix(t *testing.T) {
 	var out strings.Builder
 	for _, state := range []string{"given", "accepted", "asked for more time", "handed in", "confirmed", "withdrawn", "the giver has left"} {
@@ -87,15 +87,15 @@ func commandOutcome(w *fixture, who task.PersonID, c task.Command) string {
 func newFixtureInState(t *testing.T, state string) *fixture {
 	w := newFixtureWithTask(t)
 	if state != "given" {
-		w.mustDo(t, lead, task.Accept{Ref: taskRef})
+		w.mustDo(t, leadAssignee, task.Accept{Ref: taskRef})
 	}
 	switch state {
 	case "asked for more time":
-		w.mustDo(t, lead, task.SetDue{Ref: taskRef, Step: "wish", Due: "2026-12-20", Text: "Chờ ý kiến"})
+		w.mustDo(t, leadAssignee, task.SetDue{Ref: taskRef, Step: "wish", Due: "2026-12-20", Text: "Chờ ý kiến"})
 	case "handed in":
-		w.mustDo(t, lead, task.Submit{Ref: taskRef, Message: newMessage("result", "Xong")})
+		w.mustDo(t, leadAssignee, task.Submit{Ref: taskRef, Message: newMessage("result", "Xong")})
 	case "confirmed":
-		w.mustDo(t, lead, task.Submit{Ref: taskRef, Message: newMessage("result", "Xong")})
+		w.mustDo(t, leadAssignee, task.Submit{Ref: taskRef, Message: newMessage("result", "Xong")})
 		w.mustDo(t, chair, task.Confirm{Ref: taskRef, Result: "result"})
 	case "withdrawn":
 		w.mustDo(t, chair, task.Withdraw{Ref: taskRef, Text: "Đã có chỉ đạo khác"})

@@ -20,10 +20,10 @@ func snapshot(t rapid.TB, list task.List) string {
 	return string(data)
 }
 
-func drawCommand(t *rapid.T) task.Command {
+func genCommand(t *rapid.T) task.Command {
 	id := func(all ...string) string { return rapid.SampledFrom(all).Draw(t, "id") }
 	on := task.Ref{Task: task.ID(id("t1", "t1", "t2", "t3", "t4", "t9"))}
-	who := func() task.Party { return party(rapid.SampledFrom(allPeople).Draw(t, "who")) }
+	who := func() task.Party { return newParty(rapid.SampledFrom(allPeople).Draw(t, "who")) }
 	text := id("", "Một", "Hai")
 	day := id("", "2026-11-23", "2026-12-01", "2026-12-31")
 	said := newMessage(id("s1", "s2", "s3", "s4"), text)
@@ -62,7 +62,7 @@ func drawCommand(t *rapid.T) task.Command {
 func runRandomCommands(t *rapid.T, afterEach func(w *fixture, before task.List, who task.PersonID, c task.Command, events []task.Event, err error)) *fixture {
 	w := newFixtureWithTask(t)
 	for range rapid.IntRange(1, 30).Draw(t, "commands") {
-		who, c := rapid.SampledFrom(append([]task.PersonID{""}, allPeople...)).Draw(t, "actor"), drawCommand(t)
+		who, c := rapid.SampledFrom(append([]task.PersonID{""}, allPeople...)).Draw(t, "actor"), genCommand(t)
 		before := w.allTasks
 		events, err := w.do(who, c)
 		if afterEach != nil {
@@ -72,7 +72,7 @@ func runRandomCommands(t *rapid.T, afterEach func(w *fixture, before task.List, 
 	return w
 }
 
-// Each person's stream alone rebuilds exactly the tasks that involve them.
+// Replaying only one person's stream yields exactly the tasks that involve that person.
 func TestListsRebuildIndependently(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := runRandomCommands(rt, nil)
@@ -136,8 +136,8 @@ func TestCommandsAreIdempotent(t *testing.T) {
 	})
 }
 
-// A task never returns to an ancestor's assigner, stays finished unless its assigner reopens it, and no subtask
-// outlives its parent.
+// A task is never assigned to the assigner of one of its ancestors. A finished task stays finished unless its assigner
+// reopens it. No subtask stays unfinished after its parent is finished.
 func TestInvariants(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		runRandomCommands(rt, func(w *fixture, before task.List, who task.PersonID, c task.Command, _ []task.Event, _ error) {
@@ -167,7 +167,7 @@ func TestListSizeIsBounded(t *testing.T) {
 	for i := range novel {
 		novel[i] = '<' // six bytes each, as JSON
 	}
-	long := task.Task{Description: string(novel), Assigner: party(chair), Assignee: party(lead)}
+	long := task.Task{Description: string(novel), Assigner: newParty(chair), Assignee: newParty(leadAssignee)}
 	for n := range task.MaxSteps {
 		long.Steps = append(long.Steps, task.Step{Kind: "task.reported", At: noon.Add(time.Duration(n)), Text: string(novel[:300])})
 	}
@@ -176,7 +176,7 @@ func TestListSizeIsBounded(t *testing.T) {
 		long.ID, long.AssignedAt, long.UpdatedAt = task.ID(fmt.Sprint("n", n)), noon, noon.Add(time.Duration(n)*time.Minute)
 		all = append(all, long)
 	}
-	b := task.Apply(task.NewList(all...), task.Event{By: chair, At: noon.Add(time.Hour * 9), Body: task.Assigned{Ref: taskRef, Description: "Việc", Assigner: party(chair), Assignee: party(lead)}})
+	b := task.Apply(task.NewList(all...), task.Event{By: chair, At: noon.Add(time.Hour * 9), Body: task.Assigned{Ref: taskRef, Description: "Việc", Assigner: newParty(chair), Assignee: newParty(leadAssignee)}})
 	if size := len(snapshot(t, b)); size > task.MaxListSize+100 || b.Len() != 61 {
 		t.Errorf("%d bytes, %d tasks", size, b.Len())
 	}
@@ -192,7 +192,7 @@ func TestListEvictsOldestFinishedTasks(t *testing.T) {
 	var all []task.Event
 	for n := range 300 {
 		on, at := task.Ref{Task: task.ID(fmt.Sprintf("t%03d", n))}, noon.Add(time.Duration(n)*time.Minute)
-		all = append(all, task.Event{By: chair, At: at, Body: task.Assigned{Ref: on, Description: "Việc", Assigner: party(chair), Assignee: party(lead)}})
+		all = append(all, task.Event{By: chair, At: at, Body: task.Assigned{Ref: on, Description: "Việc", Assigner: newParty(chair), Assignee: newParty(leadAssignee)}})
 		if n != 0 {
 			all = append(all, task.Event{By: chair, At: at, Body: task.TaskConfirmed{Ref: on}})
 		}
@@ -210,13 +210,13 @@ func TestReturnRestoresEvictedTask(t *testing.T) {
 	w := newFixture()
 	for n := range 210 {
 		on := task.Ref{Task: task.ID(fmt.Sprint("t", n))}
-		w.mustDo(t, chair, task.Assign{Ref: on, Description: "Việc", Assignee: party(lead)}, task.Confirm{Ref: on})
+		w.mustDo(t, chair, task.Assign{Ref: on, Description: "Việc", Assignee: newParty(leadAssignee)}, task.Confirm{Ref: on})
 	}
-	if _, there := w.listsByPerson[lead].Task("t0"); there || w.allTasks.Len() != 210 {
+	if _, there := w.listsByPerson[leadAssignee].Task("t0"); there || w.allTasks.Len() != 210 {
 		t.Fatalf("of %d tasks the first is still in his book: %t", w.allTasks.Len(), there)
 	}
 	w.mustDo(t, chair, task.Return{Ref: task.Ref{Task: "t0"}, Text: "Bổ sung số liệu"})
-	if got, _ := w.listsByPerson[lead].Task("t0"); got.State != task.Accepted || len(got.Steps) != 3 {
+	if got, _ := w.listsByPerson[leadAssignee].Task("t0"); got.State != task.Accepted || len(got.Steps) != 3 {
 		t.Errorf("he knows %+v", got)
 	}
 }

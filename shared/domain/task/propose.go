@@ -18,11 +18,12 @@ type Proposal struct {
 	Due         string
 }
 
-// Propose extracts the tasks that a conclusion assigns to the room's people and units: "Giao Sở Tài chính chủ trì,
-// phối hợp với Sở Xây dựng hoàn thiện phương án, trình trước ngày 15/12/2026". A unit resolves to its first person by
-// precedence. today is a date (2006-01-02); a date without a year means its next occurrence.
-func Propose(conclusion string, people []roster.Person, today string) []Proposal {
-	names := newNameIndex(people)
+// ProposeFromConclusion extracts tasks from the sentences of a conclusion that assign work to the room's people and
+// units, such as "Giao Sở Tài chính chủ trì, phối hợp với Sở Xây dựng hoàn thiện phương án, trình trước ngày
+// 15/12/2026". A task for a unit goes to the unit's highest-ranking person. today has the format 2006-01-02. A date
+// without a year means its next occurrence.
+func ProposeFromConclusion(conclusion string, people []roster.Person, today string) []Proposal {
+	names := indexNamesByFirstWord(people)
 	var out []Proposal
 	for _, s := range splitSentences(conclusion) {
 		words := tokenize(s)
@@ -34,7 +35,7 @@ func Propose(conclusion string, people []roster.Person, today string) []Proposal
 			s = string(long[:MaxText])
 		}
 		p := Proposal{Description: s, Assignee: lead, Due: parseDueDate(s, today)}
-		for _, who := range append(names.namesFrom(words, after), names.findHelpers(words)...) {
+		for _, who := range append(names.peopleNamedFrom(words, after), names.findHelpers(words)...) {
 			if who != lead && !slices.Contains(p.Helpers, who) && len(p.Helpers) < MaxHelpers {
 				p.Helpers = append(p.Helpers, who)
 			}
@@ -62,25 +63,25 @@ var abbreviations = map[string][]string{
 	"ubnd": text.Tokens(text.Canonical("Ủy ban nhân dân")), "hđnd": text.Tokens(text.Canonical("Hội đồng nhân dân")),
 }
 
-// nameEntry maps a tokenized name to a person.
-type nameEntry struct {
+// tokenizedPersonName maps a tokenized name to a person.
+type tokenizedPersonName struct {
 	words  []string
 	person PersonID
 }
 
-// nameIndex holds the names of people and units by their first word, longest first.
-type nameIndex map[string][]nameEntry
+// namesByFirstWord holds the names of people and units by their first word, longest first.
+type namesByFirstWord map[string][]tokenizedPersonName
 
-func newNameIndex(people []roster.Person) nameIndex {
+func indexNamesByFirstWord(people []roster.Person) namesByFirstWord {
 	people = slices.Clone(people)
 	text.SortPeople(people, func(p roster.Person) (int, string, string) { return p.Order, p.Name, string(p.ID) })
 	seen := map[string]bool{}
-	out := nameIndex{}
+	out := namesByFirstWord{}
 	add := func(name string, who PersonID) {
 		words := tokenize(name)
 		if key := strings.Join(words, " "); len(words) > 1 && !seen[key] { // a single word is too ambiguous
 			seen[key] = true
-			out[words[0]] = append(out[words[0]], nameEntry{words, who})
+			out[words[0]] = append(out[words[0]], tokenizedPersonName{words, who})
 		}
 	}
 	for _, p := range people {
@@ -94,13 +95,13 @@ func newNameIndex(people []roster.Person) nameIndex {
 		}
 	}
 	for _, same := range out {
-		slices.SortStableFunc(same, func(a, b nameEntry) int { return len(b.words) - len(a.words) })
+		slices.SortStableFunc(same, func(a, b tokenizedPersonName) int { return len(b.words) - len(a.words) })
 	}
 	return out
 }
 
-// matchAt returns who is named at word i, and the name's length in words.
-func (index nameIndex) matchAt(words []string, i int) (who PersonID, n int) {
+// matchNameAt returns the person whose name starts at words[i], and the name's length in words.
+func (index namesByFirstWord) matchNameAt(words []string, i int) (who PersonID, n int) {
 	for _, c := range index[words[i]] {
 		if len(words)-i >= len(c.words) && slices.Equal(words[i:i+len(c.words)], c.words) {
 			return c.person, len(c.words)
@@ -109,25 +110,25 @@ func (index nameIndex) matchAt(words []string, i int) (who PersonID, n int) {
 	return "", 0
 }
 
-// Words that may precede a name: verbs of assignment, titles and fillers.
+// These words may precede a name: verbs that assign work, job titles, and filler words.
 var (
-	assignWords = tokenize("giao yêu cầu đề nghị phân công")
-	titleWords  = tokenize("cho các đồng chí ông bà giám đốc chánh trưởng phó thủ trưởng lãnh đạo chủ tịch ban")
-	fillerWords = tokenize("phối hợp chặt chẽ với cùng và các")
+	assignmentVerbs = tokenize("giao yêu cầu đề nghị phân công")
+	titleWords      = tokenize("cho các đồng chí ông bà giám đốc chánh trưởng phó thủ trưởng lãnh đạo chủ tịch ban")
+	fillerWords     = tokenize("phối hợp chặt chẽ với cùng và các")
 )
 
 // findAssignee returns who is named at the start of the sentence or after a verb of assignment, skipping titles.
 // nextIndex is the index of the word after the name.
-func (index nameIndex) findAssignee(words []string) (who PersonID, nextIndex int) {
+func (index namesByFirstWord) findAssignee(words []string) (who PersonID, nextIndex int) {
 	for start := range words {
-		if start > 0 && !slices.Contains(assignWords, words[start-1]) {
+		if start > 0 && !slices.Contains(assignmentVerbs, words[start-1]) {
 			continue
 		}
 		for i := start; i < len(words); i++ {
-			if who, n := index.matchAt(words, i); who != "" {
+			if who, n := index.matchNameAt(words, i); who != "" {
 				return who, i + n
 			}
-			if !slices.Contains(titleWords, words[i]) && !slices.Contains(assignWords, words[i]) && !isNumber(words[i]) {
+			if !slices.Contains(titleWords, words[i]) && !slices.Contains(assignmentVerbs, words[i]) && !isNumber(words[i]) {
 				break
 			}
 		}
@@ -139,10 +140,10 @@ func isNumber(s string) bool {
 	return strings.IndexFunc(s, func(r rune) bool { return !unicode.IsDigit(r) }) < 0
 }
 
-// namesFrom returns the people named consecutively from word i.
-func (index nameIndex) namesFrom(words []string, i int) (out []PersonID) {
+// peopleNamedFrom returns the people named consecutively from word i.
+func (index namesByFirstWord) peopleNamedFrom(words []string, i int) (out []PersonID) {
 	for i < len(words) {
-		who, n := index.matchAt(words, i)
+		who, n := index.matchNameAt(words, i)
 		switch {
 		case who != "":
 			out = append(out, who)
@@ -157,10 +158,10 @@ func (index nameIndex) namesFrom(words []string, i int) (out []PersonID) {
 }
 
 // findHelpers returns the people named after "phối hợp" (in cooperation with).
-func (index nameIndex) findHelpers(words []string) (out []PersonID) {
+func (index namesByFirstWord) findHelpers(words []string) (out []PersonID) {
 	for i := 1; i < len(words); i++ {
 		if words[i-1] == fillerWords[0] && words[i] == fillerWords[1] {
-			out = append(out, index.namesFrom(words, i+1)...)
+			out = append(out, index.peopleNamedFrom(words, i+1)...)
 		}
 	}
 	return out

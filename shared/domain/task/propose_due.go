@@ -15,17 +15,17 @@ var (
 	datePattern    = regexp.MustCompile(`\b(\d{1,2})\s?(?:[/.-]|\s?tháng )\s?(\d{1,2})(?:(?:[/.-]| năm )(\d{4}))?\b`)
 	monthPattern   = regexp.MustCompile(`tháng (\d{1,2})(?:(?:[/.-]| năm )(\d{4}))?\b`)
 	quarterPattern = regexp.MustCompile(`quý (i{1,3}|iv|[1-4])(?:(?:[/.-]| năm )(\d{4}))?\b`)
-	thisWeek       = text.Canonical("trong tuần này")
+	thisWeekPhrase = text.Canonical("trong tuần này")
 )
 
 // deadlineWords are words that introduce a due date, as opposed to a document's date.
 var deadlineWords = []string{text.Canonical("trước"), text.Canonical("chậm nhất"), text.Canonical("muộn nhất"), text.Canonical("hạn"), text.Canonical("hoàn thành"), text.Canonical("xong"), text.Canonical("trong"), text.Canonical("đến hết")}
 
-// deadlineWordWindowBytes is how many bytes before a date are searched for a deadline word. It allows for a time, as
-// in "trước 14 giờ 00, thứ Sáu, ngày".
-const deadlineWordWindowBytes = 48
+// deadlineWordSearchBytes is how many bytes before a date are searched for a word such as "trước" (before). It leaves
+// room for a time of day and a weekday, as in "trước 14 giờ 00, thứ Sáu, ngày".
+const deadlineWordSearchBytes = 48
 
-// parseDueDate returns the due date in a sentence, or "" if there is none from today on.
+// parseDueDate returns the due date in a sentence. It returns "" if there is no due date or the date is before today.
 func parseDueDate(sentence, today string) string {
 	now, err := time.Parse(time.DateOnly, today)
 	if err != nil {
@@ -36,34 +36,34 @@ func parseDueDate(sentence, today string) string {
 		if !introducesDeadline(s[:m[0]]) {
 			continue
 		}
-		day, month, year := groupInt(s, m, 1), groupInt(s, m, 2), groupInt(s, m, 3)
+		day, month, year := regexpGroupAsInt(s, m, 1), regexpGroupAsInt(s, m, 2), regexpGroupAsInt(s, m, 3)
 		if due, ok := nextOccurrence(now, year, func(year int) time.Time { return dateOf(year, month, day) }); ok {
 			return due
 		}
 	}
 	for _, m := range monthPattern.FindAllStringSubmatchIndex(s, -1) {
-		if month := groupInt(s, m, 1); introducesDeadline(s[:m[0]]) && month >= 1 && month <= 12 {
-			if due, ok := nextOccurrence(now, groupInt(s, m, 2), func(year int) time.Time { return endOfMonth(year, month) }); ok {
+		if month := regexpGroupAsInt(s, m, 1); introducesDeadline(s[:m[0]]) && month >= 1 && month <= 12 {
+			if due, ok := nextOccurrence(now, regexpGroupAsInt(s, m, 2), func(year int) time.Time { return endOfMonth(year, month) }); ok {
 				return due
 			}
 		}
 	}
 	for _, m := range quarterPattern.FindAllStringSubmatchIndex(s, -1) {
 		quarter := slices.Index([]string{"i", "ii", "iii", "iv", "1", "2", "3", "4"}, s[m[2]:m[3]])%4 + 1
-		if due, ok := nextOccurrence(now, groupInt(s, m, 2), func(year int) time.Time { return endOfMonth(year, 3*quarter) }); ok && introducesDeadline(s[:m[0]]) {
+		if due, ok := nextOccurrence(now, regexpGroupAsInt(s, m, 2), func(year int) time.Time { return endOfMonth(year, 3*quarter) }); ok && introducesDeadline(s[:m[0]]) {
 			return due
 		}
 	}
-	if strings.Contains(s, thisWeek) && now.Weekday() >= time.Monday && now.Weekday() <= time.Friday {
+	if strings.Contains(s, thisWeekPhrase) && now.Weekday() >= time.Monday && now.Weekday() <= time.Friday {
 		return now.AddDate(0, 0, int(time.Friday-now.Weekday())).Format(time.DateOnly)
 	}
 	return ""
 }
 
-// introducesDeadline reports whether the text before a date makes it a due date. If a document number comes in
-// between, the date is that document's.
+// introducesDeadline reports whether the text before a date marks it as a due date. If a document number stands between
+// the deadline word and the date, the date is that document's issue date and not a due date.
 func introducesDeadline(before string) bool {
-	before = before[max(0, len(before)-deadlineWordWindowBytes):]
+	before = before[max(0, len(before)-deadlineWordSearchBytes):]
 	at := -1
 	for _, w := range deadlineWords {
 		at = max(at, strings.LastIndex(before, w))
@@ -71,7 +71,7 @@ func introducesDeadline(before string) bool {
 	return at >= 0 && !strings.ContainsAny(before[at:], "/;")
 }
 
-func groupInt(s string, m []int, group int) int {
+func regexpGroupAsInt(s string, m []int, group int) int {
 	if m[2*group] < 0 {
 		return 0
 	}

@@ -18,7 +18,7 @@ var testPeople = []roster.Person{
 
 func formatProposals(conclusion string) string {
 	var out []string
-	for _, p := range task.Propose(conclusion, testPeople, "2026-11-24") {
+	for _, p := range task.ProposeFromConclusion(conclusion, testPeople, "2026-11-24") {
 		out = append(out, strings.TrimSpace(fmt.Sprint(p.Assignee, " ", p.Helpers, " ", p.Due)))
 	}
 	return strings.Join(out, "; ")
@@ -47,7 +47,7 @@ func TestPropose(t *testing.T) {
 			t.Errorf("%s\n got %s\nwant %s", conclusion, got, want)
 		}
 	}
-	got := task.Propose("a) Thống nhất.\n- Giao Sở Nội vụ tham mưu văn bản.", testPeople, "2026-11-24")
+	got := task.ProposeFromConclusion("a) Thống nhất.\n- Giao Sở Nội vụ tham mưu văn bản.", testPeople, "2026-11-24")
 	if len(got) != 1 || got[0].Description != "Giao Sở Nội vụ tham mưu văn bản." {
 		t.Errorf("%+v", got)
 	}
@@ -59,7 +59,7 @@ func FuzzPropose(f *testing.F) {
 	f.Add("Giao Sở Tài chính " + strings.Repeat("và ", 3000))
 	f.Add("Sở Nội vụ. trong quý IV năm 2026; tháng 13, 99/99")
 	f.Fuzz(func(t *testing.T, conclusion string) {
-		for _, p := range task.Propose(conclusion, testPeople, "2026-11-24") {
+		for _, p := range task.ProposeFromConclusion(conclusion, testPeople, "2026-11-24") {
 			give := task.Assign{Ref: taskRef, Description: p.Description, Due: p.Due, Assignee: task.Party{Person: p.Assignee}}
 			for _, who := range p.Helpers {
 				give.Helpers = append(give.Helpers, task.Party{Person: who})

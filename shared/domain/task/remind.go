@@ -20,10 +20,11 @@ const (
 type ReminderRules struct {
 	// Before lists how many days before the due date the assignee and helpers are reminded; 0 is the due date itself.
 	Before []int `json:"before,omitempty"`
-	// Late is how many days after the due date the assignee is notified, and Escalate the assigner. 0 means never.
+	// Late is how many days after the due date the assignee is notified. Escalate is how many days after the due date
+	// the assigner is notified. 0 means never.
 	Late     int `json:"late,omitempty"`
 	Escalate int `json:"escalate,omitempty"`
-	// Wait is how many days a pending response may take before a reminder. 0 means no reminder.
+	// Wait is how many days a person may take to respond before they get a reminder. 0 means no reminder.
 	Wait int `json:"wait,omitempty"`
 	// Again is the interval in days at which the Late, Escalate and Wait reminders repeat. 0 means never.
 	Again int `json:"again,omitempty"`
@@ -38,11 +39,11 @@ func (r *ReminderRules) check() error {
 		return nil
 	}
 	if len(r.Before) > MaxAdvanceReminders {
-		return refuse(meeting.TooMany, "rules.before")
+		return newRefusal(meeting.TooMany, "rules.before")
 	}
 	for _, n := range slices.Concat(r.Before, []int{r.Late, r.Escalate, r.Wait, r.Again}) {
 		if n < 0 || n > MaxReminderDays {
-			return refuse(meeting.Invalid, "rules")
+			return newRefusal(meeting.Invalid, "rules")
 		}
 	}
 	return nil
@@ -76,41 +77,47 @@ type Reminder struct {
 	To     PersonID
 	Task   ID
 	Reason ReminderReason
-	// Days is the number of working days until the due date, since it, or since the wait began.
+	// Days is a number of working days. Depending on Reason, it is the time until the due date, the time since the due
+	// date, or the time spent waiting for a response.
 	Days int
 }
 
-// Schedule numbers the mornings of working days, at the hour when reminders are sent.
+// Schedule gives consecutive numbers to the reminder times. There is one reminder time on the morning of each working
+// day.
 type Schedule struct {
 	timeOfDay time.Duration
 	workdays  workday.Index
 }
 
-// scheduleHorizon is how far before and after now due dates are distinguished. Later ones cause no reminders yet.
-const scheduleHorizon = 2 * 366 * 24 * time.Hour
+// reminderScheduleSpan is how far a Schedule extends before and after now. A due date further in the future causes no
+// reminders yet.
+const reminderScheduleSpan = 2 * 366 * 24 * time.Hour
 
 // NewSchedule creates a schedule around now. timeOfDay is the reminder time as an offset from midnight.
 func NewSchedule(c workday.Calendar, timeOfDay time.Duration, now time.Time) Schedule {
-	return Schedule{timeOfDay, c.Index(now.Add(-scheduleHorizon), now.Add(scheduleHorizon))}
+	return Schedule{timeOfDay, c.Index(now.Add(-reminderScheduleSpan), now.Add(reminderScheduleSpan))}
 }
 
-// At returns the number of the last reminder morning at or before t.
-func (schedule Schedule) At(t time.Time) int { return schedule.workdays.At(t.Add(-schedule.timeOfDay)) }
+// MorningIndexAt returns the sequence number of the last reminder time (a working day's morning) at or before t.
+func (schedule Schedule) MorningIndexAt(t time.Time) int {
+	return schedule.workdays.WorkdayNumberAt(t.Add(-schedule.timeOfDay))
+}
 
-// dueMorning returns the number of the morning of a due date, or of the next working day.
-func (schedule Schedule) dueMorning(due string) (int, bool) {
-	day, err := time.ParseInLocation(time.DateOnly, due, workday.Zone)
+// morningIndexOfDueDate returns the sequence number of the reminder time on the due date. If that date is a day off,
+// it uses the next working day.
+func (schedule Schedule) morningIndexOfDueDate(due string) (int, bool) {
+	day, err := time.ParseInLocation(time.DateOnly, due, workday.VietnamTimeZone)
 	if err != nil {
 		return 0, false
 	}
-	return schedule.workdays.At(day.AddDate(0, 0, -1)) + 1, true
+	return schedule.workdays.WorkdayNumberAt(day.AddDate(0, 0, -1)) + 1, true
 }
 
-// Reminders returns the reminders for a task that fall due on the mornings in the interval (after, now]. It uses
-// the task's rules, or else the room's. Each person gets at most one, as of the last of those mornings, so a server
-// that was down sends missed reminders once.
+// Reminders returns the task's reminders that became due in the interval (after, now]. It uses the task's rules, or
+// else the room's rules. Each person gets at most one reminder, computed for the last morning in the interval. So a
+// server that was down for several days sends a missed reminder only once.
 func Reminders(t Task, roomRules ReminderRules, schedule Schedule, after, now time.Time) []Reminder {
-	span := morningRange{max(schedule.At(after), schedule.At(t.AssignedAt)) + 1, schedule.At(now)}
+	span := morningRange{max(schedule.MorningIndexAt(after), schedule.MorningIndexAt(t.AssignedAt)) + 1, schedule.MorningIndexAt(now)}
 	if t.IsFinished() || span.from > span.to {
 		return nil
 	}
@@ -119,14 +126,14 @@ func Reminders(t Task, roomRules ReminderRules, schedule Schedule, after, now ti
 		rules = *t.Rules
 	}
 	r := reminderBuilder{task: t, rules: rules, schedule: schedule, mornings: span}
-	if last, ok := schedule.dueMorning(t.Due); ok && t.State != Submitted {
+	if last, ok := schedule.morningIndexOfDueDate(t.Due); ok && t.State != Submitted {
 		r.addDueReminders(last)
 	}
 	r.addPendingReminders()
 	return r.reminders
 }
 
-// morningRange is an inclusive range of morning numbers.
+// morningRange is an inclusive range of reminder times, as numbered by Schedule.
 type morningRange struct{ from, to int }
 
 // contains reports whether the range contains first, or first plus a multiple of interval.
@@ -160,7 +167,8 @@ func (r *reminderBuilder) add(who Party, reason ReminderReason, days int) {
 	}
 }
 
-// addDueReminders adds the reminders that depend on the due date. dueMorning is the schedule's number for that date.
+// addDueReminders adds the reminders that depend on the due date. dueMorning is the schedule's number for
+// that date.
 func (r *reminderBuilder) addDueReminders(dueMorning int) {
 	left := dueMorning - r.mornings.to
 	if left >= 0 {
@@ -188,7 +196,7 @@ func (r *reminderBuilder) addDueReminders(dueMorning int) {
 // addPendingReminders adds reminders for the people whose response is pending.
 func (r *reminderBuilder) addPendingReminders() {
 	wait := func(who Party, why ReminderReason, since time.Time, days int) {
-		from := r.schedule.At(since)
+		from := r.schedule.MorningIndexAt(since)
 		if !since.IsZero() && days > 0 && r.mornings.contains(from+days, r.rules.Again) {
 			r.add(who, why, r.mornings.to-from)
 		}
@@ -206,14 +214,14 @@ func (r *reminderBuilder) addPendingReminders() {
 	}
 }
 
-// Digest holds one person's reminders for a morning, most urgent first.
-type Digest struct {
+// ReminderDigest holds one person's reminders for a morning, most urgent first.
+type ReminderDigest struct {
 	To        PersonID
 	Reminders []Reminder
 }
 
-// Digests groups reminders by recipient, sorted by person ID.
-func Digests(reminders []Reminder) []Digest {
+// GroupRemindersByPerson groups reminders by recipient, sorted by person ID.
+func GroupRemindersByPerson(reminders []Reminder) []ReminderDigest {
 	reminders = slices.SortedFunc(slices.Values(reminders), func(a, b Reminder) int {
 		days := cmp.Compare(b.Days, a.Days) // longest overdue or pending first
 		if a.Reason == DueSoon {
@@ -221,10 +229,10 @@ func Digests(reminders []Reminder) []Digest {
 		}
 		return cmp.Or(cmp.Compare(a.To, b.To), cmp.Compare(a.Reason, b.Reason), days, cmp.Compare(a.Task, b.Task))
 	})
-	var out []Digest
+	var out []ReminderDigest
 	for _, r := range reminders {
 		if len(out) == 0 || out[len(out)-1].To != r.To {
-			out = append(out, Digest{To: r.To})
+			out = append(out, ReminderDigest{To: r.To})
 		}
 		d := &out[len(out)-1]
 		d.Reminders = append(d.Reminders, r)
@@ -235,12 +243,12 @@ func Digests(reminders []Reminder) []Digest {
 // MorningOf returns the date of the last reminder time at or before t, on any day of the week. timeOfDay is an offset
 // from midnight.
 func MorningOf(t time.Time, timeOfDay time.Duration) string {
-	return t.Add(-timeOfDay).In(workday.Zone).Format(time.DateOnly)
+	return t.Add(-timeOfDay).In(workday.VietnamTimeZone).Format(time.DateOnly)
 }
 
-// ReminderWatermark returns the time after which reminders are due: normally the saved time of the last run. If that
-// is in the future because the clock was wrong, it returns now if this morning was already covered, and otherwise the
-// start of today: a duplicate is better than a missed reminder.
+// ReminderWatermark returns the time after which reminders still have to be sent. Normally that is lastRun. If lastRun
+// is in the future because the clock was wrong, it returns now if today's reminders were already sent, and otherwise
+// the start of today. A duplicate reminder is better than a missed one.
 func ReminderWatermark(lastRun, now time.Time, timeOfDay time.Duration) time.Time {
 	switch {
 	case !lastRun.After(now):
@@ -248,8 +256,8 @@ func ReminderWatermark(lastRun, now time.Time, timeOfDay time.Duration) time.Tim
 	case MorningOf(lastRun, timeOfDay) == MorningOf(now, timeOfDay):
 		return now
 	}
-	y, m, d := now.In(workday.Zone).Date()
-	return time.Date(y, m, d, 0, 0, 0, 0, workday.Zone)
+	y, m, d := now.In(workday.VietnamTimeZone).Date()
+	return time.Date(y, m, d, 0, 0, 0, 0, workday.VietnamTimeZone)
 }
 
 // QuietHours is the daily period in which devices make no sound. From and To are offsets from midnight, and the period
@@ -259,10 +267,10 @@ type QuietHours struct {
 	To   time.Duration `json:"to"`
 }
 
-// Next returns t or, if t is within the quiet hours, their end.
-func (q QuietHours) Next(t time.Time) time.Time {
-	y, m, d := t.In(workday.Zone).Date()
-	midnight := time.Date(y, m, d, 0, 0, 0, 0, workday.Zone)
+// NextAllowedTime returns t if it is outside the quiet hours. Otherwise it returns the end of the quiet hours.
+func (q QuietHours) NextAllowedTime(t time.Time) time.Time {
+	y, m, d := t.In(workday.VietnamTimeZone).Date()
+	midnight := time.Date(y, m, d, 0, 0, 0, 0, workday.VietnamTimeZone)
 	at := t.Sub(midnight)
 	switch {
 	case q.From < q.To && at >= q.From && at < q.To, q.From > q.To && at < q.To:

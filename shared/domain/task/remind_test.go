@@ -14,11 +14,11 @@ import (
 
 const reminderTimeOfDay = 7*time.Hour + 30*time.Minute
 
-// testSchedule covers the lunar new year of 2027, when 4 to 10 February are off.
+// testSchedule covers the Lunar New Year of 2027, when 4 to 10 February are holidays.
 var testSchedule = task.NewSchedule(nil, reminderTimeOfDay, parseTime("2027-01-15 12:00"))
 
-// remindersOverRuns formats the reminders that consecutive runs produce for a task.
-func remindersOverRuns(x task.Task, runs ...string) string {
+// formatRemindersOfRuns formats the reminders that consecutive runs produce for a task.
+func formatRemindersOfRuns(x task.Task, runs ...string) string {
 	var out []string
 	for i := range runs[1:] {
 		var run []string
@@ -36,12 +36,12 @@ var reasonNames = map[task.ReminderReason]string{
 }
 
 func acceptedTask(due string) task.Task {
-	return task.Task{ID: "t1", Due: due, Assigner: party(chair), Assignee: party(lead), AssignedAt: parseTime("2027-01-04 10:00"), State: task.Accepted, Since: parseTime("2027-01-04 11:00")}
+	return task.Task{ID: "t1", Due: due, Assigner: newParty(chair), Assignee: newParty(leadAssignee), AssignedAt: parseTime("2027-01-04 10:00"), State: task.Accepted, Since: parseTime("2027-01-04 11:00")}
 }
 
 func TestRemindersBeforeTheNewYear(t *testing.T) {
-	// Friday 12 February is the second working day after the holidays, so two days before it is Wednesday the 3rd, the
-	// last working day before them.
+	// Friday 12 February is the second working day after the holidays. Two working days before it is Wednesday 3
+	// February, the last working day before the holidays.
 	x := acceptedTask("2027-02-12")
 	for run, want := range map[string]string{
 		"2027-01-28 07:29": "", "2027-01-29 07:30": "lead soon 5", "2027-02-01 09:00": "", "2027-02-03 07:30": "lead soon 2",
@@ -49,17 +49,17 @@ func TestRemindersBeforeTheNewYear(t *testing.T) {
 		"2027-02-15 07:30": "lead late 1", "2027-02-16 07:30": "", "2027-02-17 07:30": "chair overdue 3", "2027-02-22 07:30": "lead late 6", "2027-02-24 07:30": "chair overdue 8",
 	} {
 		before := parseTime(run).Add(-24 * time.Hour).Add(time.Minute)
-		if got := remindersOverRuns(x, before.In(time.FixedZone("", 7*3600)).Format("2006-01-02 15:04"), run); got != want {
+		if got := formatRemindersOfRuns(x, before.In(time.FixedZone("", 7*3600)).Format("2006-01-02 15:04"), run); got != want {
 			t.Errorf("%s: %q, want %q", run, got, want)
 		}
 	}
 	// A task assigned on its due date gets no reminder that morning.
-	if got := remindersOverRuns(acceptedTask("2027-01-04"), "2027-01-01 12:00", "2027-01-04 12:00"); got != "" {
+	if got := formatRemindersOfRuns(acceptedTask("2027-01-04"), "2027-01-01 12:00", "2027-01-04 12:00"); got != "" {
 		t.Errorf("given at ten, reminded at half past seven: %s", got)
 	}
 	// A due date on a day off counts as the next working day.
 	x = acceptedTask("2027-02-07")
-	if got := remindersOverRuns(x, "2027-02-10 12:00", "2027-02-11 08:00", "2027-02-12 08:00"); got != "lead today 0; lead late 1" {
+	if got := formatRemindersOfRuns(x, "2027-02-10 12:00", "2027-02-11 08:00", "2027-02-12 08:00"); got != "lead today 0; lead late 1" {
 		t.Errorf("due in the holidays: %s", got)
 	}
 }
@@ -67,7 +67,7 @@ func TestRemindersBeforeTheNewYear(t *testing.T) {
 // A server that was down sends missed reminders once, with current values.
 func TestRemindersAfterDowntime(t *testing.T) {
 	x := acceptedTask("2027-01-20")
-	x.Helpers = []task.Party{party(helper)}
+	x.Helpers = []task.Party{newParty(helper)}
 	for _, c := range []struct{ runs, want string }{
 		{"2027-01-11 08:00|2027-01-19 08:00|2027-01-19 08:01|2027-01-19 23:00", "lead soon 1, helper soon 1; ; "},
 		{"2027-01-11 08:00|2027-01-20 08:00", "lead today 0, helper today 0"},
@@ -77,7 +77,7 @@ func TestRemindersAfterDowntime(t *testing.T) {
 		{"2027-01-13 12:00|2027-01-14 07:29|2027-01-14 07:30", "; "},                           // no reminder is due
 		{"2027-01-12 12:00|2027-01-13 07:29|2027-01-13 07:30", "; lead soon 5, helper soon 5"}, // to the minute
 	} {
-		if got := remindersOverRuns(x, strings.Split(c.runs, "|")...); got != c.want {
+		if got := formatRemindersOfRuns(x, strings.Split(c.runs, "|")...); got != c.want {
 			t.Errorf("%s: %q, want %q", c.runs, got, c.want)
 		}
 	}
@@ -100,7 +100,7 @@ func TestPendingResponseRemindsResponsiblePerson(t *testing.T) {
 	} {
 		x := acceptedTask("")
 		c.change(&x)
-		got := remindersOverRuns(x, "2027-01-11 12:00", "2027-01-12 08:00", "2027-01-13 08:00", "2027-01-15 08:00", "2027-01-20 08:00")
+		got := formatRemindersOfRuns(x, "2027-01-11 12:00", "2027-01-12 08:00", "2027-01-13 08:00", "2027-01-15 08:00", "2027-01-20 08:00")
 		if name == "who led it is gone" {
 			c.want = "chair leaderless 1; ; ; chair leaderless 7"
 		}
@@ -133,12 +133,12 @@ func TestRemindersAreSentExactlyOnce(t *testing.T) {
 }
 
 func assigneeIsReminded(x task.Task, after, now time.Time) bool {
-	return slices.ContainsFunc(task.Reminders(x, task.DefaultReminderRules, testSchedule, after, now), func(r task.Reminder) bool { return r.To == lead })
+	return slices.ContainsFunc(task.Reminders(x, task.DefaultReminderRules, testSchedule, after, now), func(r task.Reminder) bool { return r.To == leadAssignee })
 }
 
 func TestDigestsHaveTheMostUrgentFirst(t *testing.T) {
-	got := task.Digests([]task.Reminder{
-		{lead, "a", task.DueSoon, 5}, {chair, "b", task.Escalated, 3}, {lead, "c", task.PastDue, 1}, {lead, "d", task.DueSoon, 2}, {lead, "e", task.PastDue, 9}, {lead, "f", task.DueToday, 0},
+	got := task.GroupRemindersByPerson([]task.Reminder{
+		{leadAssignee, "a", task.DueSoon, 5}, {chair, "b", task.Escalated, 3}, {leadAssignee, "c", task.PastDue, 1}, {leadAssignee, "d", task.DueSoon, 2}, {leadAssignee, "e", task.PastDue, 9}, {leadAssignee, "f", task.DueToday, 0},
 	})
 	order := ""
 	for _, d := range got {
@@ -178,7 +178,7 @@ func TestQuietHours(t *testing.T) {
 		{night, "2027-01-13 06:00", "2027-01-13 06:00"}, {noonRest, "2027-01-13 12:30", "2027-01-13 13:00"}, {noonRest, "2027-01-13 13:00", "2027-01-13 13:00"},
 		{task.QuietHours{}, "2027-01-13 00:00", "2027-01-13 00:00"},
 	} {
-		if got := c.q.Next(parseTime(c.at)); !got.Equal(parseTime(c.want)) {
+		if got := c.q.NextAllowedTime(parseTime(c.at)); !got.Equal(parseTime(c.want)) {
 			t.Errorf("%s: %s, want %s", c.at, got, c.want)
 		}
 	}
@@ -197,7 +197,7 @@ func BenchmarkReminders(b *testing.B) {
 		for _, x := range all {
 			out = append(out, task.Reminders(x, task.DefaultReminderRules, m, parseTime("2027-01-14 12:00"), parseTime("2027-01-15 12:00"))...)
 		}
-		if len(task.Digests(out)) != 2 {
+		if len(task.GroupRemindersByPerson(out)) != 2 {
 			b.Fatal("nobody is told")
 		}
 	}

@@ -9,17 +9,18 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// ReviewTitle is the title of the agenda item, and of the report, that reviews the tasks from earlier conclusions.
-const ReviewTitle = "Kiểm điểm việc thực hiện kết luận"
+// TaskReviewItemTitle is the title of the agenda item, and of the report, that reviews the tasks from earlier
+// conclusions.
+const TaskReviewItemTitle = "Kiểm điểm việc thực hiện kết luận"
 
 // WorkdaysLeft returns the working days from at until the task's due date: 0 on that day and negative afterwards. ok
 // is false if there is no due date. A due date on a day off counts as the next working day.
 func WorkdaysLeft(t Task, c workday.Index, at time.Time) (days int, ok bool) {
-	day, err := time.ParseInLocation(time.DateOnly, t.Due, workday.Zone)
+	day, err := time.ParseInLocation(time.DateOnly, t.Due, workday.VietnamTimeZone)
 	if err != nil {
 		return 0, false
 	}
-	return c.At(day.AddDate(0, 0, -1)) + 1 - c.At(at), true
+	return c.WorkdayNumberAt(day.AddDate(0, 0, -1)) + 1 - c.WorkdayNumberAt(at), true
 }
 
 // CompletedAt returns when a submitted or confirmed task was completed: the time of its submission, or else of its
@@ -38,10 +39,12 @@ func (t Task) CompletedAt() time.Time {
 type Stats struct {
 	Unit  string `json:"unit"`  // empty if the unit is unknown
 	Month string `json:"month"` // 2006-01
-	// OnTime and Late count confirmed tasks that were submitted by and after the due date.
+	// OnTime counts the confirmed tasks that were submitted by the due date. Late counts those that were submitted
+	// after it.
 	OnTime int `json:"in_time"`
 	Late   int `json:"late"`
-	// Overdue counts unconfirmed tasks that were not submitted by the due date, and Open the other unconfirmed ones.
+	// Overdue counts the unconfirmed tasks that were not submitted by the due date. Open counts the other unconfirmed
+	// tasks.
 	Open    int `json:"open"`
 	Overdue int `json:"overdue"`
 }
@@ -54,7 +57,7 @@ func ComputeStats(tasks []Task, calendar workday.Calendar, now time.Time) []Stat
 		if t.State == Withdrawn {
 			continue
 		}
-		key := [2]string{t.Assignee.Unit, t.AssignedAt.In(workday.Zone).Format("2006-01")}
+		key := [2]string{t.Assignee.Unit, t.AssignedAt.In(workday.VietnamTimeZone).Format("2006-01")}
 		f := by[key]
 		f.Unit, f.Month = key[0], key[1]
 		at := now
@@ -81,11 +84,11 @@ func ComputeStats(tasks []Task, calendar workday.Calendar, now time.Time) []Stat
 
 // workdayIndexFor returns a working-day index that covers the due dates of all tasks.
 func workdayIndexFor(tasks []Task, calendar workday.Calendar, now time.Time) workday.Index {
-	from := now.Add(-scheduleHorizon)
+	from := now.Add(-reminderScheduleSpan)
 	for _, t := range tasks {
 		if !t.AssignedAt.IsZero() && t.AssignedAt.Before(from) {
 			from = t.AssignedAt
 		}
 	}
-	return calendar.Index(from.AddDate(0, 0, -1), now.Add(scheduleHorizon))
+	return calendar.Index(from.AddDate(0, 0, -1), now.Add(reminderScheduleSpan))
 }

@@ -10,9 +10,9 @@ import (
 )
 
 func TestComputeStats(t *testing.T) {
-	now := time.Date(2027, 3, 10, 9, 0, 0, 0, workday.Zone) // a Wednesday
+	now := time.Date(2027, 3, 10, 9, 0, 0, 0, workday.VietnamTimeZone) // a Wednesday
 	at := func(month time.Month, day int) time.Time {
-		return time.Date(2027, month, day, 9, 0, 0, 0, workday.Zone)
+		return time.Date(2027, month, day, 9, 0, 0, 0, workday.VietnamTimeZone)
 	}
 	x := func(unit, due string, given time.Time, state task.State, handed time.Time) task.Task {
 		return task.Task{Due: due, AssignedAt: given, State: state, Since: at(3, 9), Assignee: task.Party{Unit: unit}, Result: task.Step{At: handed}}

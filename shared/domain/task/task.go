@@ -19,11 +19,11 @@ import (
 // Limits on a task, in runes unless noted.
 const (
 	MaxText            = 2000 // a description, or the text of a step
-	MaxSourceTitle     = 300  // title of the source document
+	MaxSourceTitleLen  = 300  // title of the source document
 	MaxHelpers         = 50   // helpers per task
 	MaxFiles           = 10   // files per step
 	MaxDepth           = 5    // nesting depth of subtasks
-	MaxTreeSize        = 200  // tasks in one tree, including the root
+	MaxTasksInTree     = 200  // tasks in one tree, including the root
 	MaxFormerAssignees = 20   // per task
 	MaxOpen            = 2000 // unfinished tasks per assigner
 	MaxRecentSteps     = 50   // steps per person and task within ten minutes
@@ -34,7 +34,7 @@ const rateWindow = 10 * time.Minute // see MaxRecentSteps
 // ID identifies a task. The client that assigns the task chooses it.
 type ID string
 
-// StepID identifies a step within its task. The client that creates the step chooses it.
+// StepID identifies one entry (step) in a task's history. The client that creates the entry chooses the ID.
 type StepID string
 
 // PersonID identifies a person on the roster.
@@ -62,7 +62,8 @@ type Source struct {
 	Page       int                `json:"page,omitempty"`
 	Vote       meeting.VoteID     `json:"vote,omitempty"`
 	Conclusion int                `json:"conclusion,omitempty"` // 1-based revision of the conclusion
-	// Paper is the source document's title, readable by people who did not attend: "Thông báo kết luận số 45/TB-VP".
+	// Paper is the title of the source document, for example "Thông báo kết luận số 45/TB-VP". It tells people who did
+	// not attend the meeting where the task came from.
 	Paper string `json:"paper,omitempty"`
 }
 
@@ -122,7 +123,7 @@ type Task struct {
 	Assigner Party   `json:"giver"`
 	Assignee Party   `json:"lead"`
 	Helpers  []Party `json:"helpers,omitempty"`
-	// Clerk entered the task in the assigner's name and may act for the assigner.
+	// Clerk is the person who entered the task on behalf of the assigner. The clerk may act for the assigner.
 	Clerk  PersonID `json:"clerk,omitempty"`
 	Source Source   `json:"source,omitzero"`
 	// Parent is the parent task and Root the top of the tree. AncestorAssigners lists who assigned the ancestors, root
@@ -137,17 +138,17 @@ type Task struct {
 	// UpdatedAt is the time of the last step.
 	UpdatedAt time.Time `json:"moved"`
 
-	// Question, Extension and Reassignment await the assigner's response.
+	// Question, Extension and Reassignment are the pending requests that await the assigner's response.
 	Question     Request `json:"question,omitzero"`
 	Extension    Request `json:"more_time,omitzero"`
 	Reassignment Request `json:"pass,omitzero"`
 	// FormerAssignees lists the previous assignees, oldest first.
 	FormerAssignees []PersonID `json:"led,omitempty"`
-	// Result is the latest submission.
+	// Result is the assignee's latest report that the task is done.
 	Result Step `json:"result,omitzero"`
-	// Rules are the assigner's reminder rules, or nil for the room's.
+	// Rules holds the reminder rules that the assigner set. Nil means that the room's rules apply.
 	Rules *ReminderRules `json:"rules,omitempty"`
-	// Steps holds the most recent steps. The event log has all of them.
+	// Steps holds the most recent entries of the task's history. The event log has the full history.
 	Steps []Step `json:"steps,omitempty"`
 }
 
@@ -170,8 +171,8 @@ func (t Task) Involves(who PersonID) bool {
 	return t.MayActAsAssigner(who) || who != "" && t.Assignee.Person == who || t.IsHelper(who)
 }
 
-// People returns the sorted IDs of everyone involved in the task.
-func (t Task) People() []PersonID {
+// InvolvedPeople returns the sorted IDs of everyone involved in the task.
+func (t Task) InvolvedPeople() []PersonID {
 	out := []PersonID{t.Assigner.Person, t.Assignee.Person}
 	if t.Clerk != "" {
 		out = append(out, t.Clerk)

@@ -14,15 +14,15 @@ func TestIndexAgreesWithCalendar(t *testing.T) {
 			if c.Is(d) {
 				n++
 			}
-			if got := count.At(d); got != n {
+			if got := count.WorkdayNumberAt(d); got != n {
 				t.Fatalf("%s has the number %d, want %d", d.Format(time.DateOnly), got, n)
 			}
 		}
-		if count.At(from.AddDate(0, 0, -9)) != 0 || count.At(to.AddDate(0, 0, 9)) != n {
+		if count.WorkdayNumberAt(from.AddDate(0, 0, -9)) != 0 || count.WorkdayNumberAt(to.AddDate(0, 0, 9)) != n {
 			t.Error("beside the span")
 		}
 	}
-	if (Index{}).At(parseDay("2026-01-02")) != 0 {
+	if (Index{}).WorkdayNumberAt(parseDay("2026-01-02")) != 0 {
 		t.Error("nothing was counted")
 	}
 }

@@ -15,7 +15,7 @@ func (c Calendar) Index(from, to time.Time) Index {
 	for day := out.firstDay; !day.After(to); day = day.AddDate(0, 0, 1) {
 		if day.Year() != year {
 			year = day.Year()
-			off = c.overrides(year)
+			off = c.workdayOverridesByDate(year)
 		}
 		is, said := off[day.Format(time.DateOnly)]
 		if said && !is || !said && !isWeekend(day) {
@@ -26,8 +26,8 @@ func (c Calendar) Index(from, to time.Time) Index {
 	return out
 }
 
-// overrides maps each date in the year's schedule to whether it is a day off.
-func (c Calendar) overrides(year int) map[string]bool {
+// workdayOverridesByDate maps each date in the year's schedule to whether it is a day off.
+func (c Calendar) workdayOverridesByDate(year int) map[string]bool {
 	notice, out := c.ScheduleFor(year), map[string]bool{}
 	for _, day := range notice.Off {
 		out[day] = true
@@ -38,9 +38,9 @@ func (c Calendar) overrides(year int) map[string]bool {
 	return out
 }
 
-// At returns the number of the last working day on or before t. It returns 0 before the period, and the last number
-// after it.
-func (c Index) At(t time.Time) int {
+// WorkdayNumberAt returns the sequence number of the last working day on or before t. If t is before the indexed
+// period, it returns 0. If t is after it, it returns the highest number.
+func (c Index) WorkdayNumberAt(t time.Time) int {
 	if len(c.cumulativeWorkdays) == 0 {
 		return 0
 	}

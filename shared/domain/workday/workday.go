@@ -13,9 +13,9 @@ import (
 	"time"
 )
 
-// Zone is the time zone used everywhere, regardless of device settings. All of Vietnam is on UTC+7 all year (Decision
-// 134/2002/QĐ-TTg).
-var Zone = time.FixedZone("+07", 7*60*60)
+// VietnamTimeZone is the time zone used everywhere, regardless of device settings. All of Vietnam is on UTC+7 all year
+// (Decision 134/2002/QĐ-TTg).
+var VietnamTimeZone = time.FixedZone("+07", 7*60*60)
 
 // Schedule is the complete holiday schedule of a year. Apart from weekends, only the days it lists are off.
 type Schedule struct {
@@ -43,22 +43,22 @@ func (c Calendar) Is(t time.Time) bool {
 	return !isWeekend(day)
 }
 
-// Next returns t if it falls on a working day, or else the same time on the next working day.
-func (c Calendar) Next(t time.Time) time.Time {
+// NextWorkday returns t if it falls on a working day, or else the same time on the next working day.
+func (c Calendar) NextWorkday(t time.Time) time.Time {
 	for !c.Is(t) {
-		t = t.In(Zone).AddDate(0, 0, 1)
+		t = t.In(VietnamTimeZone).AddDate(0, 0, 1)
 	}
 	return t
 }
 
-// Add returns the same time n working days later, not counting the day of t. n must not be negative.
-func (c Calendar) Add(t time.Time, n int) time.Time { return c.shift(t, n, 1) }
+// AddWorkdays returns the same time n working days later, not counting the day of t. n must not be negative.
+func (c Calendar) AddWorkdays(t time.Time, n int) time.Time { return c.shiftByWorkdays(t, n, 1) }
 
-// Subtract returns the same time n working days earlier, not counting the day of t. n must not be negative.
-func (c Calendar) Subtract(t time.Time, n int) time.Time { return c.shift(t, n, -1) }
+// SubtractWorkdays returns the same time n working days earlier, not counting the day of t. n must not be negative.
+func (c Calendar) SubtractWorkdays(t time.Time, n int) time.Time { return c.shiftByWorkdays(t, n, -1) }
 
-func (c Calendar) shift(t time.Time, n, step int) time.Time {
-	for t = t.In(Zone); n > 0; {
+func (c Calendar) shiftByWorkdays(t time.Time, n, step int) time.Time {
+	for t = t.In(VietnamTimeZone); n > 0; {
 		if t = t.AddDate(0, 0, step); c.Is(t) {
 			n--
 		}
@@ -66,14 +66,14 @@ func (c Calendar) shift(t time.Time, n, step int) time.Time {
 	return t
 }
 
-// HasSchedule reports whether the official schedule for the year of t is known. If not, the customary days are
-// assumed, and from 2036 on no lunar holidays at all, so a person must check such dates.
+// HasSchedule reports whether the official holiday schedule for the year of t is known. If it is not, the calendar
+// assumes the customary days off, and has no lunar holidays from 2036 on. A person must then check the computed dates.
 func (c Calendar) HasSchedule(t time.Time) bool {
-	year := t.In(Zone).Year()
+	year := t.In(VietnamTimeZone).Year()
 	if _, ok := c[year]; ok {
 		return true
 	}
-	_, ok := announcedAdjustments[year]
+	_, ok := holidayAdjustmentsByYear[year]
 	return ok
 }
 
@@ -88,14 +88,14 @@ func (c Calendar) ScheduleFor(year int) Schedule {
 // builtinSchedule returns the built-in holidays of a year as a Schedule.
 func builtinSchedule(year int) Schedule {
 	var out Schedule
-	differs := announcedAdjustments[year]
+	differs := holidayAdjustmentsByYear[year]
 	for _, d := range differs.worked {
-		if day := d.in(year); isWeekend(day) {
+		if day := d.dateInYear(year); isWeekend(day) {
 			out.Worked = append(out.Worked, day.Format(time.DateOnly))
 		}
 	}
 	for _, d := range differs.off {
-		out.Off = append(out.Off, d.in(year).Format(time.DateOnly))
+		out.Off = append(out.Off, d.dateInYear(year).Format(time.DateOnly))
 	}
 	for _, day := range holidays(year) {
 		if !slices.Contains(differs.worked, monthDay{day.Month(), day.Day()}) {
@@ -109,8 +109,8 @@ func builtinSchedule(year int) Schedule {
 
 // startOfDay returns the midnight that starts the day of t in Vietnam.
 func startOfDay(t time.Time) time.Time {
-	y, m, d := t.In(Zone).Date()
-	return time.Date(y, m, d, 0, 0, 0, 0, Zone)
+	y, m, d := t.In(VietnamTimeZone).Date()
+	return time.Date(y, m, d, 0, 0, 0, 0, VietnamTimeZone)
 }
 
 func isWeekend(day time.Time) bool {
@@ -123,33 +123,34 @@ type monthDay struct {
 	day   int
 }
 
-func (d monthDay) in(year int) time.Time {
-	return time.Date(year, d.month, d.day, 0, 0, 0, 0, Zone)
+func (d monthDay) dateInYear(year int) time.Time {
+	return time.Date(year, d.month, d.day, 0, 0, 0, 0, VietnamTimeZone)
 }
 
 // fixedHolidays are the holidays with a fixed date. The extra National Day holiday is announced each year as 1 or 3
 // September.
 var fixedHolidays = []monthDay{{time.January, 1}, {time.April, 30}, {time.May, 1}, {time.September, 1}, {time.September, 2}}
 
-// cultureDay is a public holiday starting with cultureDayFirstYear (Resolution 28/2026/QH16).
-var cultureDay = monthDay{time.November, 24}
+// cultureDayHoliday is a public holiday starting with cultureDayFirstYear (Resolution 28/2026/QH16).
+var cultureDayHoliday = monthDay{time.November, 24}
 
 const cultureDayFirstYear = 2026
 
-// adjustment is how the Government's schedule for a year differs from the customary one: extra days off, and days
-// worked that would be off.
-type adjustment struct{ off, worked []monthDay }
+// holidayAdjustment describes how the Government's schedule for a year differs from the customary one. It lists the
+// extra days off and the extra working days.
+type holidayAdjustment struct{ off, worked []monthDay }
 
-var announcedAdjustments = map[int]adjustment{
+var holidayAdjustmentsByYear = map[int]holidayAdjustment{
 	2026: {off: []monthDay{{time.January, 2}, {time.August, 31}}, worked: []monthDay{{time.January, 10}, {time.August, 22}}},
 	2027: {off: []monthDay{{time.February, 4}, {time.September, 3}}, worked: []monthDay{{time.February, 11}, {time.September, 1}}},
 }
 
-// lunarDays are a year's lunar holidays: New Year's Day and the Hùng Kings' anniversary (10th day of the 3rd month).
-type lunarDays struct{ newYear, hungKingsDay monthDay }
+// lunarHolidayDates are a year's lunar holidays: New Year's Day and the Hùng Kings' anniversary (10th day of the 3rd
+// month).
+type lunarHolidayDates struct{ newYear, hungKingsDay monthDay }
 
-// lunarHolidays holds the lunar holidays by year.
-var lunarHolidays = map[int]lunarDays{
+// lunarHolidaysByYear holds the lunar holidays by year.
+var lunarHolidaysByYear = map[int]lunarHolidayDates{
 	2026: {monthDay{time.February, 17}, monthDay{time.April, 26}},
 	2027: {monthDay{time.February, 6}, monthDay{time.April, 16}},
 	2028: {monthDay{time.January, 26}, monthDay{time.April, 4}},
@@ -171,16 +172,16 @@ const newYearFirstDayOffset, newYearLastDayOffset = -1, 3
 func holidays(year int) []time.Time {
 	var out []time.Time
 	for _, d := range fixedHolidays {
-		out = append(out, d.in(year))
+		out = append(out, d.dateInYear(year))
 	}
 	if year >= cultureDayFirstYear {
-		out = append(out, cultureDay.in(year))
+		out = append(out, cultureDayHoliday.dateInYear(year))
 	}
-	if l, ok := lunarHolidays[year]; ok {
+	if l, ok := lunarHolidaysByYear[year]; ok {
 		for n := newYearFirstDayOffset; n <= newYearLastDayOffset; n++ {
-			out = append(out, l.newYear.in(year).AddDate(0, 0, n))
+			out = append(out, l.newYear.dateInYear(year).AddDate(0, 0, n))
 		}
-		out = append(out, l.hungKingsDay.in(year))
+		out = append(out, l.hungKingsDay.dateInYear(year))
 	}
 	slices.SortFunc(out, time.Time.Compare)
 	for _, day := range slices.Clone(out) {

@@ -9,7 +9,7 @@ import (
 var defaultCalendar Calendar
 
 func parseDay(s string) time.Time {
-	t, err := time.ParseInLocation(time.DateOnly, s, Zone)
+	t, err := time.ParseInLocation(time.DateOnly, s, VietnamTimeZone)
 	if err != nil {
 		panic(err)
 	}
@@ -55,16 +55,16 @@ func TestCountingWorkingDays(t *testing.T) {
 		{"2026-11-25", 1, "2026-11-26"}, {"2026-11-25", 3, "2026-11-30"}, {"2026-11-27", 1, "2026-11-30"}, {"2026-11-28", 1, "2026-11-30"},
 		{"2026-12-31", 1, "2027-01-04"}, {"2027-02-03", 1, "2027-02-11"}, {"2026-11-25", 0, "2026-11-25"},
 	} {
-		if got := defaultCalendar.Add(parseDay(c.from), c.n); !got.Equal(parseDay(c.want)) {
+		if got := defaultCalendar.AddWorkdays(parseDay(c.from), c.n); !got.Equal(parseDay(c.want)) {
 			t.Errorf("%d working days from %s: %s", c.n, c.from, got)
 		}
 		if defaultCalendar.Is(parseDay(c.from)) {
-			if back := defaultCalendar.Subtract(parseDay(c.want), c.n); !back.Equal(parseDay(c.from)) {
+			if back := defaultCalendar.SubtractWorkdays(parseDay(c.want), c.n); !back.Equal(parseDay(c.from)) {
 				t.Errorf("%d working days before %s: %s", c.n, c.want, back)
 			}
 		}
 	}
-	if got := defaultCalendar.Next(parseDay("2026-11-28")); !got.Equal(parseDay("2026-11-30")) {
+	if got := defaultCalendar.NextWorkday(parseDay("2026-11-28")); !got.Equal(parseDay("2026-11-30")) {
 		t.Errorf("after a Saturday: %s", got)
 	}
 }
@@ -75,7 +75,7 @@ func TestDaysUseVietnamTime(t *testing.T) {
 	if defaultCalendar.Is(at) {
 		t.Error("it is a working day")
 	}
-	if got, want := defaultCalendar.Next(at), time.Date(2026, 11, 30, 1, 0, 0, 0, Zone); !got.Equal(want) {
+	if got, want := defaultCalendar.NextWorkday(at), time.Date(2026, 11, 30, 1, 0, 0, 0, VietnamTimeZone); !got.Equal(want) {
 		t.Errorf("next %s", got)
 	}
 }
@@ -93,7 +93,7 @@ func TestEnteredSchedule(t *testing.T) {
 	if !c.HasSchedule(parseDay("2028-06-01")) || c.HasSchedule(parseDay("2029-06-01")) {
 		t.Error("years that are known")
 	}
-	if got := c.Add(parseDay("2028-01-24"), 1); !got.Equal(parseDay("2028-01-27")) {
+	if got := c.AddWorkdays(parseDay("2028-01-24"), 1); !got.Equal(parseDay("2028-01-27")) {
 		t.Errorf("one working day: %s", got)
 	}
 }
@@ -102,7 +102,7 @@ func TestEnteredSchedule(t *testing.T) {
 func TestBuiltinScheduleRoundTrips(t *testing.T) {
 	for year := 2024; year < 2040; year++ {
 		c := Calendar{year: defaultCalendar.ScheduleFor(year)}
-		for d := time.Date(year, time.January, 1, 12, 0, 0, 0, Zone); d.Year() == year; d = d.AddDate(0, 0, 1) {
+		for d := time.Date(year, time.January, 1, 12, 0, 0, 0, VietnamTimeZone); d.Year() == year; d = d.AddDate(0, 0, 1) {
 			if c.Is(d) != defaultCalendar.Is(d) {
 				t.Fatal(d)
 			}

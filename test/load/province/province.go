@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// Costs are measured CPU times on one core.
-type Costs struct {
+// CPUCosts are measured CPU times on one core.
+type CPUCosts struct {
 	PerBroadcast time.Duration // per command that is broadcast, such as a page turn
 	PerRecipient time.Duration // extra per device that receives it
 	PerArrival   time.Duration // per device that joins and loads the meeting
@@ -38,13 +38,13 @@ type Machines struct {
 // Result is the outcome of a simulation.
 type Result struct {
 	PageTurns     int           // page turns
-	LatePageTurns int           // page turns slower than LateThreshold
+	LatePageTurns int           // page turns slower than LatePageTurnThreshold
 	PeakCPU       float64       // utilisation of the busiest machine in its busiest minute, 0 to 1
 	ArrivalP99    time.Duration // time until a joining device has the meeting
 }
 
-// LateThreshold is the page turn latency that users notice.
-const LateThreshold = 200 * time.Millisecond
+// LatePageTurnThreshold is the page turn latency that users notice.
+const LatePageTurnThreshold = 200 * time.Millisecond
 
 // jobKind classifies a job.
 type jobKind int
@@ -64,13 +64,13 @@ type job struct {
 	cost        time.Duration
 }
 
-// Simulate runs each machine's jobs first come, first served on all its cores. The same seed gives the same load for
-// any machines.
-func Simulate(seed uint64, l Load, c Costs, m Machines) (r Result) {
+// Simulate runs each machine's jobs in order of arrival on all its cores. The same seed gives the same load, whatever
+// the value of m.
+func Simulate(seed uint64, l Load, c CPUCosts, m Machines) (r Result) {
 	on := make([][]job, m.Count)
 	for room := range l.Rooms {
 		random := rand.New(rand.NewPCG(seed, uint64(room))) //nolint:gosec // must be reproducible; not a secret
-		for _, j := range l.jobs(random, room, c) {
+		for _, j := range l.generateRoomJobs(random, room, c) {
 			machine := room % m.Count
 			if m.FailAt > 0 && j.queuedAt >= m.FailAt && machine == 0 {
 				machine = m.failoverMachine(room)
@@ -94,7 +94,7 @@ func Simulate(seed uint64, l Load, c Costs, m Machines) (r Result) {
 			switch took := done - j.requestedAt; j.jobKind {
 			case turnJob:
 				r.PageTurns++
-				if took > LateThreshold {
+				if took > LatePageTurnThreshold {
 					r.LatePageTurns++
 				}
 			case arrivalJob:
@@ -107,8 +107,8 @@ func Simulate(seed uint64, l Load, c Costs, m Machines) (r Result) {
 	return r
 }
 
-// jobs returns a room's jobs if no machine fails.
-func (l Load) jobs(random *rand.Rand, room int, c Costs) (all []job) {
+// generateRoomJobs returns a room's jobs if no machine fails.
+func (l Load) generateRoomJobs(random *rand.Rand, room int, c CPUCosts) (all []job) {
 	add := func(k jobKind, at, cost time.Duration) {
 		all = append(all, job{jobKind: k, room: room, requestedAt: at, queuedAt: at, cost: cost})
 	}
@@ -143,9 +143,9 @@ func (l Load) jobs(random *rand.Rand, room int, c Costs) (all []job) {
 // failoverMachine returns the machine that takes over a room of the failed one.
 func (m Machines) failoverMachine(room int) int { return 1 + room/m.Count%(m.Count-1) }
 
-// reconnectJobs returns the arrivals that a failure causes in a room: all devices if the failed machine owned it,
-// otherwise those that were connected through that machine.
-func (m Machines) reconnectJobs(random *rand.Rand, room int, l Load, c Costs) (all []job) {
+// reconnectJobs returns the jobs for the devices of a room that reconnect after a machine fails. If the failed machine
+// owned the room, all devices reconnect. Otherwise only the devices that were connected through that machine reconnect.
+func (m Machines) reconnectJobs(random *rand.Rand, room int, l Load, c CPUCosts) (all []job) {
 	const within = float64(time.Second)
 	count, at := l.DevicesPerRoom/m.Count, m.FailAt
 	if room%m.Count == 0 {

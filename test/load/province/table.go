@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// DefaultLoad is the worst case: all communes of a province meet at once. They meet monthly on different days, so most
-// mornings have a tenth of this load.
+// DefaultLoad is the worst case: all communes of a province meet at once. In practice each commune meets once a month,
+// on different days, so most mornings have a tenth of this load.
 var DefaultLoad = Load{
 	Rooms: 168, DevicesPerRoom: 40,
 	ArrivalWindow: 2 * time.Minute, PINShare: 0.5,
@@ -17,10 +17,10 @@ var DefaultLoad = Load{
 }
 
 // DefaultCosts were measured on 2026-12-24 on one core of an AMD EPYC.
-var DefaultCosts = Costs{PerBroadcast: 550 * time.Microsecond, PerRecipient: 13 * time.Microsecond, PerArrival: 4 * time.Millisecond, PerPINCheck: 30 * time.Millisecond}
+var DefaultCosts = CPUCosts{PerBroadcast: 550 * time.Microsecond, PerRecipient: 13 * time.Microsecond, PerArrival: 4 * time.Millisecond, PerPINCheck: 30 * time.Millisecond}
 
 // ParseCosts parses a list such as "turn=0.55ms,arrival=4ms". Omitted costs are those of DefaultCosts.
-func ParseCosts(text string) (Costs, error) {
+func ParseCosts(text string) (CPUCosts, error) {
 	c := DefaultCosts
 	into := map[string]*time.Duration{"turn": &c.PerBroadcast, "device": &c.PerRecipient, "arrival": &c.PerArrival, "pin": &c.PerPINCheck}
 	for part := range strings.SplitSeq(text, ",") {
@@ -38,19 +38,19 @@ func ParseCosts(text string) (Costs, error) {
 }
 
 const (
-	coresPerMachine = 2
-	failAt          = time.Minute
-	failoverTime    = 3 * time.Second
-	// maxLateShare is the share of late page turns that MaxRooms accepts.
-	maxLateShare = 0.01
-	seed         = 8
+	coresPerMachine    = 2
+	machineFailureTime = time.Minute
+	failoverTime       = 3 * time.Second
+	// maxLatePageTurnFraction is the share of late page turns that MaxRooms accepts.
+	maxLatePageTurnFraction = 0.01
+	simulationSeed          = 8
 )
 
 // Assumption is one input of the simulation, with its reason.
 type Assumption struct{ What, Value, Why string }
 
 // Assumptions lists all assumptions for a load and costs.
-func Assumptions(l Load, c Costs) []Assumption {
+func Assumptions(l Load, c CPUCosts) []Assumption {
 	text := func(v any) string {
 		if d, ok := v.(time.Duration); ok {
 			return formatDuration(d)
@@ -67,24 +67,24 @@ func Assumptions(l Load, c Costs) []Assumption {
 		{"a page turn takes", text(c.PerBroadcast) + " of one core, and " + text(c.PerRecipient) + " for each device", "measured; other broadcasts cost the same, and a ballot costs a page turn without the broadcast"},
 		{"a joining device takes", text(c.PerArrival) + ", and " + text(c.PerPINCheck) + " with a PIN", "the TLS handshake and the snapshot; PIN hashing is slow on purpose"},
 		{"a machine has", text(coresPerMachine) + " cores", "requests are served first come, first served"},
-		{"a machine fails at", "8:00 + " + text(failAt), "while people join; its rooms fail over after " + text(failoverTime) + ", and its devices reconnect"},
+		{"a machine fails at", "8:00 + " + text(machineFailureTime), "while people join; its rooms fail over after " + text(failoverTime) + ", and its devices reconnect"},
 		{"not simulated", "the database, the network", "they use other machines; a durable write adds a few ms to each page turn"},
 	}
 }
 
-// Write writes Markdown tables of the results for 2, 4 and 8 machines and of the assumptions.
-func Write(w io.Writer, l Load, c Costs) error {
+// WriteMarkdownReport writes Markdown tables of the results for 2, 4 and 8 machines and of the assumptions.
+func WriteMarkdownReport(w io.Writer, l Load, c CPUCosts) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%d rooms of %d devices that all begin at 8:00, simulated:\n\n", l.Rooms, l.DevicesPerRoom)
-	fmt.Fprintf(&b, "| Machines | Page turns slower than %s | Peak CPU of the busiest machine, per minute | Time to join, p99 | Maximum rooms with at most 1 %% slow page turns |\n|---|---|---|---|---|\n", formatDuration(LateThreshold))
+	fmt.Fprintf(&b, "| Machines | Page turns slower than %s | Peak CPU of the busiest machine, per minute | Time to join, p99 | Maximum rooms with at most 1 %% slow page turns |\n|---|---|---|---|---|\n", formatDuration(LatePageTurnThreshold))
 	for _, count := range []int{2, 4, 8} {
-		for _, m := range []Machines{{Count: count, Cores: coresPerMachine}, {Count: count, Cores: coresPerMachine, FailAt: failAt, FailoverTime: failoverTime}} {
+		for _, m := range []Machines{{Count: count, Cores: coresPerMachine}, {Count: count, Cores: coresPerMachine, FailAt: machineFailureTime, FailoverTime: failoverTime}} {
 			name := fmt.Sprint(count)
 			if m.FailAt > 0 {
 				name += ", one fails"
 			}
-			r := Simulate(seed, l, c, m)
-			fmt.Fprintf(&b, "| %s | %.2f %% | %.0f %% | %s | %d |\n", name, 100*r.lateShare(), 100*r.PeakCPU, formatDuration(r.ArrivalP99), MaxRooms(l, c, m))
+			r := Simulate(simulationSeed, l, c, m)
+			fmt.Fprintf(&b, "| %s | %.2f %% | %.0f %% | %s | %d |\n", name, 100*r.latePageTurnFraction(), 100*r.PeakCPU, formatDuration(r.ArrivalP99), MaxRooms(l, c, m))
 		}
 	}
 	b.WriteString("\n| Assumption | Value | Reason |\n|---|---|---|\n")
@@ -106,14 +106,16 @@ func formatDuration(d time.Duration) string {
 	return fmt.Sprintf("%.3g ms", float64(d)/float64(time.Millisecond))
 }
 
-func (r Result) lateShare() float64 { return float64(r.LatePageTurns) / float64(max(1, r.PageTurns)) }
+func (r Result) latePageTurnFraction() float64 {
+	return float64(r.LatePageTurns) / float64(max(1, r.PageTurns))
+}
 
 // MaxRooms returns the largest number of rooms, a multiple of the machine count, for which at most 1 % of page turns
 // are late.
-func MaxRooms(l Load, c Costs, m Machines) int {
+func MaxRooms(l Load, c CPUCosts, m Machines) int {
 	sustains := func(steps int) bool {
 		l.Rooms = steps * m.Count
-		return Simulate(seed, l, c, m).lateShare() <= maxLateShare
+		return Simulate(simulationSeed, l, c, m).latePageTurnFraction() <= maxLatePageTurnFraction
 	}
 	limit := 1
 	for limit < 1<<10 && sustains(limit) {

@@ -15,16 +15,16 @@ const CodeTemplateTooLarge = "template_too_large"
 // uiCodes maps protocol and session error codes to codes that the UI can translate. Other codes pass through
 // unchanged.
 var uiCodes = map[string]string{
-	protocol.CodeSignIn:     "signed_out",
-	protocol.CodeTooLarge:   "pdf_too_large",
-	"upload_too_large":      "pdf_too_large",
-	"upload_no_space":       protocol.CodeStorageFull,
-	"document_not_found":    protocol.CodeNotFound,
-	session.CodeNotCached:   session.CodeNetwork,
-	session.CodeBadResponse: session.CodeOther,
-	session.CodeFile:        session.CodeOther,
-	string(meeting.Exists):  "conflict",
-	CodeTemplateTooLarge:    protocol.CodeTooLarge,
+	protocol.CodeSignInRequired: "signed_out",
+	protocol.CodeTooLarge:       "pdf_too_large",
+	"upload_too_large":          "pdf_too_large",
+	"upload_no_space":           protocol.CodeStorageFull,
+	"document_not_found":        protocol.CodeNotFound,
+	session.CodeNotCached:       session.CodeNetwork,
+	session.CodeBadResponse:     session.CodeOther,
+	session.CodeFile:            session.CodeOther,
+	string(meeting.Exists):      "conflict",
+	CodeTemplateTooLarge:        protocol.CodeTooLarge,
 }
 
 // UICode converts a protocol or session error code to one that the UI can translate.

@@ -10,7 +10,7 @@ import (
 )
 
 // ErrSignedOut is the error of an action that is started while nobody is signed in.
-var ErrSignedOut = NewError(protocol.CodeSignIn)
+var ErrSignedOut = NewError(protocol.CodeSignInRequired)
 
 // Submit validates a command locally and queues it. It returns a *meeting.Refusal or a *session.Error.
 func (d *Device) Submit(meetingID string, item meeting.ItemID, cmd meeting.Command) error {

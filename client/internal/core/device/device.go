@@ -81,7 +81,7 @@ type Hooks struct {
 	// Reconcile does follow-up work after changes, including reconnections. Calls never overlap.
 	Reconcile func(login *Login, v session.View)
 	// OnRefused is called when the server rejects a command. Returning true suppresses the notice to the user.
-	OnRefused func(r replica.Refused) (handled bool)
+	OnRefused func(r replica.RefusedCommand) (handled bool)
 	// OnLeave is called when the user leaves the room, while the session still accepts commands.
 	OnLeave func(login *Login)
 	// UnsentRecords lists cache records that exist only on this device. They survive a wipe on sign-out.

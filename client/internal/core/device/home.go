@@ -38,7 +38,7 @@ func (d *Device) resumeCookieLogin(ctx context.Context, target roomTarget, serve
 	room, _ := d.findKnownRoom(info.Room, server.Fingerprint())
 	d.mu.Unlock()
 	if room.SignOutPending {
-		if err := server.SignOut(ctx); err != nil && session.CodeOf(err) != protocol.CodeSignIn {
+		if err := server.SignOut(ctx); err != nil && session.CodeOf(err) != protocol.CodeSignInRequired {
 			return false // the next sign-in will replace the old one
 		}
 		room.SignOutPending = false

@@ -38,7 +38,7 @@ func (d *Device) JoinInfo() (out JoinInfo) {
 	a.Fingerprint, a.Room = login.room.Key, login.room.ID
 	out.URL, out.QRLink = a.URL(), a.JoinURL()
 	if !a.Fingerprint.IsZero() {
-		out.KeyCode = a.Fingerprint.Code()
+		out.KeyCode = a.Fingerprint.ShortCode()
 	}
 	return out
 }

@@ -128,7 +128,7 @@ func (d *Device) RefreshFeatures() {
 	}
 }
 
-func (d *Device) onRefused(r replica.Refused) {
+func (d *Device) onRefused(r replica.RefusedCommand) {
 	for _, hooks := range d.hooks {
 		if hooks.OnRefused != nil && hooks.OnRefused(r) {
 			return
@@ -157,7 +157,7 @@ func (d *Device) reconcile() {
 	if login == nil {
 		return
 	}
-	if v.ConnState == session.Ended && v.EndErr != nil && v.EndErr.Code == protocol.CodeSignIn {
+	if v.ConnState == session.Ended && v.EndErr != nil && v.EndErr.Code == protocol.CodeSignInRequired {
 		d.handleSignedOut(login, v.EndErr.WipeScope, v.EndErr.Detail == protocol.RemovedFromRoom)
 		return
 	}

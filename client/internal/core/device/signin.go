@@ -153,7 +153,7 @@ func (d *Device) SignIn() SignInView {
 	e := d.signIn
 	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsKeyCheck, Busy: e.busy, ErrorCode: e.errorCode, WaitUntil: e.waitUntil}
 	if !e.room.Key.IsZero() {
-		out.KeyCode = e.room.Key.Code()
+		out.KeyCode = e.room.Key.ShortCode()
 	}
 	for _, p := range e.info.People {
 		out.People = append(out.People, NewPersonRow(p))
@@ -209,8 +209,8 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 	if err != nil {
 		e.errorCode = ErrorCode(err)
 		var p *session.Error
-		if errors.As(err, &p) && p.Code == protocol.CodeSlowDown && p.Detail == protocol.Blocked {
-			e.errorCode = protocol.Blocked // no wait: the keypad is needed for an admission code
+		if errors.As(err, &p) && p.Code == protocol.CodeSlowDown && p.Detail == protocol.SignInBlocked {
+			e.errorCode = protocol.SignInBlocked // no wait: the keypad is needed for an admission code
 		} else if p != nil && p.RetryAfter > 0 {
 			e.waitUntil = d.Now().Add(p.RetryAfter)
 		}

@@ -26,7 +26,7 @@ func (s *Session) rebuildView() {
 		v.RecoverySheetURL = s.opt.Server.BaseURL() + "/recovery"
 	}
 	v.Tasks, v.TasksLoaded = s.replica.Tasks()
-	v.ClockOffset, _ = s.replica.Offset()
+	v.ClockOffset, _ = s.replica.ClockOffset()
 	if p, ok := v.Roster.People[s.opt.Me.ID]; ok {
 		v.Me = p
 	}
@@ -40,7 +40,7 @@ func (s *Session) rebuildView() {
 		}
 	}
 	if s.connState == Connecting || s.connState == Offline {
-		if s.replica.Ready() && s.allStreamsAnswered() {
+		if s.replica.IsReady() && s.allStreamsAnswered() {
 			s.connState = Live
 			s.sendFollowing()
 		}
@@ -58,7 +58,7 @@ func (s *Session) allStreamsAnswered() bool {
 		if st, _ := s.replica.Status(protocol.MeetingStream(id)); st == replica.Subscribing {
 			return false
 		}
-		m, _ := s.replica.Confirmed(id)
+		m, _ := s.replica.ConfirmedMeeting(id)
 		for _, item := range m.Agenda {
 			if st, _ := s.replica.Status(protocol.ItemStream(id, string(item))); st == replica.Subscribing {
 				return false

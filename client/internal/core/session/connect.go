@@ -26,7 +26,7 @@ const (
 type backoff struct{ attempts int }
 
 // next returns the delay before the next attempt. The first retry is immediate unless the server is busy.
-func (b *backoff) next(retry protocol.Retry) time.Duration {
+func (b *backoff) next(retry protocol.ReconnectPolicy) time.Duration {
 	b.attempts++
 	limit := maxBackoff
 	if retry == retryBusy {
@@ -56,7 +56,7 @@ func (b *backoff) recordConnection(accepted bool, duration time.Duration, err er
 var errOrphanPending = errors.New("session: another program's outbox must be adopted before connecting")
 
 // retryBusy means that the server cannot accept this device right now.
-const retryBusy protocol.Retry = -1
+const retryBusy protocol.ReconnectPolicy = -1
 
 // connectLoop keeps reconnecting until the session is closed.
 func (s *Session) connectLoop() {
@@ -79,7 +79,7 @@ func (s *Session) connectLoop() {
 			broken = 0
 		}
 		retry, problem := classifyDisconnect(err)
-		if hasCode(problem, protocol.CodeSignIn) && errors.As(err, new(*CloseError)) {
+		if hasCode(problem, protocol.CodeSignInRequired) && errors.As(err, new(*CloseError)) {
 			problem = s.fetchSignOutReason()
 		}
 		if problem != nil {
@@ -104,7 +104,7 @@ func hasCode(e *Error, code string) bool { return e != nil && e.Code == code }
 func (s *Session) fetchSignOutReason() *Error {
 	_, err := s.opt.Server.Me(s.ctx)
 	var e *Error
-	if errors.As(err, &e) && e.Code == protocol.CodeSignIn {
+	if errors.As(err, &e) && e.Code == protocol.CodeSignInRequired {
 		return e
 	}
 	return nil
@@ -112,16 +112,16 @@ func (s *Session) fetchSignOutReason() *Error {
 
 // classifyDisconnect returns the retry policy after a connection ends. A non-nil error means no retry until Wake is
 // called.
-func classifyDisconnect(err error) (protocol.Retry, *Error) {
+func classifyDisconnect(err error) (protocol.ReconnectPolicy, *Error) {
 	var closed *CloseError
 	var e *Error
 	switch {
 	case errors.As(err, &closed):
-		retry := protocol.RetryAfterClose(closed.Code)
+		retry := protocol.ReconnectPolicyAfterClose(closed.Code)
 		if retry == protocol.RetryNever {
 			return retry, closeCodeError(closed.Code)
 		}
-		if closed.Code == protocol.CloseBusy {
+		if closed.Code == protocol.CloseServerBusy {
 			retry = retryBusy
 		}
 		return retry, nil
@@ -129,7 +129,7 @@ func classifyDisconnect(err error) (protocol.Retry, *Error) {
 		return protocol.RetryNever, &Error{Code: codeWrongUser, Detail: "another room or person", Err: err}
 	case errors.As(err, &e):
 		switch e.Code {
-		case CodeKeyChanged, protocol.CodeSignIn, protocol.CodeVersion, CodeClientTooOld, CodeServerTooOld, protocol.CodeNotAllowed:
+		case CodeKeyChanged, protocol.CodeSignInRequired, protocol.CodeVersionMismatch, CodeClientTooOld, CodeServerTooOld, protocol.CodeNotAllowed:
 			return protocol.RetryNever, e
 		case protocol.CodeUnavailable, protocol.CodeSlowDown:
 			return retryBusy, nil
@@ -230,7 +230,7 @@ func (s *Session) connect() (accepted bool, err error) {
 		err = s.readOne(c)
 	}
 	s.mu.Lock()
-	accepted = s.replica.Ready()
+	accepted = s.replica.IsReady()
 	s.conn = nil
 	s.replica.Disconnected()
 	s.followers = map[string]Followers{}

@@ -8,7 +8,7 @@ import (
 
 // codeWrongUser is the error code used when the server identifies this device as another user. In a browser this means
 // that another tab signed in and replaced the shared cookie.
-const codeWrongUser = protocol.CodeSignIn
+const codeWrongUser = protocol.CodeSignInRequired
 
 // requestSessionCookie asks for an HttpOnly cookie, so that the user stays signed in after a page reload.
 func requestSessionCookie(r *http.Request) { r.Header.Set("X-Phonghop-Cookie", "1") }

@@ -59,7 +59,7 @@ func (e *Error) Is(target error) bool {
 
 // IsVersionMismatch reports whether code means that the client and server versions are incompatible.
 func IsVersionMismatch(code string) bool {
-	return code == protocol.CodeVersion || code == CodeClientTooOld || code == CodeServerTooOld
+	return code == protocol.CodeVersionMismatch || code == CodeClientTooOld || code == CodeServerTooOld
 }
 
 // CodeOf returns the code of an error from this package: "" for nil and "canceled" for context.Canceled.
@@ -96,11 +96,11 @@ func wrapTransportError(ctx context.Context, err error) error {
 // closeCodeError returns the error for a close code that forbids automatic reconnection.
 func closeCodeError(code int) *Error {
 	switch code {
-	case protocol.CloseSignIn:
-		return &Error{Code: protocol.CodeSignIn}
-	case protocol.CloseVersion:
-		return &Error{Code: protocol.CodeVersion}
-	case protocol.CloseInvalid:
+	case protocol.CloseSignInRequired:
+		return &Error{Code: protocol.CodeSignInRequired}
+	case protocol.CloseVersionMismatch:
+		return &Error{Code: protocol.CodeVersionMismatch}
+	case protocol.CloseInvalidMessage:
 		return &Error{Code: CodeBadResponse, Detail: "the server did not understand this device"}
 	}
 	return &Error{Code: CodeOther, Detail: fmt.Sprintf("closed with code %d", code)}

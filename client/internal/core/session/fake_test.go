@@ -111,7 +111,7 @@ func (f *fakeServer) dial(context.Context) (Socket, error) {
 	if f.unreachable {
 		return nil, &Error{Code: CodeNetwork, Err: errors.New("no route")}
 	}
-	s := &fakeSocket{server: f, toClient: make(chan []byte, 4*replica.MaxPending), done: make(chan struct{})}
+	s := &fakeSocket{server: f, toClient: make(chan []byte, 4*replica.MaxPendingCommands), done: make(chan struct{})}
 	f.sockets = append(f.sockets, s)
 	return s, nil
 }
@@ -254,7 +254,7 @@ func (f *fakeServer) answerSubscriptions(s *fakeSocket, subscriptions []protocol
 			out.Code = protocol.CodeNotFound
 		case name.Item == "":
 			out.Snapshot, err = f.state.Snapshot()
-		case !f.state.MaySee(testUser, meeting.ItemID(name.Item)):
+		case !f.state.MaySeeItem(testUser, meeting.ItemID(name.Item)):
 			out.Code = protocol.CodeNotAllowed
 		default:
 			out.Snapshot, err = f.state.ItemSnapshot(meeting.ItemID(name.Item))
@@ -338,7 +338,7 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 	case r.URL.Path == "/v1/meetings":
 		body = must(json.Marshal(protocol.Meetings{Meetings: []protocol.MeetingSummary{{ID: testMeeting, Title: "Họp", Phase: string(f.state.Phase)}}}))
 	case r.URL.Path == "/v1/me":
-		status, body = http.StatusUnauthorized, must(json.Marshal(protocol.Problem{Code: protocol.CodeSignIn, Wipe: f.wipeScope}))
+		status, body = http.StatusUnauthorized, must(json.Marshal(protocol.Problem{Code: protocol.CodeSignInRequired, Wipe: f.wipeScope}))
 	case r.URL.Path == "/v1/devices/current":
 		var report protocol.DeviceReport
 		status = http.StatusNoContent
@@ -364,7 +364,7 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 func (f *fakeServer) documentInfo(path string) []byte {
 	for _, c := range f.state.Contents {
 		for _, d := range c.Documents {
-			if v := d.Latest(); strings.Contains(path, v.Hash) {
+			if v := d.LatestVersion(); strings.Contains(path, v.Hash) {
 				info := protocol.DocumentInfo{Hash: v.Hash, Pages: v.Pages}
 				for range v.Pages {
 					info.Sizes = append(info.Sizes, [2]float64{595, 842})
@@ -392,7 +392,7 @@ func must[T any](v T, err error) T {
 }
 
 // startSession starts a session connected to the fake server.
-func startSession(t *testing.T, f *fakeServer, area *cache.Area, onRefused func(replica.Refused)) *Session {
+func startSession(t *testing.T, f *fakeServer, area *cache.Area, onRefused func(replica.RefusedCommand)) *Session {
 	t.Helper()
 	server := NewServer("https://192.0.2.1:8443", keypin.New(keypin.Fingerprint{}))
 	server.client = &http.Client{Transport: f}

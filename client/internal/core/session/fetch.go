@@ -270,7 +270,7 @@ func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p 
 	}
 	if err == nil {
 		s.onPartStored(p, s.storePart(p, edition, data))
-	} else if CodeOf(err) == protocol.CodeSignIn {
+	} else if CodeOf(err) == protocol.CodeSignInRequired {
 		s.onUnauthorized()
 	}
 	s.mu.Lock()

@@ -94,9 +94,9 @@ func (s *Session) SubmitInk(meetingID string, layerID meeting.LayerID, private b
 	s.update(func(e *effects) {
 		now := s.opt.Now()
 		if private {
-			failure = s.replica.TryNotes(now, meetingID, c)
+			failure = s.replica.CheckNotesCommand(now, meetingID, c)
 		} else {
-			failure = s.replica.Try(now, meetingID, c)
+			failure = s.replica.CheckCommand(now, meetingID, c)
 		}
 		if failure == nil {
 			failure = s.enqueue(e, meetingID, stream, c)
@@ -117,7 +117,7 @@ func (s *Session) enqueue(e *effects, meetingID, stream string, c meeting.Comman
 // afterEnqueue handles the replica's response to a submitted command. The caller holds s.mu.
 func (s *Session) afterEnqueue(e *effects, result replica.Effects, err error) error {
 	switch {
-	case errors.Is(err, replica.ErrFull):
+	case errors.Is(err, replica.ErrOutboxFull):
 		return &Error{Code: protocol.CodeTooMany, Detail: "commands that wait"}
 	case err != nil:
 		return &Error{Code: protocol.CodeInvalid, Err: err}
@@ -133,7 +133,7 @@ func (s *Session) afterEnqueue(e *effects, result replica.Effects, err error) er
 func (s *Session) SendStrokeSegment(meetingID string, layerID meeting.LayerID, segment StrokeSegment) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.conn == nil || !s.replica.Ready() || len(segment.Points) == 0 {
+	if s.conn == nil || !s.replica.IsReady() || len(segment.Points) == 0 {
 		return
 	}
 	stream := inkStream(meetingID, layerID)
@@ -196,7 +196,7 @@ func (s *Session) receiveStrokeSegments(stream string, segments []protocol.LiveS
 		if from < len(l.Points) {
 			l.Points = slices.Clone(l.Points[:from])
 		}
-		if len(l.Points)+len(points) <= ink.MaxPoints {
+		if len(l.Points)+len(points) <= ink.MaxStrokePoints {
 			l.Points = append(l.Points, points...)
 		}
 		l.UpdatedAt = s.opt.Now()

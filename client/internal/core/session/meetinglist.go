@@ -39,7 +39,7 @@ func (s *Session) RefreshList() { trySignal(s.wakeList) }
 func (s *Session) fetchList(ctx context.Context) error {
 	list, err := s.opt.Server.Meetings(ctx)
 	if err != nil {
-		if CodeOf(err) == protocol.CodeSignIn {
+		if CodeOf(err) == protocol.CodeSignInRequired {
 			s.onUnauthorized()
 		}
 		return err

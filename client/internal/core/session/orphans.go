@@ -115,7 +115,7 @@ func (s *Session) adoptOrphans() {
 		switch err := s.importOutbox(name); {
 		case err == nil:
 			now, changed = orphanAdopted, true
-		case errors.Is(err, replica.ErrFull):
+		case errors.Is(err, replica.ErrOutboxFull):
 			now = orphanDeferred
 		}
 		s.mu.Lock()

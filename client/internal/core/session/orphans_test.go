@@ -151,7 +151,7 @@ func TestFullOutboxDefersAdoption(t *testing.T) {
 		area := cache.NewMemory(8 << 20).Area("a")
 		l := fakeLocks{heldLocks: map[string]chan struct{}{}}
 		var ids []string
-		for i := range replica.MaxPending {
+		for i := range replica.MaxPendingCommands {
 			ids = append(ids, fmt.Sprint("mine-", i))
 		}
 		for name, data := range map[string][]byte{"outbox/mine": outboxWith(t, ids...), "outbox/other": singleCommandOutbox(t)} {
@@ -171,7 +171,7 @@ func TestFullOutboxDefersAdoption(t *testing.T) {
 		s.Redial()
 		time.Sleep(maxBackoff)
 		synctest.Wait()
-		if got := f.commands(); len(got) != replica.MaxPending+1 || got[len(got)-1].Command != "command-1" {
+		if got := f.commands(); len(got) != replica.MaxPendingCommands+1 || got[len(got)-1].Command != "command-1" {
 			t.Errorf("%d commands were sent", len(got))
 		}
 		if got := area.Records(RecordOutbox); len(got) != 0 {

@@ -55,7 +55,7 @@ func (s *Session) send(messages ...protocol.Message) {
 
 // sendPresence queues a presence message, replacing an unsent one of the same kind and stream. The caller holds s.mu.
 func (s *Session) sendPresence(stream string, p protocol.Presence) {
-	if s.conn == nil || !s.replica.Ready() {
+	if s.conn == nil || !s.replica.IsReady() {
 		return
 	}
 	body, err := json.Marshal(p)

@@ -166,12 +166,12 @@ func (s *Session) persistLoop() {
 // set, it also saves when commands were only removed.
 func (s *Session) saveOutbox(includeRemovals bool) {
 	s.mu.Lock()
-	n, count := s.persist.outboxSeq, s.replica.PendingCount()+s.replica.SettledCount()
+	n, count := s.persist.outboxSeq, s.replica.PendingCount()+s.replica.CompletedCommandCount()
 	if n == s.persist.savedSeq && !(includeRemovals && s.persist.hasFinishedCommands) {
 		s.mu.Unlock()
 		return
 	}
-	s.persist.hasFinishedCommands = s.replica.SettledCount() > 0 // removed once the states are saved
+	s.persist.hasFinishedCommands = s.replica.CompletedCommandCount() > 0 // removed once the states are saved
 	data, err := s.replica.ExportOutbox()
 	adopted := s.persist.outboxesIn(orphanAdopted)
 	s.mu.Unlock()
@@ -250,7 +250,7 @@ func (s *Session) saveStates() {
 		errs = append(errs, err, bad)
 	}
 	s.persist.dirtyMeetings, s.persist.listDirty = map[string]bool{}, false
-	settled := s.replica.SettledCount()
+	settled := s.replica.CompletedCommandCount()
 	s.mu.Unlock()
 	for name, data := range records {
 		if data == nil {
@@ -263,7 +263,7 @@ func (s *Session) saveStates() {
 	defer s.mu.Unlock()
 	if err := errors.Join(errs...); err == nil || errors.Is(err, cache.ErrNotRetained) {
 		if s.replica == of {
-			of.DiscardSettled(settled)
+			of.DiscardCompletedCommands(settled)
 		}
 	} else { // retry on the next change
 		maps.Copy(s.persist.dirtyMeetings, dirty)
@@ -280,7 +280,7 @@ func (s *Session) export(meetingID string) (name string, data []byte, err error)
 		data, err = s.replica.ExportRoom()
 		return recordRoom, data, err
 	}
-	if _, ok := s.replica.Confirmed(meetingID); ok {
+	if _, ok := s.replica.ConfirmedMeeting(meetingID); ok {
 		data, err = s.replica.ExportMeeting(meetingID)
 	}
 	return recordMeeting + meetingID, data, err
@@ -290,7 +290,7 @@ func (s *Session) export(meetingID string) (name string, data []byte, err error)
 func (s *Session) resetReplica() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.replica.DiscardSettled(s.replica.SettledCount())
+	s.replica.DiscardCompletedCommands(s.replica.CompletedCommandCount())
 	outbox, err := s.replica.ExportOutbox()
 	fresh := replica.New(replica.Options{Person: s.opt.Me.ID, Client: s.opt.DeviceID, Program: s.opt.ClientVersion})
 	if err == nil {
@@ -317,7 +317,7 @@ func (s *Session) resetReplica() {
 // meeting.
 func (s *Session) wantedDocuments() (docs documentHashes) {
 	for id := range s.knownMeetings {
-		confirmed, _ := s.replica.Confirmed(id)
+		confirmed, _ := s.replica.ConfirmedMeeting(id)
 		predicted, _ := s.replica.Meeting(id)
 		for _, m := range []meeting.State{confirmed, predicted} {
 			for _, content := range m.Contents {

@@ -139,7 +139,7 @@ func (s *Session) prefetchLoop() {
 // part for a retry.
 func (s *Session) shouldSkip(item prefetchItem, err error) bool {
 	switch CodeOf(err) {
-	case CodeNetwork, protocol.CodeUnavailable, protocol.CodeSlowDown, protocol.CodeSignIn, "canceled":
+	case CodeNetwork, protocol.CodeUnavailable, protocol.CodeSlowDown, protocol.CodeSignInRequired, "canceled":
 		s.mu.Lock()
 		s.fetches.unmarkTried(item)
 		s.mu.Unlock()
@@ -154,10 +154,10 @@ func (w prefetchItem) key() string { return w.ref.Hash + "/" + w.part().name }
 func (s *Session) nextPrefetch() (prefetchItem, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.ctx.Err() != nil || !s.replica.Ready() || s.fetches.foregroundCount > 0 {
+	if s.ctx.Err() != nil || !s.replica.IsReady() || s.fetches.foregroundCount > 0 {
 		return prefetchItem{}, false
 	}
-	for w := range prefetchPlan(s.replica.Confirmed, s.subscribed, s.fetches.firstUntriedPage) {
+	for w := range prefetchPlan(s.replica.ConfirmedMeeting, s.subscribed, s.fetches.firstUntriedPage) {
 		if s.fetches.markTried(w) && !s.isCached(w.part()) {
 			return w, true
 		}
@@ -174,7 +174,7 @@ func (s *Session) updateProgress() {
 		clear(s.fetches.cachedPages)
 		s.fetches.evictions = evictions
 	}
-	for w := range documentsByPriority(s.replica.Confirmed, s.subscribed) {
+	for w := range documentsByPriority(s.replica.ConfirmedMeeting, s.subscribed) {
 		hash, pages := w.ref.Hash, w.page
 		have, counted := s.fetches.cachedPages[hash]
 		if !counted {
@@ -256,7 +256,7 @@ func documentsByPriority(lookup meetingLookup, subscribed map[string]bool) iter.
 			}
 			for _, item := range itemsByPriority(m) {
 				for _, d := range m.Contents[item].Documents {
-					v := d.Latest()
+					v := d.LatestVersion()
 					if v.Pages > 0 && !yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: v.Hash}, page: v.Pages}) {
 						return
 					}
@@ -315,7 +315,7 @@ func yieldAnchorMaps(lookup meetingLookup, subscribed map[string]bool, yield fun
 		m, _ := lookup(id)
 		for _, item := range itemsByPriority(m) {
 			for _, d := range m.Contents[item].Documents {
-				now := d.Latest()
+				now := d.LatestVersion()
 				for _, v := range d.Versions[max(len(d.Versions)-1-maxPrefetchedAnchorMaps, 0):] {
 					if v.Hash != now.Hash && v.Pages > 0 && now.Pages > 0 && !yield(prefetchItem{ref: DocumentRef{Meeting: id, Item: item, Hash: now.Hash}, oldHash: v.Hash}) {
 						return false

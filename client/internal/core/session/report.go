@@ -47,7 +47,7 @@ func (s *Session) buildReport() (r protocol.DeviceReport, live bool) {
 		}
 	}
 	r.Full = len(s.persist.failedSaves) > 0
-	return r, s.replica.Ready()
+	return r, s.replica.IsReady()
 }
 
 // Report sends this device's download status.

@@ -20,7 +20,7 @@ func TestReportsDownloadProgress(t *testing.T) {
 			t.Errorf("told %+v", got)
 		}
 		f.configure(func() { f.unreachable = true })
-		f.dropConnections(protocol.CloseRestart)
+		f.dropConnections(protocol.CloseServerRestart)
 		time.Sleep(time.Minute)
 		f.configure(func() { f.unreachable = false })
 		time.Sleep(time.Minute)

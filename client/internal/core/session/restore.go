@@ -46,7 +46,7 @@ func (s *Session) recordMissingMeetings(current protocol.Meetings) {
 		}
 		for id := range s.knownMeetings {
 			written, _ := s.replica.Notes(id)
-			if m, ok := s.replica.Confirmed(id); ok && !exists[id] && len(written.LayerIDs()) > 0 {
+			if m, ok := s.replica.ConfirmedMeeting(id); ok && !exists[id] && len(written.LayerIDs()) > 0 {
 				s.recordMissing(m.Title)
 			}
 		}
@@ -63,12 +63,12 @@ func (s *Session) DismissRestoreReport() {
 }
 
 // reservedOutboxSlots is the number of outbox slots left free for new commands while lost notes are resent.
-const reservedOutboxSlots = replica.MaxPending / 2
+const reservedOutboxSlots = replica.MaxPendingCommands / 2
 
 // resendLostNotes resubmits the notes that the server lost in a restore from backup. The caller holds s.mu.
 func (s *Session) resendLostNotes(e *effects) {
 	for id := range s.subscribed {
-		all := s.replica.TakeResubmissions(id, reservedOutboxSlots-s.replica.PendingCount())
+		all := s.replica.TakeCommandsToResubmit(id, reservedOutboxSlots-s.replica.PendingCount())
 		if len(all) == 0 {
 			continue
 		}

@@ -245,7 +245,7 @@ func (s *Server) doAndReadAll(ctx context.Context, r *http.Request, maxBytes int
 
 // statusCodes maps HTTP statuses to error codes for responses without an error body, such as those from a proxy.
 var statusCodes = map[int]string{
-	http.StatusBadRequest: protocol.CodeInvalid, http.StatusUnauthorized: protocol.CodeSignIn,
+	http.StatusBadRequest: protocol.CodeInvalid, http.StatusUnauthorized: protocol.CodeSignInRequired,
 	http.StatusForbidden: protocol.CodeNotAllowed, http.StatusNotFound: protocol.CodeNotFound,
 	http.StatusRequestEntityTooLarge: protocol.CodeTooLarge, http.StatusTooManyRequests: protocol.CodeSlowDown,
 	http.StatusBadGateway: protocol.CodeUnavailable, http.StatusServiceUnavailable: protocol.CodeUnavailable,

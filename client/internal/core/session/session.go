@@ -38,7 +38,7 @@ type Options struct {
 	// OnChange is called after the View changes, from any goroutine and with no lock held.
 	OnChange func()
 	// OnRefused is called for each command that the server rejects.
-	OnRefused func(replica.Refused)
+	OnRefused func(replica.RefusedCommand)
 	// OnDeferred is called with the server's code when it starts deferring commands. The session resends them later.
 	OnDeferred func(code string)
 }
@@ -195,7 +195,7 @@ func (s *Session) CachedMeetingPhases() map[string]meeting.Phase {
 	defer s.mu.Unlock()
 	out := map[string]meeting.Phase{}
 	for id := range s.knownMeetings {
-		if m, ok := s.replica.Confirmed(id); ok {
+		if m, ok := s.replica.ConfirmedMeeting(id); ok {
 			out[id] = m.Phase
 		}
 	}
@@ -206,7 +206,7 @@ func (s *Session) CachedMeetingPhases() map[string]meeting.Phase {
 func (s *Session) CachedMeeting(meetingID string) (meeting.State, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.replica.Confirmed(meetingID)
+	return s.replica.ConfirmedMeeting(meetingID)
 }
 
 // Submit validates a command locally and queues it for the item's stream, or for the meeting's stream if item is "".
@@ -219,7 +219,7 @@ func (s *Session) Submit(meetingID string, item meeting.ItemID, c meeting.Comman
 	var failure error
 	s.update(func(e *effects) {
 		now := s.opt.Now()
-		if failure = s.replica.Try(now, meetingID, c); failure != nil {
+		if failure = s.replica.CheckCommand(now, meetingID, c); failure != nil {
 			return
 		}
 		failure = s.enqueue(e, meetingID, stream, c)
@@ -261,16 +261,16 @@ type effects struct {
 }
 
 func (e *effects) add(o replica.Effects) {
-	e.Send = append(e.Send, o.Send...)
+	e.MessagesToSend = append(e.MessagesToSend, o.MessagesToSend...)
 	e.ChangedStreams = append(e.ChangedStreams, o.ChangedStreams...)
-	e.Refused = append(e.Refused, o.Refused...)
+	e.RefusedCommands = append(e.RefusedCommands, o.RefusedCommands...)
 	e.SaveOutbox = e.SaveOutbox || o.SaveOutbox
-	if o.RetryCode != "" {
-		e.RetryCode = o.RetryCode
+	if o.TransientRefusalCode != "" {
+		e.TransientRefusalCode = o.TransientRefusalCode
 	}
-	e.Done = append(e.Done, o.Done...)
+	e.DoneCommandIDs = append(e.DoneCommandIDs, o.DoneCommandIDs...)
 	e.LostStreams = append(e.LostStreams, o.LostStreams...)
-	e.LostByRestore = append(e.LostByRestore, o.LostByRestore...)
+	e.LostByServerRestore = append(e.LostByServerRestore, o.LostByServerRestore...)
 	e.Presence = append(e.Presence, o.Presence...)
 }
 
@@ -280,16 +280,16 @@ func (s *Session) update(change func(e *effects)) {
 	s.mu.Lock()
 	change(&e)
 	s.resendLostNotes(&e)
-	s.recordMissing(e.LostByRestore...)
+	s.recordMissing(e.LostByServerRestore...)
 	s.apply(e.Effects)
-	putOff := s.scheduleRetry(e.RetryCode)
+	putOff := s.scheduleRetry(e.TransientRefusalCode)
 	s.rebuildView()
 	s.mu.Unlock()
 	if putOff && s.opt.OnDeferred != nil {
-		s.opt.OnDeferred(e.RetryCode)
+		s.opt.OnDeferred(e.TransientRefusalCode)
 	}
 	if s.opt.OnRefused != nil {
-		for _, r := range e.Refused {
+		for _, r := range e.RefusedCommands {
 			s.opt.OnRefused(r)
 		}
 	}
@@ -304,7 +304,7 @@ func (s *Session) notifyChanged() {
 
 // apply carries out the effects requested by the replica.
 func (s *Session) apply(e replica.Effects) {
-	s.send(e.Send...)
+	s.send(e.MessagesToSend...)
 	for _, stream := range e.ChangedStreams {
 		s.persist.markDirty(stream)
 		if _, held := s.replica.Position(stream); !held {
@@ -318,16 +318,16 @@ func (s *Session) apply(e replica.Effects) {
 	for _, p := range e.Presence {
 		s.receivePresence(p)
 	}
-	if len(e.Done) > 0 {
+	if len(e.DoneCommandIDs) > 0 {
 		s.retry.attempts = 0
 	}
-	if len(e.Done)+len(e.Refused) > 0 || s.replica.SettledCount() > 0 {
+	if len(e.DoneCommandIDs)+len(e.RefusedCommands) > 0 || s.replica.CompletedCommandCount() > 0 {
 		s.persist.hasFinishedCommands = true
 	}
 	if e.SaveOutbox {
 		s.persist.markOutboxDirty()
 	}
-	if len(e.ChangedStreams)+len(e.LostStreams)+len(e.Done)+len(e.Refused) > 0 {
+	if len(e.ChangedStreams)+len(e.LostStreams)+len(e.DoneCommandIDs)+len(e.RefusedCommands) > 0 {
 		trySignal(s.wakePersist)
 		trySignal(s.wakeFetch)
 	}

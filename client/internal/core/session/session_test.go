@@ -104,14 +104,14 @@ func TestSignOutFetchesWipeInstruction(t *testing.T) {
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		synctest.Wait()
 		f.configure(func() { f.wipeScope, f.unreachable = protocol.WipeAll, true })
-		f.dropConnections(protocol.CloseSignIn)
+		f.dropConnections(protocol.CloseSignInRequired)
 		time.Sleep(time.Minute)
 		if v := s.View(); v.ConnState != Offline {
 			t.Errorf("while the server does not respond: %s %v", v.ConnState, v.EndErr)
 		}
-		f.configure(func() { f.unreachable, f.dialErr = false, &CloseError{protocol.CloseSignIn} })
+		f.configure(func() { f.unreachable, f.dialErr = false, &CloseError{protocol.CloseSignInRequired} })
 		time.Sleep(time.Minute)
-		if v := s.View(); v.ConnState != Ended || v.EndErr.Code != protocol.CodeSignIn || v.EndErr.WipeScope != protocol.WipeAll {
+		if v := s.View(); v.ConnState != Ended || v.EndErr.Code != protocol.CodeSignInRequired || v.EndErr.WipeScope != protocol.WipeAll {
 			t.Errorf("%s %+v", v.ConnState, v.EndErr)
 		}
 	})
@@ -123,12 +123,12 @@ func TestCloseCodeDeterminesRetry(t *testing.T) {
 		link ConnState
 		why  string
 	}{
-		"slow":     {protocol.CloseSlow, Live, ""},
-		"restart":  {protocol.CloseRestart, Live, ""},
-		"busy":     {protocol.CloseBusy, Offline, ""},
-		"sign-in":  {protocol.CloseSignIn, Ended, protocol.CodeSignIn},
-		"version":  {protocol.CloseVersion, Ended, protocol.CodeVersion},
-		"invalid":  {protocol.CloseInvalid, Ended, CodeBadResponse},
+		"slow":     {protocol.CloseClientTooSlow, Live, ""},
+		"restart":  {protocol.CloseServerRestart, Live, ""},
+		"busy":     {protocol.CloseServerBusy, Offline, ""},
+		"sign-in":  {protocol.CloseSignInRequired, Ended, protocol.CodeSignInRequired},
+		"version":  {protocol.CloseVersionMismatch, Ended, protocol.CodeVersionMismatch},
+		"invalid":  {protocol.CloseInvalidMessage, Ended, CodeBadResponse},
 		"abnormal": {1006, Live, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -170,7 +170,7 @@ func TestRepeatedClosesBackOff(t *testing.T) {
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		_ = s
 		for range 1000 {
-			f.dropConnections(protocol.CloseSlow)
+			f.dropConnections(protocol.CloseClientTooSlow)
 			time.Sleep(10 * time.Millisecond)
 		}
 		if n := f.dialCount(); n > 30 {
@@ -225,8 +225,8 @@ func TestRefusalIsReportedAndRolledBack(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(1)
 		f.refuseCode = "bad_state"
-		reported := make(chan replica.Refused, 1)
-		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), func(r replica.Refused) { reported <- r })
+		reported := make(chan replica.RefusedCommand, 1)
+		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), func(r replica.RefusedCommand) { reported <- r })
 		s.SubscribeMeetings(testMeeting)
 		synctest.Wait()
 		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
@@ -251,7 +251,7 @@ func TestDeferredCommandsAreRetried(t *testing.T) { // [C6]
 		f := newFakeServer(1)
 		f.refuseCode = protocol.CodeStorageFull
 		area := cache.NewMemory(1 << 20).Area("a")
-		refused := func(r replica.Refused) { t.Errorf("given up: %+v", r) }
+		refused := func(r replica.RefusedCommand) { t.Errorf("given up: %+v", r) }
 		s := startSession(t, f, area, refused)
 		s.SubscribeMeetings(testMeeting)
 		synctest.Wait()

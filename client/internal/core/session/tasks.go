@@ -31,7 +31,7 @@ func (s *Session) SubmitTask(c task.Command) error {
 	var failure error
 	s.update(func(e *effects) {
 		now := s.opt.Now()
-		if failure = s.replica.TryTask(now, c); failure == nil {
+		if failure = s.replica.CheckTaskCommand(now, c); failure == nil {
 			got, err := s.replica.SubmitTask(now, uuid.NewString(), c)
 			failure = s.afterEnqueue(e, got, err)
 		}

@@ -127,8 +127,8 @@ func TestCloseCodesAndInvalidMessages(t *testing.T) {
 		code  int
 	}{
 		"code": {func(c *websocket.Conn) {
-			_ = c.WriteControl(websocket.CloseMessage, websocket.FormatCloseMessage(protocol.CloseSignIn, ""), time.Now().Add(time.Second))
-		}, protocol.CloseSignIn},
+			_ = c.WriteControl(websocket.CloseMessage, websocket.FormatCloseMessage(protocol.CloseSignInRequired, ""), time.Now().Add(time.Second))
+		}, protocol.CloseSignInRequired},
 		"binary": {func(c *websocket.Conn) { _ = c.WriteMessage(websocket.BinaryMessage, []byte{1}) }, 0},
 		"long": {func(c *websocket.Conn) {
 			_ = c.WriteMessage(websocket.TextMessage, make([]byte, protocol.MaxServerMessage+1))

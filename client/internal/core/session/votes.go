@@ -69,8 +69,8 @@ func (s *Server) OriginalFile(ctx context.Context, r DocumentRef) ([]byte, error
 	return s.fetch(ctx, r.path()+"/original", maxOriginalBytes)
 }
 
-// OpinionReport fetches a document with all written opinions. format is protocol.OpinionSummary or
-// protocol.OpinionForms.
+// OpinionReport fetches a document with all written opinions. format is protocol.OpinionReportSummary or
+// protocol.OpinionReportForms.
 func (s *Server) OpinionReport(ctx context.Context, ref VoteRef, format string) ([]byte, error) {
 	return s.fetch(ctx, ref.path()+"/opinions?form="+url.QueryEscape(format), maxReportBytes)
 }

@@ -65,7 +65,7 @@ func (svc *MeetingService) copyContents(meetingID string, v session.View, s meet
 			continue
 		}
 		p.StandInFor = ""
-		if p.Person == v.Me.ID && !p.Has(meeting.Secretary) {
+		if p.Person == v.Me.ID && !p.HasRole(meeting.Secretary) {
 			p.Roles = append([]meeting.Role{meeting.Secretary}, p.Roles...)
 		}
 		if err := svc.device.Submit(meetingID, "", meeting.SetParticipant{Participant: p}); err != nil {
@@ -108,7 +108,7 @@ func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original,
 		return item, err
 	}
 	for _, d := range s.Contents[original].Documents {
-		last := d.Latest()
+		last := d.LatestVersion()
 		err := svc.device.Submit(meetingID, item, meeting.AttachDocument{Item: item, Document: meeting.DocumentID(uuid.NewString()), Title: d.Title, Type: d.Kind,
 			Hash: last.Hash, Name: last.Name, Pages: last.Pages, Bytes: last.Bytes})
 		if err != nil {

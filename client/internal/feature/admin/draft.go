@@ -131,7 +131,7 @@ func (svc *MeetingService) RestoreDocument(meetingID string, item meeting.ItemID
 func (svc *MeetingService) OriginalFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, err error)) {
 	d, _ := svc.DocumentOf(meetingID, item, doc)
 	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
-		return s.OriginalFile(ctx, session.DocumentRef{Meeting: meetingID, Item: item, Hash: d.Latest().Hash})
+		return s.OriginalFile(ctx, session.DocumentRef{Meeting: meetingID, Item: item, Hash: d.LatestVersion().Hash})
 	})
 }
 
@@ -144,7 +144,7 @@ func (svc *MeetingService) RotatePages(meetingID string, item meeting.ItemID, do
 			done(device.NewError(protocol.CodeNotFound))
 			return
 		}
-		got, err := s.RotatePages(ctx, session.DocumentRef{Meeting: meetingID, Item: item, Hash: d.Latest().Hash}, pages, degrees)
+		got, err := s.RotatePages(ctx, session.DocumentRef{Meeting: meetingID, Item: item, Hash: d.LatestVersion().Hash}, pages, degrees)
 		if err == nil {
 			err = svc.UseVersion(meetingID, item, doc, meeting.Version{Hash: got.Hash, Name: got.Name, Pages: got.Pages, Bytes: got.Bytes})
 		}

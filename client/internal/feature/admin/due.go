@@ -27,7 +27,7 @@ func documentDeadline(calendar workday.Calendar, kind string, starts time.Time) 
 	y, m, d := starts.Date()
 	for n := days; n > 0; {
 		d--
-		if calendar.Is(time.Date(y, m, d, 12, 0, 0, 0, workday.Zone)) {
+		if calendar.Is(time.Date(y, m, d, 12, 0, 0, 0, workday.VietnamTimeZone)) {
 			n--
 		}
 	}
@@ -45,7 +45,7 @@ func (c meetingContext) checkLateDocuments(v EditorView) PublishCheck {
 	for _, i := range v.Items {
 		n := 0
 		for _, d := range c.State.Contents[i.ID].Documents {
-			if i.Readable && isAfterDay(d.Latest().At, v.DocumentDeadline) {
+			if i.Readable && isAfterDay(d.LatestVersion().At, v.DocumentDeadline) {
 				n++
 			}
 		}

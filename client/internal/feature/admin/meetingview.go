@@ -28,18 +28,18 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 		_, known := v.Roster.People[p.Person]
 		out.People = append(out.People, ParticipantRow{Participant: p, RoleKey: roleKey(p), InRoster: known})
 		switch {
-		case p.Has(meeting.Projector):
-		case p.Has(meeting.Guest):
+		case p.HasRole(meeting.Projector):
+		case p.HasRole(meeting.Guest):
 			out.Guests++
 		case p.Member:
 			out.Members++
-		case p.Has(meeting.Secretary):
+		case p.HasRole(meeting.Secretary):
 			// secretaries do not count as delegates
 		default:
 			out.Delegates++
 		}
 	}
-	for _, p := range v.Roster.Sorted() {
+	for _, p := range v.Roster.SortedPeople() {
 		if _, in := s.People[p.ID]; !in {
 			out.NonParticipants = append(out.NonParticipants, device.NewPersonRow(p))
 		}
@@ -66,13 +66,13 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 // roleKey returns the translation key of a participant's most important role.
 func roleKey(p meeting.Participant) string {
 	switch {
-	case p.Has(meeting.Projector):
+	case p.HasRole(meeting.Projector):
 		return "role.projector"
-	case p.Has(meeting.Chair):
+	case p.HasRole(meeting.Chair):
 		return "role.chair"
-	case p.Has(meeting.Secretary):
+	case p.HasRole(meeting.Secretary):
 		return "role.secretary"
-	case p.Has(meeting.Guest):
+	case p.HasRole(meeting.Guest):
 		return "role.guest"
 	case p.StandInFor != "":
 		return "role.stand_in"
@@ -90,7 +90,7 @@ func (c meetingContext) publishChecks(v EditorView) []PublishCheck {
 	var out []PublishCheck
 	chairs := 0
 	for _, p := range c.State.People {
-		if p.Has(meeting.Chair) {
+		if p.HasRole(meeting.Chair) {
 			chairs++
 		}
 	}
@@ -165,7 +165,7 @@ func (c meetingContext) checkGuestsWithoutItems(v EditorView) PublishCheck {
 		return out
 	}
 	for _, p := range c.State.People {
-		if p.Has(meeting.Guest) && !slices.ContainsFunc(v.Items, func(i agenda.ItemRow) bool { return slices.Contains(i.Audience, p.Person) }) {
+		if p.HasRole(meeting.Guest) && !slices.ContainsFunc(v.Items, func(i agenda.ItemRow) bool { return slices.Contains(i.Audience, p.Person) }) {
 			out.Count++
 		}
 	}
@@ -175,7 +175,7 @@ func (c meetingContext) checkGuestsWithoutItems(v EditorView) PublishCheck {
 // hasDelegates reports whether the meeting has participants besides chairs, secretaries and projectors.
 func (c meetingContext) hasDelegates() bool {
 	for _, p := range c.State.People {
-		if !p.Has(meeting.Chair) && !p.Has(meeting.Secretary) && !p.Has(meeting.Projector) {
+		if !p.HasRole(meeting.Chair) && !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Projector) {
 			return true
 		}
 	}

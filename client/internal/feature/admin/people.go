@@ -29,7 +29,7 @@ type PeopleView struct {
 func (svc *RoomService) People() PeopleView {
 	v := svc.device.SessionView()
 	out := PeopleView{Status: agenda.StatusOf(v), RoomName: v.Roster.Name, SuggestionLists: v.Roster.Lists, CanEdit: v.Me.Admin}
-	for _, p := range v.Roster.Sorted() {
+	for _, p := range v.Roster.SortedPeople() {
 		out.People = append(out.People, device.NewPersonRow(p))
 	}
 	return out
@@ -117,17 +117,17 @@ func (v PeopleView) Entries(list roster.ListName) []string {
 		return own
 	}
 	switch list {
-	case roster.ListMeetings:
+	case roster.ListOfMeetingKinds:
 		return lists.Meetings()
-	case roster.ListPlaces:
+	case roster.ListOfPlaces:
 		return lists.Places()
-	case roster.ListPositions:
+	case roster.ListOfPositions:
 		return lists.Positions()
-	case roster.ListUnits:
+	case roster.ListOfUnits:
 		return lists.Units()
-	case roster.ListDocuments:
+	case roster.ListOfDocumentKinds:
 		return lists.Documents()
-	case roster.ListRecipients:
+	case roster.ListOfRecipients:
 		return lists.Recipients()
 	}
 	return lists.Issuers()

@@ -22,7 +22,7 @@ func (svc *MeetingService) AddTaskReviewItem(meetingID string, done func(item me
 			return
 		}
 		done(svc.attachTaskReview(meetingID, File{
-			Name: task.ReviewTitle + ".pdf", Title: task.ReviewTitle, Size: int64(len(data)),
+			Name: task.TaskReviewItemTitle + ".pdf", Title: task.TaskReviewItemTitle, Size: int64(len(data)),
 			Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil },
 		}))
 	}, func(err error) { done("", err) })
@@ -41,11 +41,11 @@ func (svc *MeetingService) attachTaskReview(meetingID string, taskList File) (it
 	}
 	state := svc.device.SessionView().Meetings[meetingID]
 	for _, at := range state.Agenda {
-		if state.Contents[at].Details.Title != task.ReviewTitle {
+		if state.Contents[at].Details.Title != task.TaskReviewItemTitle {
 			continue
 		}
 		for _, doc := range state.Contents[at].Documents {
-			if doc.Title == task.ReviewTitle {
+			if doc.Title == task.TaskReviewItemTitle {
 				svc.ReplaceFile(meetingID, at, doc.ID, taskList)
 				return at, nil
 			}
@@ -57,7 +57,7 @@ func (svc *MeetingService) attachTaskReview(meetingID string, taskList File) (it
 	if len(state.Agenda) > 0 && (state.Phase == meeting.Draft || state.Phase == meeting.Published) {
 		first = state.Agenda[0]
 	}
-	if item, err = svc.AddItem(meetingID, ItemForm{Title: task.ReviewTitle, Kind: meeting.ItemReport}, first); err == nil {
+	if item, err = svc.AddItem(meetingID, ItemForm{Title: task.TaskReviewItemTitle, Kind: meeting.ItemReport}, first); err == nil {
 		svc.AttachFile(meetingID, item, taskList)
 	}
 	return item, err

@@ -13,9 +13,9 @@ import (
 
 func TestTaskReviewIsUploadedOnce(t *testing.T) {
 	m := agendatest.New(t)
-	m.MustExecute("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: task.ReviewTitle}})
+	m.MustExecute("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: task.TaskReviewItemTitle}})
 	c := NewMeetingService(devicetest.New(t, m.View("van"), agendatest.Noon))
-	list := File{Name: task.ReviewTitle + ".pdf", Title: task.ReviewTitle}
+	list := File{Name: task.TaskReviewItemTitle + ".pdf", Title: task.TaskReviewItemTitle}
 	last := ""
 	for _, x := range []struct {
 		before UploadStage

@@ -40,12 +40,12 @@ func (svc *MeetingService) RemindInvited(meetingID string) error {
 }
 
 func (c meetingContext) answers() AnswersView {
-	out := AnswersView{CanRecord: c.State.People[c.Me].Has(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, RemindedAt: c.State.RemindedAt}
+	out := AnswersView{CanRecord: c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, RemindedAt: c.State.RemindedAt}
 	for _, p := range agenda.ByPrecedence(c.State) {
 		if !p.ExpectsRSVP() {
 			continue
 		}
-		row := AnswerRow{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, Answer: c.State.AnswerOf(p.Person)}
+		row := AnswerRow{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, Answer: c.State.InvitationAnswerOf(p.Person)}
 		if by := row.Answer.By; by != "" && by != p.Person {
 			row.RecordedBy = c.Name(by)
 		}
@@ -73,7 +73,7 @@ func (c meetingContext) answers() AnswersView {
 func (svc *MeetingService) AddStandIn(meetingID string, absentee meeting.PersonID, account roster.Person) (err error) {
 	s := svc.device.SessionView().Meetings[meetingID]
 	p := meeting.Participant{Person: account.ID, Name: account.Name, Position: account.Position, Unit: account.Unit, Order: account.Order, StandInFor: absentee}
-	if s.People[absentee].Has(meeting.Guest) {
+	if s.People[absentee].HasRole(meeting.Guest) {
 		p.Roles = []meeting.Role{meeting.Guest}
 	}
 	if err = svc.SetParticipant(meetingID, p); err != nil {

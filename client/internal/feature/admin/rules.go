@@ -46,7 +46,7 @@ type YearRow struct {
 
 // yearRows lists the current and future years of the calendar.
 func yearRows(calendar workday.Calendar, now time.Time) (out []YearRow) {
-	this := now.In(workday.Zone).Year()
+	this := now.In(workday.VietnamTimeZone).Year()
 	years := []int{this, this + 1}
 	for year := range calendar {
 		if year > this+1 {
@@ -56,7 +56,7 @@ func yearRows(calendar workday.Calendar, now time.Time) (out []YearRow) {
 	slices.Sort(years)
 	for _, year := range years {
 		_, entered := calendar[year]
-		day := time.Date(year, time.January, 1, 0, 0, 0, 0, workday.Zone)
+		day := time.Date(year, time.January, 1, 0, 0, 0, 0, workday.VietnamTimeZone)
 		out = append(out, YearRow{Year: year, Schedule: calendar.ScheduleFor(year), DaysOffEntered: entered, DaysOffKnown: calendar.HasSchedule(day)})
 	}
 	return out
@@ -85,7 +85,7 @@ func (svc *RoomService) Rules() RulesView {
 // RuleRowOf describes a rule, including one that is still being edited.
 func RuleRowOf(r roster.Rule) RuleRow {
 	p := poll.RuleFromRoster(r)
-	return RuleRow{Rule: r, Name: poll.Literal(r.Name), Source: p.Phrase(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(exampleCommitteeSizes...)}
+	return RuleRow{Rule: r, Name: poll.LiteralPhrase(r.Name), Source: p.SourcePhrase(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(exampleCommitteeSizes...)}
 }
 
 // SetRule creates a rule if its ID is "", and updates it otherwise.

@@ -44,7 +44,7 @@ func (svc *MeetingService) SubmissionsDue() []SubmissionDueRow {
 }
 
 // formatDay returns the date in Vietnam as 2006-01-02.
-func formatDay(t time.Time) string { return t.In(workday.Zone).Format(time.DateOnly) }
+func formatDay(t time.Time) string { return t.In(workday.VietnamTimeZone).Format(time.DateOnly) }
 
 // SubmitDocument uploads a file as a submission for an item. Progress appears in SubmissionsDue, and the upload
 // resumes after a network failure.
@@ -135,7 +135,7 @@ func documentByFileName(c meeting.Content, name string) meeting.Document {
 	same := func(a string) bool {
 		return strings.EqualFold(text.Fold(titleFromFileName(a)), text.Fold(titleFromFileName(name)))
 	}
-	at := slices.IndexFunc(c.Documents, func(d meeting.Document) bool { return same(d.Latest().Name) })
+	at := slices.IndexFunc(c.Documents, func(d meeting.Document) bool { return same(d.LatestVersion().Name) })
 	if at < 0 {
 		return meeting.Document{}
 	}

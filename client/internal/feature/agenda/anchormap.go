@@ -80,7 +80,7 @@ func (svc *Service) MapPage(meetingID string, layerID meeting.LayerID, fromVersi
 		return 0, 1
 	}
 	m, _ := svc.AnchorMap(meetingID, layerID, fromVersion, toVersion)
-	return m.Page(page), m.NearestPage(page)
+	return m.MapPage(page), m.NearestPage(page)
 }
 
 // PositionAsOf maps a position to the version that was the latest at the given time (now, if zero). It returns the

@@ -29,9 +29,9 @@ func SittingJustEnded(s meeting.State, now time.Time) bool {
 }
 
 func (c MeetingContext) checkIn() CheckIn {
-	last := c.State.Attendance.Latest(c.Me)
+	last := c.State.Attendance.LatestEntry(c.Me)
 	if last.As != attendance.Present {
-		last = c.State.EffectiveAttendance(0).Latest(c.Me) // voting counts as checking in
+		last = c.State.EffectiveAttendance(0).LatestEntry(c.Me) // voting counts as checking in
 	}
 	asks := c.State.MayCheckIn(c.Me, c.Now)
 	return CheckIn{CanCheckIn: asks && !SittingJustEnded(c.State, c.Now), Presence: last.As, Since: last.At}

@@ -21,7 +21,7 @@ type Conclusion struct {
 
 // Conclusions returns all revisions of an item's conclusion, newest first.
 func (c MeetingContext) Conclusions(item meeting.ItemID) (out []Conclusion) {
-	if !c.State.MaySee(c.Me, item) {
+	if !c.State.MaySeeItem(c.Me, item) {
 		return nil
 	}
 	all := c.State.Contents[item].Conclusions
@@ -38,7 +38,7 @@ func (c MeetingContext) conclusion(number int, revision meeting.Conclusion) Conc
 // currentConclusion returns the latest revision. Its Number is 0 if there is none.
 func (c MeetingContext) currentConclusion(item meeting.ItemID) Conclusion {
 	is, n := c.State.Contents[item].Conclusion()
-	if n == 0 || !c.State.MaySee(c.Me, item) {
+	if n == 0 || !c.State.MaySeeItem(c.Me, item) {
 		return Conclusion{}
 	}
 	return c.conclusion(n, is)

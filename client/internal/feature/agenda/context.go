@@ -62,7 +62,7 @@ func (c MeetingContext) Status() Status {
 	for _, content := range c.State.Contents {
 		for _, d := range content.Documents {
 			st.TotalDocuments++
-			if c.View.Documents[d.Latest().Hash].Complete() {
+			if c.View.Documents[d.LatestVersion().Hash].Complete() {
 				st.CachedDocuments++
 			}
 		}
@@ -95,12 +95,12 @@ func (c MeetingContext) Name(person meeting.PersonID) string {
 
 // Document builds the row of one document of an item.
 func (c MeetingContext) Document(item meeting.ItemID, d meeting.Document) DocumentRow {
-	v := d.Latest()
+	v := d.LatestVersion()
 	row := DocumentRow{Item: item, ID: d.ID, Title: d.Title, Kind: d.Kind, FileName: v.Name, Hash: v.Hash, Version: v.Number,
 		Pages: v.Pages, Bytes: v.Bytes, Progress: c.View.Documents[v.Hash]}
 	row.Progress.TotalPages = v.Pages
 	row.UploadedAt, row.AddedAfterClose = v.At, d.AddedAfterClose
-	if p, ok := c.View.Notes[c.ID].Position(meeting.LayerID{Item: item, Document: d.ID}); ok {
+	if p, ok := c.View.Notes[c.ID].ReadingPosition(meeting.LayerID{Item: item, Document: d.ID}); ok {
 		row.LastReadPage, row.LastReadVersion = p.Page, p.Version
 	}
 	if pos := PresentedPosition(c.State); pos.Item == item && pos.Place.Document == d.ID {
@@ -111,7 +111,7 @@ func (c MeetingContext) Document(item meeting.ItemID, d meeting.Document) Docume
 
 // Item builds the row of one agenda item.
 func (c MeetingContext) Item(id meeting.ItemID) ItemRow {
-	return c.itemWithNumber(id, c.State.Number(id))
+	return c.itemWithNumber(id, c.State.ItemNumber(id))
 }
 
 func (c MeetingContext) itemWithNumber(id meeting.ItemID, number string) ItemRow {
@@ -119,7 +119,7 @@ func (c MeetingContext) itemWithNumber(id meeting.ItemID, number string) ItemRow
 	b := c.State.ItemDetails(id)
 	row := ItemRow{ID: id, Number: number, Parent: i.Parent, WiderThanParent: i.Wider, Title: b.Title, Unit: b.Unit, Reporter: c.Name(b.Reporter), ReporterID: b.Reporter,
 		Kind: i.Kind, State: i.State, StateKey: stateKeys[i.State], IsCurrent: c.State.Current == id, Restricted: i.Restricted,
-		Readable: c.State.MaySee(c.Me, id), Audience: i.Audience, PlannedTime: time.Duration(i.Minutes) * time.Minute, UsedTime: i.Elapsed(c.Now)}
+		Readable: c.State.MaySeeItem(c.Me, id), Audience: i.Audience, PlannedTime: time.Duration(i.Minutes) * time.Minute, UsedTime: i.ElapsedTime(c.Now)}
 	if row.Title == "" {
 		row.TitleKey = keyRestricted
 	}
@@ -142,7 +142,7 @@ func (i ItemRow) Redacted() ItemRow {
 
 func (c MeetingContext) items() []ItemRow {
 	out := make([]ItemRow, 0, len(c.State.Agenda))
-	numbers, at := c.State.Numbers(), map[meeting.ItemID]int{}
+	numbers, at := c.State.ItemNumbers(), map[meeting.ItemID]int{}
 	for n, id := range c.State.Agenda {
 		row := c.itemWithNumber(id, numbers[id])
 		at[id] = n
@@ -156,7 +156,7 @@ func (c MeetingContext) items() []ItemRow {
 
 // IsCurrentItemHidden reports whether the running item is hidden from the user.
 func (c MeetingContext) IsCurrentItemHidden() bool {
-	return c.State.Current != "" && !c.State.MaySee(c.Me, c.State.Current)
+	return c.State.Current != "" && !c.State.MaySeeItem(c.Me, c.State.Current)
 }
 
 // Presenting returns the current presentation, as far as the user may see it.
@@ -169,7 +169,7 @@ func (c MeetingContext) Presenting() PresentingView {
 	out := PresentingView{Position: pos, PresenterName: c.Name(content.Presenter), IsMe: c.ControlsPresentation(content)}
 	if d, ok := content.Document(pos.Place.Document); ok {
 		v, _ := d.Version(pos.Place.Version)
-		out.DocumentTitle, out.Pages, out.HasNewerVersion = d.Title, v.Pages, d.Latest().Number > v.Number
+		out.DocumentTitle, out.Pages, out.HasNewerVersion = d.Title, v.Pages, d.LatestVersion().Number > v.Number
 	}
 	out.PageTurnUnsent = out.IsMe && c.hasUnsentPageTurn()
 	return out
@@ -217,9 +217,9 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 		out.OpenedAt = s.Sittings[n-1].Started
 	}
 	out.Me = me
-	out.IsChair = s.MayChair(c.Me) || me.Has(meeting.Chair)
-	out.IsSecretary = me.Has(meeting.Secretary)
-	out.IsProjector = me.Has(meeting.Projector)
+	out.IsChair = s.MayChair(c.Me) || me.HasRole(meeting.Chair)
+	out.IsSecretary = me.HasRole(meeting.Secretary)
+	out.IsProjector = me.HasRole(meeting.Projector)
 	out.Invitation, out.CheckIn = c.invitation(), c.checkIn()
 	out.CurrentItemHidden = c.IsCurrentItemHidden()
 	out.Presenting = c.Presenting()
@@ -244,7 +244,7 @@ func (c MeetingContext) phaseKey() string {
 
 // PersonRowOf converts a participant to a PersonRow.
 func PersonRowOf(p meeting.Participant) device.PersonRow {
-	return device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit, IsProjector: p.Has(meeting.Projector), Precedence: p.Order}
+	return device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit, IsProjector: p.HasRole(meeting.Projector), Precedence: p.Order}
 }
 
 // ByPrecedence returns a meeting's participants sorted by precedence, name and ID.

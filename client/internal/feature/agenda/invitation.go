@@ -24,7 +24,7 @@ func (svc *Service) AnswerInvitation(meetingID string, answer meeting.GiveRSVP) 
 }
 
 func (c MeetingContext) invitation() Invitation {
-	out := Invitation{CanAnswer: c.State.MayRSVP(c.Me), Answer: c.State.AnswerOf(c.Me)}
+	out := Invitation{CanAnswer: c.State.MayRSVP(c.Me), Answer: c.State.InvitationAnswerOf(c.Me)}
 	out.Reminded = out.NeedsAnswer() && !c.State.RemindedAt.IsZero()
 	return out
 }

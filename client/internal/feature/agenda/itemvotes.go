@@ -27,14 +27,14 @@ type ItemVote struct {
 
 // itemVotes lists the announced results and the written opinions that are open to the user.
 func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
-	if !c.State.MaySee(c.Me, item) {
+	if !c.State.MaySeeItem(c.Me, item) {
 		return nil
 	}
 	for _, v := range c.State.Contents[item].Votes {
 		row := ItemVote{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question}
 		switch {
 		case v.State == meeting.Announced && len(v.Result.Options) > 0:
-			row.Announced, row.Verdict, row.ResultText = true, v.Result.Verdict, v.Sentence(v.Result)
+			row.Announced, row.Verdict, row.ResultText = true, v.Result.Verdict, v.VerdictSentence(v.Result)
 		case v.State == meeting.Polling && v.Plan.InAdvance && c.State.MayVote(c.Me, item, v):
 			row.Answered = v.Voted.Has(c.Me) || c.HasPendingBallot(item, v.ID)
 			row.NeedsOpinion, row.Deadline = !row.Answered && (v.Deadline.IsZero() || c.Now.Before(v.Deadline)), v.Deadline

@@ -102,7 +102,7 @@ func (c MeetingContext) isUpcoming() bool {
 }
 
 // lastViewed returns when the user last viewed the meeting, or zero if never.
-func (c MeetingContext) lastViewed() time.Time { return c.View.Notes[c.ID].Seen() }
+func (c MeetingContext) lastViewed() time.Time { return c.View.Notes[c.ID].LastSeenAt() }
 
 // updates lists the changes since the user last viewed the meeting. It returns nil for a meeting that was never
 // viewed, because the whole meeting is then marked as new.
@@ -128,12 +128,12 @@ func (c MeetingContext) updates() []ReadingListEntry {
 			add(UpdateItem, i.AddedAt, c.newEntry(id))
 			continue // the entry covers the item's documents too
 		}
-		if !c.State.MaySee(c.Me, id) {
+		if !c.State.MaySeeItem(c.Me, id) {
 			continue
 		}
 		for _, d := range c.State.Contents[id].Documents {
 			row := c.Document(id, d)
-			if !d.Latest().At.After(since) || row.HasOpenedLatest() {
+			if !d.LatestVersion().At.After(since) || row.HasOpenedLatest() {
 				continue
 			}
 			e := c.newEntry(id)
@@ -142,7 +142,7 @@ func (c MeetingContext) updates() []ReadingListEntry {
 			if v, _ := d.Version(1); v.At.After(since) && row.LastReadPage == 0 {
 				kind = UpdateDocument
 			}
-			add(kind, d.Latest().At, e)
+			add(kind, d.LatestVersion().At, e)
 		}
 	}
 	return out
@@ -151,7 +151,7 @@ func (c MeetingContext) updates() []ReadingListEntry {
 func (c MeetingContext) newEntry(item meeting.ItemID) ReadingListEntry {
 	e := ReadingListEntry{MeetingID: c.ID, MeetingTitle: c.State.Title, Starts: c.State.Starts}
 	if item != "" {
-		e.Item, e.ItemNumber, e.ItemTitle = item, c.State.Number(item), c.State.ItemDetails(item).Title
+		e.Item, e.ItemNumber, e.ItemTitle = item, c.State.ItemNumber(item), c.State.ItemDetails(item).Title
 	}
 	return e
 }
@@ -162,7 +162,7 @@ func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 	for _, id := range c.State.Agenda {
 		i := c.State.Items[id]
 		duty := c.duty(id)
-		if duty == "" || !c.State.MaySee(c.Me, id) || i.State != meeting.Waiting && i.State != meeting.Running && i.State != meeting.Suspended {
+		if duty == "" || !c.State.MaySeeItem(c.Me, id) || i.State != meeting.Waiting && i.State != meeting.Running && i.State != meeting.Suspended {
 			continue
 		}
 		for _, d := range c.State.Contents[id].Documents {
@@ -183,7 +183,7 @@ func (c MeetingContext) duty(item meeting.ItemID) Duty {
 	switch {
 	case c.State.ItemDetails(item).Reporter == c.Me && c.Me != "":
 		return DutyReport
-	case !me.Member && !me.Has(meeting.Chair):
+	case !me.Member && !me.HasRole(meeting.Chair):
 		return ""
 	case i.Kind == meeting.ItemVote:
 		return DutyVote

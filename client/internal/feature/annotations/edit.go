@@ -100,7 +100,7 @@ func (svc *Service) EraseStrokes(meetingID string, target InkTarget, results []E
 		}
 		edit.removed, edit.added = append(edit.removed, withoutServerFields(r.Stroke)), append(edit.added, r.Remainder...)
 	}
-	for part := range slices.Chunk(whole, ink.MaxBatch) {
+	for part := range slices.Chunk(whole, ink.MaxStrokesPerCommand) {
 		if eraseErr := svc.erase(meetingID, target, part); eraseErr != nil {
 			err = eraseErr
 			edit.removed = slices.DeleteFunc(edit.removed, func(s ink.Stroke) bool { return slices.Contains(part, s.ID) })
@@ -181,7 +181,7 @@ func (svc *Service) apply(meetingID string, target InkTarget, edit inkEdit) (err
 	for i, s := range edit.removed {
 		ids[i] = s.ID
 	}
-	for part := range slices.Chunk(ids, ink.MaxBatch) {
+	for part := range slices.Chunk(ids, ink.MaxStrokesPerCommand) {
 		err = cmp.Or(err, svc.erase(meetingID, target, part))
 	}
 	for _, s := range edit.added {
@@ -201,7 +201,7 @@ func (svc *Service) CopyInk(meetingID string, toShared bool) (err error) {
 		return device.NewError(meeting.NotAllowed)
 	}
 	var edit inkEdit
-	for _, s := range from.Page(to.Page) {
+	for _, s := range from.StrokesOnPage(to.Page) {
 		if !toShared && s.Author != string(v.Me) {
 			continue
 		}
@@ -218,7 +218,7 @@ func (svc *Service) CopyInk(meetingID string, toShared bool) (err error) {
 
 // onRefused saves a shared stroke privately if the server rejected it, e.g. because the layer was locked or the
 // presenter changed.
-func (svc *Service) onRefused(r replica.Refused) bool {
+func (svc *Service) onRefused(r replica.RefusedCommand) bool {
 	add, ok := r.Command.(meeting.AddStroke)
 	name, valid := protocol.ParseStream(r.Stream)
 	if !ok || !valid || name.Private || !isSharingDenied(r.Code) {

@@ -62,7 +62,7 @@ func (svc *Service) inkAt(s meetingContext, pos agenda.Position) InkView {
 		}
 	}
 	s.fillPageSummary(&out, written)
-	out.CanClear = out.CanEraseAny && out.SharedCount() > 0 && s.WouldChange(eraseCommand(t.Layer, out.Shared.Page(t.Page)[:1]))
+	out.CanClear = out.CanEraseAny && out.SharedCount() > 0 && s.WouldChange(eraseCommand(t.Layer, out.Shared.StrokesOnPage(t.Page)[:1]))
 	return out
 }
 
@@ -124,12 +124,12 @@ func (c meetingContext) fillPageSummary(out *InkView, original InkView) {
 			out.OldestSourceVersion = s.Version
 		}
 	}
-	for _, s := range out.Private.Page(out.Target.Page) {
+	for _, s := range out.Private.StrokesOnPage(out.Target.Page) {
 		older(original.Private, s.ID)
 	}
 	strokes := map[meeting.PersonID]int{}
 	var order []meeting.PersonID
-	for _, s := range out.Shared.Page(out.Target.Page) {
+	for _, s := range out.Shared.StrokesOnPage(out.Target.Page) {
 		older(original.Shared, s.ID)
 		by := meeting.PersonID(s.Author)
 		if strokes[by]++; strokes[by] == 1 {
@@ -139,7 +139,7 @@ func (c meetingContext) fillPageSummary(out *InkView, original InkView) {
 	for _, by := range order {
 		out.Authors = append(out.Authors, Author{c.Name(by), strokes[by]})
 	}
-	out.AnnotatedPages = out.Private.Pages()
+	out.AnnotatedPages = out.Private.PagesWithStrokes()
 }
 
 // PenSettings returns the device's pen settings.
@@ -242,7 +242,7 @@ func (svc *Service) HideInk(meetingID string, hidden bool) error {
 // have a different page number in their own version.
 func (svc *Service) ClearInk(meetingID string) (err error) {
 	v := svc.Ink(meetingID)
-	for part := range slices.Chunk(v.Shared.Page(v.Target.Page), ink.MaxBatch) {
+	for part := range slices.Chunk(v.Shared.StrokesOnPage(v.Target.Page), ink.MaxStrokesPerCommand) {
 		err = cmp.Or(err, svc.device.SubmitInk(meetingID, v.Target.Layer, false, eraseCommand(v.Target.Layer, part)))
 	}
 	return err
@@ -264,12 +264,12 @@ func (svc *Service) MyNotes(meetingID string) []NoteRow {
 	var out []NoteRow
 	for _, item := range s.State.Agenda {
 		for _, d := range s.State.Contents[item].Documents {
-			layerID, newest := meeting.LayerID{Item: item, Document: d.ID}, d.Latest().Number
+			layerID, newest := meeting.LayerID{Item: item, Document: d.ID}, d.LatestVersion().Number
 			layer, left := svc.reanchor(meetingID, layerID, newest, false, all.Layer(layerID))
-			row := NoteRow{ItemNumber: s.State.Number(item), ItemTitle: s.State.ItemDetails(item).Title, DocumentTitle: d.Title}
-			for _, page := range layer.Pages() {
-				row.Position, row.StrokeCount, row.Text = agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: newest, Page: page}}, layer.Count(page), ""
-				for _, s := range layer.Page(page) {
+			row := NoteRow{ItemNumber: s.State.ItemNumber(item), ItemTitle: s.State.ItemDetails(item).Title, DocumentTitle: d.Title}
+			for _, page := range layer.PagesWithStrokes() {
+				row.Position, row.StrokeCount, row.Text = agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: newest, Page: page}}, layer.CountOnPage(page), ""
+				for _, s := range layer.StrokesOnPage(page) {
 					row.Text = cmp.Or(row.Text, s.Text)
 				}
 				out = append(out, row)

@@ -125,10 +125,10 @@ type InkView struct {
 }
 
 // PrivateCount returns the number of private strokes on the page.
-func (v InkView) PrivateCount() int { return v.Private.Count(v.Target.Page) }
+func (v InkView) PrivateCount() int { return v.Private.CountOnPage(v.Target.Page) }
 
 // SharedCount returns the number of shared strokes on the page.
-func (v InkView) SharedCount() int { return v.Shared.Count(v.Target.Page) }
+func (v InkView) SharedCount() int { return v.Shared.CountOnPage(v.Target.Page) }
 
 // Author is a person and their number of strokes on a page.
 type Author struct {

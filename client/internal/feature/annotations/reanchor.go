@@ -50,7 +50,7 @@ func (svc *Service) reanchor(meetingID string, layerID meeting.LayerID, version 
 	defer svc.mu.Unlock()
 	key := anchoredKey{meetingID, layerID, version, shared}
 	was := svc.anchored[key]
-	if was != nil && was.source.Same(layer) {
+	if was != nil && was.source.IsCopyOf(layer) {
 		for _, l := range was.unanchored { // triggers the download of missing maps
 			svc.agenda.AnchorMap(meetingID, layerID, l.Position.Place.Version, version)
 		}
@@ -61,7 +61,7 @@ func (svc *Service) reanchor(meetingID string, layerID meeting.LayerID, version 
 	now := &anchoredLayer{source: layer, strokes: map[string]anchoredStroke{}, anchorMapCount: svc.agenda.AnchorMapCount()}
 	pages := map[meeting.PageRef]*UnanchoredPage{}
 	from := map[int]*anchorMap{}
-	now.anchored = layer.Relocate(func(s ink.Stroke) (ink.Stroke, bool) {
+	now.anchored = layer.MapStrokes(func(s ink.Stroke) (ink.Stroke, bool) {
 		if s.Version >= version {
 			return s, s.Version == version
 		}
@@ -74,7 +74,7 @@ func (svc *Service) reanchor(meetingID string, layerID meeting.LayerID, version 
 		one, before := was.cachedStroke(s)
 		if !before && m.loaded {
 			one.source = s
-			one.anchored, one.isCertainMatch = m.Stroke(s, version)
+			one.anchored, one.isCertainMatch = m.MapStroke(s, version)
 		}
 		if m.loaded {
 			now.strokes[s.ID] = one

@@ -35,10 +35,10 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 		out.PresenterRequests = append(out.PresenterRequests, PresenterRequest{Person: who, Name: c.Name(who), Position: p.Position})
 	}
 	for _, p := range agenda.ByPrecedence(s) {
-		if p.Has(meeting.Chair) && p.Person != s.Presiding {
+		if p.HasRole(meeting.Chair) && p.Person != s.Presiding {
 			out.Chairs = append(out.Chairs, agenda.PersonRowOf(p))
 		}
-		if p.Has(meeting.Secretary) {
+		if p.HasRole(meeting.Secretary) {
 			out.Secretaries = append(out.Secretaries, agenda.PersonRowOf(p))
 		}
 		if s.Current != "" && c.WouldChange(meeting.GivePresenter{Item: s.Current, To: p.Person}) {
@@ -50,7 +50,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 		out.HiddenFromProjector = c.isHiddenFromProjector(s.Current)
 	}
 	out.ActingSecretaries = s.ActingSecretaries
-	out.CanTakeChair = s.People[c.Me].Has(meeting.Chair) && !s.MayChair(c.Me) && c.WouldChange(meeting.PassChair{To: c.Me})
+	out.CanTakeChair = s.People[c.Me].HasRole(meeting.Chair) && !s.MayChair(c.Me) && c.WouldChange(meeting.PassChair{To: c.Me})
 	out.CanPause = c.WouldChange(meeting.PauseSitting{})
 	out.CanExtendBreak = s.Phase == meeting.Paused && c.Can(meeting.PauseSitting{})
 	out.CanResume = c.WouldChange(meeting.ResumeSitting{})
@@ -85,7 +85,7 @@ func (c meetingContext) isHiddenFromProjector(item meeting.ItemID) bool {
 		return false
 	}
 	for _, p := range c.State.People {
-		if p.Has(meeting.Projector) && c.State.MaySee(p.Person, item) {
+		if p.HasRole(meeting.Projector) && c.State.MaySeeItem(p.Person, item) {
 			return false
 		}
 	}
@@ -132,10 +132,10 @@ func (c meetingContext) stepInSitting() Step {
 	case cur == "" && to == "":
 		return Step{Kind: StepClose, LabelKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
 	case to == "":
-		return Step{Kind: StepEnd, LabelKey: "chair.end_item", LabelArgs: []string{c.State.Number(cur)}, Item: cur,
+		return Step{Kind: StepEnd, LabelKey: "chair.end_item", LabelArgs: []string{c.State.ItemNumber(cur)}, Item: cur,
 			command: meeting.SetItemState{Item: cur, To: meeting.Done}}
 	}
-	st := Step{Kind: StepStart, LabelKey: "chair.start_item", LabelArgs: []string{c.State.Number(to)}, Item: to,
+	st := Step{Kind: StepStart, LabelKey: "chair.start_item", LabelArgs: []string{c.State.ItemNumber(to)}, Item: to,
 		command: meeting.SetItemState{Item: to, To: meeting.Running}}
 	if cur != "" {
 		st.Kind, st.LabelKey = StepNext, "chair.next_item"
@@ -161,7 +161,7 @@ func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 
 // endsWithSubItem reports whether last is the only remaining sub-item of id.
 func (c meetingContext) endsWithSubItem(id, last meeting.ItemID) bool {
-	return id == c.State.Items[last].Parent && !slices.ContainsFunc(c.State.Children(id), func(x meeting.ItemID) bool {
+	return id == c.State.Items[last].Parent && !slices.ContainsFunc(c.State.SubItems(id), func(x meeting.ItemID) bool {
 		st := c.State.Items[x].State
 		return x != last && (st == meeting.Waiting || st == meeting.Suspended)
 	})
@@ -172,7 +172,7 @@ func (svc *Service) Console(meetingID string) ConsoleView {
 	v := svc.device.SessionView()
 	out := consoleView(v, meetingID, svc.device.Now())
 	if item := svc.undoableItem(v, meetingID); item != "" {
-		out.Undo = UndoTarget{item, v.Meetings[meetingID].Number(item)}
+		out.Undo = UndoTarget{item, v.Meetings[meetingID].ItemNumber(item)}
 	}
 	out.HasPresented = svc.agenda.HasPresented(meetingID, out.CurrentItem)
 	return out

@@ -29,8 +29,8 @@ func (svc *Service) ChairAbsence() Absence {
 	}
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s, me := v.Meetings[id], v.Me.ID
-		presides := s.People[me].Has(meeting.Chair)
-		if s.ChairAwaySince.IsZero() || s.MayChair(me) || !presides && !s.People[me].Has(meeting.Secretary) {
+		presides := s.People[me].HasRole(meeting.Chair)
+		if s.ChairAwaySince.IsZero() || s.MayChair(me) || !presides && !s.People[me].HasRole(meeting.Secretary) {
 			continue
 		}
 		return Absence{Meeting: id, ChairName: s.People[s.Presiding].Name, Since: s.ChairAwaySince, CanPreside: presides}

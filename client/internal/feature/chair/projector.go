@@ -135,7 +135,7 @@ func (c meetingContext) expectedAttendees() (names []ExpectedAttendee, guests in
 	for _, p := range agenda.ByPrecedence(c.State) {
 		answer := c.State.RSVPs[p.Person]
 		switch {
-		case p.Has(meeting.Guest):
+		case p.HasRole(meeting.Guest):
 			if answer.Reply != meeting.Absent {
 				guests++
 			}

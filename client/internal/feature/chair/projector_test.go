@@ -91,7 +91,7 @@ func TestProjectorNeedNotBeParticipant(t *testing.T) {
 		v.Me = roster.Person{ID: "screen", Kind: roster.KindProjector}
 		s := m.State
 		s.RoomProjectors = []meeting.PersonID{"screen"}
-		if !s.MaySee("screen", "2") { // the server does not send a hidden item's stream
+		if !s.MaySeeItem("screen", "2") { // the server does not send a hidden item's stream
 			s = s.EvictItem("2")
 		}
 		v.Meetings = map[string]meeting.State{"m": s}
@@ -130,7 +130,7 @@ func TestProjectorShowsSeatingPlan(t *testing.T) {
 	m.MustExecute("van", meeting.AddItem{ID: "2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nhân sự"}})
 	m.MustExecute("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"tuong", "van"}})
 	m.MustExecute("van", meeting.Publish{})
-	m.MustExecute("van", meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true})
+	m.MustExecute("van", meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})

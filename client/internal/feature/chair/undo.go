@@ -71,7 +71,7 @@ func captureUndoState(s meeting.State, item meeting.ItemID) itemUndoState {
 		undo.queue = slices.Insert(undo.queue, 0, floor.Request{Person: speech.Person, Kind: speech.Kind})
 	}
 	for _, who := range s.GuestsOf(item) {
-		switch guests.Latest(who).As {
+		switch guests.LatestEntry(who).As {
 		case attendance.Called:
 			undo.calledGuests = append(undo.calledGuests, who)
 		case attendance.Present:

@@ -41,11 +41,11 @@ func (svc *Service) Conclusion(meetingID string, item meeting.ItemID) View {
 }
 
 func viewOf(c agenda.MeetingContext, item meeting.ItemID) View {
-	out := View{Status: c.Status(), Visible: c.State.MaySee(c.Me, item)}
+	out := View{Status: c.Status(), Visible: c.State.MaySeeItem(c.Me, item)}
 	if !out.Visible {
 		return out
 	}
-	out.Item, out.CanWrite = c.Item(item), c.State.MayConclude(c.Me, item)
+	out.Item, out.CanWrite = c.Item(item), c.State.MayRecordConclusion(c.Me, item)
 	if all := c.Conclusions(item); len(all) > 0 {
 		out.EarlierRevisions = all[1:]
 	}

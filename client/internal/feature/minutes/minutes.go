@@ -90,7 +90,7 @@ func newMeetingContext(v session.View, meetingID string, deviceTime time.Time) m
 }
 
 func viewOf(c meetingContext, itemID meeting.ItemID, limit int, draft noteDraft) View {
-	out := View{Status: c.Status(), CanTakeNotes: c.State.MaySeeSecretariat(c.Me, "")}
+	out := View{Status: c.Status(), CanTakeNotes: c.State.MaySeeSecretariatStream(c.Me, "")}
 	if !out.CanTakeNotes {
 		return out
 	}
@@ -98,7 +98,7 @@ func viewOf(c meetingContext, itemID meeting.ItemID, limit int, draft noteDraft)
 	if !draft.startedAt.IsZero() {
 		on, at, out.TypingSince = draft.item, draft.startedAt, draft.startedAt
 	}
-	out.Target = c.noteTarget(on, c.State.Numbers())
+	out.Target = c.noteTarget(on, c.State.ItemNumbers())
 	out.Speaker = c.Name(c.State.Contents[on].Floor.SpeakerAt(at))
 	out.Rows, out.Total = c.rows(itemID, limit)
 	return out
@@ -106,7 +106,7 @@ func viewOf(c meetingContext, itemID meeting.ItemID, limit int, draft noteDraft)
 
 // targetItem returns the chosen item, or else the running one.
 func (c meetingContext) targetItem(itemID meeting.ItemID) meeting.ItemID {
-	if itemID == "" && c.State.MaySeeSecretariat(c.Me, c.State.Current) {
+	if itemID == "" && c.State.MaySeeSecretariatStream(c.Me, c.State.Current) {
 		return c.State.Current
 	}
 	return itemID
@@ -118,7 +118,7 @@ func (c meetingContext) noteTarget(id meeting.ItemID, numbers map[meeting.ItemID
 
 // rows returns the newest notes of one item, or of all visible items if itemID is "".
 func (c meetingContext) rows(itemID meeting.ItemID, limit int) (out []Row, total int) {
-	numbers := c.State.Numbers()
+	numbers := c.State.ItemNumbers()
 	left := map[meeting.ItemID][]secretariat.Note{}
 	for item, d := range c.State.Secretariat {
 		if itemID == "" || itemID == item {
@@ -155,10 +155,10 @@ func (c meetingContext) itemWithNewestNote(notesByItem map[meeting.ItemID][]secr
 // NoteTargets lists the items that notes can be taken on.
 func (svc *Service) NoteTargets(meetingID string) []NoteTarget {
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
-	numbers := s.State.Numbers()
+	numbers := s.State.ItemNumbers()
 	var out []NoteTarget
 	for _, item := range s.State.Agenda {
-		if s.State.MaySeeSecretariat(s.Me, item) {
+		if s.State.MaySeeSecretariatStream(s.Me, item) {
 			out = append(out, s.noteTarget(item, numbers))
 		}
 	}

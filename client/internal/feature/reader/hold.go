@@ -15,7 +15,7 @@ func maxAllowedPage(v session.View, meetingID string, pos agenda.Position) int {
 	if v.ConnState != session.Live {
 		return 0
 	}
-	return v.Meetings[meetingID].PageLimit(v.Me.ID, pos.Item, pos.Place.Document)
+	return v.Meetings[meetingID].LastReadablePage(v.Me.ID, pos.Item, pos.Place.Document)
 }
 
 // ClampTo moves a reader who is beyond maxPage back to that page; 0 means no limit. A reader who lands on the presented

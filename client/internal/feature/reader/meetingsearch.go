@@ -95,7 +95,7 @@ func (svc *Service) FindMeetings(filter MeetingFilter, phrase string) error {
 		}
 		return device.NewError(protocol.CodeInvalid)
 	}
-	svc.meetingSearch = &meetingSearch{query: q, view: MeetingSearchView{Phrase: phrase, Filter: filter, MatchDiacritics: q.Exact()}, stateAtSearch: map[string]meeting.State{}}
+	svc.meetingSearch = &meetingSearch{query: q, view: MeetingSearchView{Phrase: phrase, Filter: filter, MatchDiacritics: q.IsAccentSensitive()}, stateAtSearch: map[string]meeting.State{}}
 	svc.fetchMeetingResults(svc.meetingSearch)
 	return nil
 }
@@ -152,9 +152,9 @@ func filterVisible(atSearch, current meeting.State, person meeting.PersonID, m p
 	var left []protocol.MeetingHit
 	pages := 0
 	for _, p := range m.Hits {
-		if p.Item == "" || current.MaySee(person, meeting.ItemID(p.Item)) {
+		if p.Item == "" || current.MaySeeItem(person, meeting.ItemID(p.Item)) {
 			left = append(left, p)
-			if p.In == protocol.InPage {
+			if p.In == protocol.HitInPage {
 				pages++
 			}
 		}
@@ -164,7 +164,7 @@ func filterVisible(atSearch, current meeting.State, person meeting.PersonID, m p
 		atSearch.Agenda = current.Agenda // unknown which items were already hidden
 	}
 	for _, i := range atSearch.Agenda {
-		closed = closed || !current.MaySee(person, i) && (!atSearch.Exists() || atSearch.MaySee(person, i))
+		closed = closed || !current.MaySeeItem(person, i) && (!atSearch.Exists() || atSearch.MaySeeItem(person, i))
 	}
 	if m.Hits = left; closed {
 		m.Pages = pages
@@ -250,11 +250,11 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 func addCachedPageHits(ctx context.Context, s *session.Session, m meeting.State, person meeting.PersonID, q text.Query, match *protocol.MeetingMatch) {
 	searched := map[string]bool{}
 	for _, item := range m.Agenda {
-		if !m.MaySee(person, item) {
+		if !m.MaySeeItem(person, item) {
 			continue
 		}
 		for _, d := range m.Contents[item].Documents {
-			v := d.Latest()
+			v := d.LatestVersion()
 			if searched[v.Hash] {
 				continue
 			}
@@ -270,7 +270,7 @@ func addCachedPageHits(ctx context.Context, s *session.Session, m meeting.State,
 				}
 				if match.Pages++; match.Pages <= protocol.MaxMeetingHits {
 					at := places[0]
-					match.Hits = append(match.Hits, protocol.MeetingHit{In: protocol.InPage, Item: string(item), Number: m.Number(item), Title: d.Title,
+					match.Hits = append(match.Hits, protocol.MeetingHit{In: protocol.HitInPage, Item: string(item), Number: m.ItemNumber(item), Title: d.Title,
 						Document: string(d.ID), Version: v.Number, Page: page, Before: at.Before, Match: at.Match, After: at.After})
 				}
 			}

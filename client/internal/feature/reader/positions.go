@@ -157,14 +157,14 @@ func (svc *Service) LastPage(meetingID string, item meeting.ItemID, doc meeting.
 	layerID := meeting.LayerID{Item: item, Document: doc}
 	at, ok := svc.navigationOf(meetingID).unsynced[layerID]
 	if !ok {
-		last, _ := svc.device.SessionView().Notes[meetingID].Position(layerID)
+		last, _ := svc.device.SessionView().Notes[meetingID].ReadingPosition(layerID)
 		at.Version, at.Page = last.Version, last.Page
 	}
 	if at.Page == 0 {
 		return 1
 	}
 	d, _ := svc.device.SessionView().Meetings[meetingID].Contents[item].Document(doc)
-	_, near := svc.agenda.MapPage(meetingID, layerID, at.Version, at.Page, d.Latest().Number)
+	_, near := svc.agenda.MapPage(meetingID, layerID, at.Version, at.Page, d.LatestVersion().Number)
 	return max(near, 1)
 }
 
@@ -179,8 +179,8 @@ func (svc *Service) mapToLatest(meetingID string, pos agenda.Position) agenda.Po
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	d, _ := svc.device.SessionView().Meetings[meetingID].Contents[pos.Item].Document(pos.Place.Document)
-	_, near := svc.agenda.MapPage(meetingID, agenda.LayerAt(pos), pos.Place.Version, pos.Place.Page, d.Latest().Number)
-	pos.Place.Version, pos.Place.Page = 0, min(max(near, 1), d.Latest().Pages)
+	_, near := svc.agenda.MapPage(meetingID, agenda.LayerAt(pos), pos.Place.Version, pos.Place.Page, d.LatestVersion().Number)
+	pos.Place.Version, pos.Place.Page = 0, min(max(near, 1), d.LatestVersion().Pages)
 	return pos
 }
 
@@ -267,16 +267,16 @@ func (svc *Service) Bookmarks(meetingID string) []Bookmark {
 	var out []Bookmark
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
-			marks := svc.bookmarksByPage(meetingID, meeting.LayerID{Item: item, Document: d.ID}, d.Latest().Number)
+			marks := svc.bookmarksByPage(meetingID, meeting.LayerID{Item: item, Document: d.ID}, d.LatestVersion().Number)
 			add := func(place meeting.PageRef, old bool) {
 				place.Document = d.ID
 				if pos := (agenda.Position{Item: item, Place: place}); agenda.ResolvePosition(m, pos) == pos {
-					out = append(out, Bookmark{Position: pos, ItemNumber: m.Number(item), Title: d.Title, OnOldVersion: old})
+					out = append(out, Bookmark{Position: pos, ItemNumber: m.ItemNumber(item), Title: d.Title, OnOldVersion: old})
 				}
 			}
 			for _, page := range slices.Sorted(maps.Keys(marks)) {
 				if page > 0 {
-					add(meeting.PageRef{Version: d.Latest().Number, Page: page}, false)
+					add(meeting.PageRef{Version: d.LatestVersion().Number, Page: page}, false)
 				}
 			}
 			for _, mark := range marks[0] {
@@ -355,7 +355,7 @@ func (svc *Service) beginMigration(login *device.Login, meetingID string) bool {
 func isFullyLoaded(m meeting.State, person meeting.PersonID) bool {
 	return !slices.ContainsFunc(m.Agenda, func(item meeting.ItemID) bool {
 		_, here := m.Contents[item]
-		return !here && m.MaySee(person, item)
+		return !here && m.MaySeeItem(person, item)
 	})
 }
 
@@ -368,7 +368,7 @@ func submitLegacyPositions(login *device.Login, meetingID string, m meeting.Stat
 	for item, content := range maps.All(m.Contents) {
 		for _, d := range content.Documents {
 			pos := agenda.ResolvePosition(m, agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Page: legacy.Pages[string(item)+"/"+string(d.ID)]}})
-			if _, ok := known.Position(agenda.LayerAt(pos)); !ok && !pos.IsZero() {
+			if _, ok := known.ReadingPosition(agenda.LayerAt(pos)); !ok && !pos.IsZero() {
 				_ = login.Session.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.SaveReadingPosition{Item: pos.Item, PageRef: pos.Place})
 			}
 		}

@@ -24,7 +24,7 @@ func readerView(v session.View, meetingID string, f FollowState, deviceTime time
 	shown, _ := d.Version(pos.Place.Version)
 	out.Document = c.Document(pos.Item, d)
 	out.Hash, out.Page, out.Pages = shown.Hash, pos.Place.Page, shown.Pages
-	out.HasNewerVersion = d.Latest().Number > shown.Number
+	out.HasNewerVersion = d.LatestVersion().Number > shown.Number
 	out.CanPrevious, out.CanNext = out.Page > 1, out.Page < out.Pages
 	out.SameDocument = pos.Item == f.Presented().Item && pos.Place.Document == f.Presented().Place.Document && pos.Place.Version == f.Presented().Place.Version
 	out.CanTurnForAll = out.Presenting.IsMe && out.Following

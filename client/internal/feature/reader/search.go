@@ -110,7 +110,7 @@ func (svc *Service) Search(meetingID string, scope SearchScope, phrase string) e
 		}
 		return device.NewError(protocol.CodeInvalid)
 	}
-	search := &documentSearch{query: q, view: SearchView{Phrase: phrase, Scope: scope, Busy: true, MatchDiacritics: q.Exact()}}
+	search := &documentSearch{query: q, view: SearchView{Phrase: phrase, Scope: scope, Busy: true, MatchDiacritics: q.IsAccentSensitive()}}
 	ctx, cancel := context.WithCancel(login.Context)
 	search.cancel = cancel
 	svc.searches[meetingID] = search
@@ -137,7 +137,7 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 			continue
 		}
 		if n := len(v.Groups); n == 0 || v.Groups[n-1].Document != d.ID || v.Groups[n-1].Hash != h.Hash {
-			v.Groups = append(v.Groups, SearchGroup{Item: h.Position.Item, ItemNumber: m.Number(h.Position.Item), Document: d.ID, Title: d.Title, Hash: h.Hash})
+			v.Groups = append(v.Groups, SearchGroup{Item: h.Position.Item, ItemNumber: m.ItemNumber(h.Position.Item), Document: d.ID, Title: d.Title, Hash: h.Hash})
 		}
 		g := &v.Groups[len(v.Groups)-1]
 		g.Hits = append(g.Hits, h)
@@ -228,7 +228,7 @@ func (svc *Service) searchCache(ctx context.Context, s *session.Session, meeting
 		for _, d := range m.Contents[item].Documents {
 			for _, v := range d.Versions {
 				scope := search.view.Scope
-				newest := v.Number == d.Latest().Number && (scope.Item == "" || scope.Item == item)
+				newest := v.Number == d.LatestVersion().Number && (scope.Item == "" || scope.Item == item)
 				if wanted := v.Hash == scope.Hash || scope.Hash == "" && newest; !wanted || seen[v.Hash] {
 					continue
 				}
@@ -288,7 +288,7 @@ func searchPageText(data []byte, q text.Query) (matches []protocol.PageMatch, bl
 	raw := string(data)
 	if strings.Contains(raw, `"words":[{`) && !strings.ContainsFunc(raw, isGarbageRune) {
 		form := text.Fold(raw)
-		if q.Exact() {
+		if q.IsAccentSensitive() {
 			form = text.Canonical(raw)
 		}
 		for _, word := range strings.Fields(q.Phrase()) {

@@ -66,7 +66,7 @@ func (svc *Service) onChange(login *device.Login) {
 		if at := agenda.LayerAt(f.Position()); svc.layers[id] != at {
 			svc.layers[id], layers[id] = at, at
 		}
-		if login.IsDisplayed(id) && m.Current != "" && m.MaySee(v.Me.ID, m.Current) {
+		if login.IsDisplayed(id) && m.Current != "" && m.MaySeeItem(v.Me.ID, m.Current) {
 			reports = append(reports, place{id, m.Current, f.Following()})
 		}
 	}

@@ -61,9 +61,9 @@ func (svc *Service) AssistanceRequests(meetingID string) View {
 
 func viewOf(c agenda.MeetingContext) View {
 	s := c.State
-	out := View{CanRequest: s.MaySeeInbox(c.Me, c.Me) && s.MayCheckIn(c.Me, c.Now), CanHandle: s.MaySeeSecretariat(c.Me, "") && s.Phase != meeting.Closed}
-	out.CanAnnounce = s.Phase != meeting.Draft && s.Phase != meeting.Closed && (s.People[c.Me].Has(meeting.Secretary) || s.MayChair(c.Me))
-	if s.MaySee(c.Me, s.Current) {
+	out := View{CanRequest: s.MaySeeInbox(c.Me, c.Me) && s.MayCheckIn(c.Me, c.Now), CanHandle: s.MaySeeSecretariatStream(c.Me, "") && s.Phase != meeting.Closed}
+	out.CanAnnounce = s.Phase != meeting.Draft && s.Phase != meeting.Closed && (s.People[c.Me].HasRole(meeting.Secretary) || s.MayChair(c.Me))
+	if s.MaySeeItem(c.Me, s.Current) {
 		out.Item = s.Current
 	}
 	for n, request := range s.Inboxes[c.Me].ServiceRequests {
@@ -87,7 +87,7 @@ func viewOf(c agenda.MeetingContext) View {
 func (svc *Service) AnnouncementRecipients(meetingID string) (out []device.PersonRow) {
 	v := svc.device.SessionView()
 	for _, p := range agenda.ByPrecedence(v.Meetings[meetingID]) {
-		if p.Person != v.Me.ID && !p.Has(meeting.Projector) {
+		if p.Person != v.Me.ID && !p.HasRole(meeting.Projector) {
 			out = append(out, agenda.PersonRowOf(p))
 		}
 	}

@@ -98,28 +98,28 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	}
 	out.Title, out.Quorum = c.State.Title, ListedQuorumOf(c)
 	out.HasSitting = len(c.State.Sittings) > 0
-	out.CanRecord = c.State.People[c.Me].Has(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
+	out.CanRecord = c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
 	sheet, due := c.State.EffectiveAttendance(0), time.Time{}
 	out.SittingNumber = len(c.State.Sittings) + 1
 	if n := len(c.State.Sittings); n > 0 {
 		switch {
 		case agenda.InSitting(c.State.Phase):
-			out.SittingNumber, due = n, c.State.DueTime()
+			out.SittingNumber, due = n, c.State.ArrivalDeadline()
 		case listsEndedSitting(c):
-			out.SittingNumber, due, sheet = n, c.State.DueTime(), c.State.EffectiveAttendance(n)
+			out.SittingNumber, due, sheet = n, c.State.ArrivalDeadline(), c.State.EffectiveAttendance(n)
 		}
 	}
 	var members, others []Attendee
 	for _, p := range agenda.ByPrecedence(c.State) {
-		if p.Has(meeting.Projector) {
+		if p.HasRole(meeting.Projector) {
 			continue
 		}
-		last, answer := sheet.Latest(p.Person), c.State.AnswerOf(p.Person)
+		last, answer := sheet.LatestEntry(p.Person), c.State.InvitationAnswerOf(p.Person)
 		if !out.CanRecord {
 			answer.Reason = ""
 		}
-		row := Attendee{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, IsGuest: p.Has(meeting.Guest), Presence: last.As, Since: last.At,
-			ArrivedLate: !p.Has(meeting.Guest) && sheet.IsLate(p.Person, due), Answer: answer}
+		row := Attendee{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, IsGuest: p.HasRole(meeting.Guest), Presence: last.As, Since: last.At,
+			ArrivedLate: !p.HasRole(meeting.Guest) && sheet.IsLate(p.Person, due), Answer: answer}
 		if p.StandInFor != "" {
 			row.StandInFor = c.Name(p.StandInFor)
 		}

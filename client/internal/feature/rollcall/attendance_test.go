@@ -39,7 +39,7 @@ func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 	}
 	// Use a custom committee rule that lets stand-ins vote.
 	v.Roster.Rules = map[roster.RuleID]roster.Rule{"own": {ID: "own", Name: "Quy chế", Source: "12/2026", Date: "2026-09-05", Quorum: roster.Share{Num: 2, Den: 3}, StandIns: true}}
-	if q := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.Noon)).Quorum; q.RuleCitation != "Quy chế (12/2026)" || !q.Met() {
+	if q := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.Noon)).Quorum; q.RuleCitation != "Quy chế (12/2026)" || !q.IsMet() {
 		t.Errorf("by the committee's own rule: %+v", q)
 	}
 	if attendanceView(agenda.NewMeetingContext(m.View("tuong"), "m", agendatest.Noon)).CanRecord {

@@ -35,10 +35,10 @@ func GuestsOf(c agenda.MeetingContext) GuestsView {
 	if len(guests) == 0 {
 		return GuestsView{}
 	}
-	out := GuestsView{Item: cur, ItemNumber: c.State.Number(cur), CanCallIn: c.Can(meeting.SetGuestPresence{Item: cur, As: attendance.Called})}
+	out := GuestsView{Item: cur, ItemNumber: c.State.ItemNumber(cur), CanCallIn: c.Can(meeting.SetGuestPresence{Item: cur, As: attendance.Called})}
 	for _, p := range agenda.ByPrecedence(c.State) {
 		if slices.Contains(guests, p.Person) {
-			last := c.State.Items[cur].Guests.Latest(p.Person)
+			last := c.State.Items[cur].Guests.LatestEntry(p.Person)
 			out.Rows = append(out.Rows, GuestRow{PersonRow: agenda.PersonRowOf(p), Presence: last.As, Since: last.At})
 		}
 	}
@@ -67,8 +67,8 @@ func (svc *Service) PendingGuestCall() GuestCall {
 func guestCallFor(v session.View) GuestCall {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s := v.Meetings[id]
-		if last := s.Items[s.Current].Guests.Latest(v.Me.ID); last.As == attendance.Called {
-			return GuestCall{Meeting: id, Item: s.Current, ItemNumber: s.Number(s.Current), Address: s.Address, Since: last.At}
+		if last := s.Items[s.Current].Guests.LatestEntry(v.Me.ID); last.As == attendance.Called {
+			return GuestCall{Meeting: id, Item: s.Current, ItemNumber: s.ItemNumber(s.Current), Address: s.Address, Since: last.At}
 		}
 	}
 	return GuestCall{}

@@ -46,7 +46,7 @@ func SeatsOf(c agenda.MeetingContext) SeatsView {
 	list := attendanceView(c)
 	plan := c.State.Seating
 	out := SeatsView{Status: list.Status, Exists: list.Exists, Shape: plan.Shape,
-		CanAssignSeats: c.State.People[c.Me].Has(meeting.Secretary) && c.State.Phase != meeting.Closed}
+		CanAssignSeats: c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Closed}
 	room := seating.NewLayout(plan.Shape, plan.Seats)
 	out.Width, out.Height = room.Width, room.Height
 	people := make(map[meeting.PersonID]Attendee, len(list.Rows))

@@ -19,7 +19,7 @@ func TestSeatsShowPresenceSpeakerAndUnseated(t *testing.T) {
 	if v := see("van"); v.Shape != seating.None || len(v.Seats)+len(v.Unseated) > 0 || !v.CanAssignSeats {
 		t.Errorf("before there is a plan: %+v", v)
 	}
-	m.MustExecute("van", meeting.ArrangeSeats{Shape: seating.U, ByPrecedence: true})
+	m.MustExecute("van", meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true})
 	m.MustExecute("tuong", meeting.RecordPresence{As: attendance.Present})
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "muon", Name: "Đến sau"}})
 	m.MustExecute("muon", meeting.RecordPresence{As: attendance.Present})

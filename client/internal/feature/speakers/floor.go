@@ -45,7 +45,9 @@ type Speaker struct {
 }
 
 // InLastMinute reports whether at most a minute of a limited speech remains.
-func (s Speaker) InLastMinute() bool { return s.HasTimeLimit && s.Remaining <= floor.TimeWarning }
+func (s Speaker) InLastMinute() bool {
+	return s.HasTimeLimit && s.Remaining <= floor.SpeechEndWarningTime
+}
 
 // QueueEntry is a person waiting to speak, with their speaking time so far today.
 type QueueEntry struct {
@@ -69,14 +71,14 @@ func floorView(c agenda.MeetingContext) FloorView {
 	s := c.State
 	content, known := s.Contents[s.Current]
 	// Hide the floor until the item's stream has loaded, because a request to speak could not be shown yet.
-	if !known || !agenda.InSitting(s.Phase) || !s.MaySee(c.Me, s.Current) {
+	if !known || !agenda.InSitting(s.Phase) || !s.MaySeeItem(c.Me, s.Current) {
 		return FloorView{}
 	}
 	out, f := FloorView{Item: s.Current}, content.Floor
 	if who := f.Speech.Person; who != "" {
 		p, _ := s.Person(who)
 		out.Speaker = Speaker{PersonRow: agenda.PersonRowOf(p), Elapsed: max(0, c.Now.Sub(f.Speech.Since))}
-		out.Speaker.Remaining, out.Speaker.HasTimeLimit = f.Speech.Remaining(c.Now)
+		out.Speaker.Remaining, out.Speaker.HasTimeLimit = f.Speech.RemainingTime(c.Now)
 		out.IsSpeaking = who == c.Me
 	}
 	out.QueuePosition, out.QueueLength, out.QueueClosed = f.QueuePosition(c.Me), len(f.Requests), f.Closed
@@ -87,7 +89,7 @@ func floorView(c agenda.MeetingContext) FloorView {
 	out.CanRaisePointOfOrder = c.WouldChange(meeting.RequestFloor{Item: s.Current, Type: floor.PointOfOrder})
 	out.CanWithdraw = out.QueuePosition > 0
 	out.CanGiveFloor = s.MayChair(c.Me)
-	out.CanAddSpeakers = out.CanGiveFloor || s.People[c.Me].Has(meeting.Secretary)
+	out.CanAddSpeakers = out.CanGiveFloor || s.People[c.Me].HasRole(meeting.Secretary)
 	if !out.CanAddSpeakers {
 		return out
 	}
@@ -121,7 +123,7 @@ func (svc *Service) FloorCandidates(meetingID string) []device.PersonRow {
 	f := s.Contents[s.Current].Floor
 	var out []device.PersonRow
 	for _, p := range agenda.ByPrecedence(s) {
-		if !p.Has(meeting.Projector) && s.MaySee(p.Person, s.Current) && f.QueuePosition(p.Person) == 0 && f.Speech.Person != p.Person {
+		if !p.HasRole(meeting.Projector) && s.MaySeeItem(p.Person, s.Current) && f.QueuePosition(p.Person) == 0 && f.Speech.Person != p.Person {
 			out = append(out, agenda.PersonRowOf(p))
 		}
 	}

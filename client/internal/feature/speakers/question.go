@@ -40,14 +40,14 @@ func (svc *Service) Questions(meetingID string) QuestionsView {
 func questionsView(c agenda.MeetingContext) QuestionsView {
 	s := c.State
 	content, known := s.Contents[s.Current]
-	if !known || !agenda.InSitting(s.Phase) || !s.MaySee(c.Me, s.Current) {
+	if !known || !agenda.InSitting(s.Phase) || !s.MaySeeItem(c.Me, s.Current) {
 		return QuestionsView{}
 	}
 	isChair := s.MayChair(c.Me)
-	out := QuestionsView{Enabled: s.AcceptsQuestions(), CanToggle: isChair || s.People[c.Me].Has(meeting.Secretary)}
-	out.CanAsk = out.Enabled && !s.People[c.Me].Has(meeting.Projector)
+	out := QuestionsView{Enabled: s.AcceptsQuestions(), CanToggle: isChair || s.People[c.Me].HasRole(meeting.Secretary)}
+	out.CanAsk = out.Enabled && !s.People[c.Me].HasRole(meeting.Projector)
 	for _, q := range content.Floor.Questions {
-		if !q.Open() || !isChair && q.Asker != c.Me {
+		if !q.IsOpen() || !isChair && q.Asker != c.Me {
 			continue
 		}
 		asker, _ := s.Person(q.Asker)
@@ -66,7 +66,7 @@ func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
 	s := v.Meetings[meetingID]
 	var out []device.PersonRow
 	for _, p := range agenda.ByPrecedence(s) {
-		if !p.Has(meeting.Projector) && p.Person != v.Me.ID && s.MaySee(p.Person, s.Current) {
+		if !p.HasRole(meeting.Projector) && p.Person != v.Me.ID && s.MaySeeItem(p.Person, s.Current) {
 			out = append(out, agenda.PersonRowOf(p))
 		}
 	}

@@ -40,7 +40,7 @@ func (svc *Service) TaskAssignOptions() AssignOptions {
 	v := svc.device.SessionView()
 	options := AssignOptions{CanAssignInOwnName: canAssignInOwnName(v), OnBehalfOf: representedChairs(v)}
 	options.CanAssign = options.CanAssignInOwnName || len(options.OnBehalfOf) > 0
-	for _, p := range v.Roster.Sorted() {
+	for _, p := range v.Roster.SortedPeople() {
 		if p.Kind != roster.KindProjector {
 			options.People = append(options.People, device.NewPersonRow(p))
 		}
@@ -63,12 +63,12 @@ func canAssignInOwnName(v session.View) bool {
 
 func representedChairs(v session.View) (out []device.PersonRow) {
 	for _, m := range v.Meetings {
-		if !m.People[v.Me.ID].Has(meeting.Secretary) {
+		if !m.People[v.Me.ID].HasRole(meeting.Secretary) {
 			continue
 		}
 		for _, p := range m.People {
 			who, exists := v.Roster.People[p.Person]
-			if exists && p.Has(meeting.Chair) && p.Person != v.Me.ID && !slices.ContainsFunc(out, func(o device.PersonRow) bool { return o.ID == p.Person }) {
+			if exists && p.HasRole(meeting.Chair) && p.Person != v.Me.ID && !slices.ContainsFunc(out, func(o device.PersonRow) bool { return o.ID == p.Person }) {
 				out = append(out, device.NewPersonRow(who))
 			}
 		}
@@ -89,7 +89,7 @@ type MonthCalendar struct {
 func (svc *Service) TaskMonthCalendar(month time.Time) MonthCalendar {
 	off := svc.device.SessionView().Roster.DaysOff
 	d := MonthCalendar{Today: svc.today()}
-	first := time.Date(month.Year(), month.Month(), 1, 12, 0, 0, 0, workday.Zone)
+	first := time.Date(month.Year(), month.Month(), 1, 12, 0, 0, 0, workday.VietnamTimeZone)
 	for day := first; day.Month() == first.Month(); day = day.AddDate(0, 0, 1) {
 		d.DaysOff = append(d.DaysOff, !off.Is(day))
 	}
@@ -100,14 +100,14 @@ func (svc *Service) TaskMonthCalendar(month time.Time) MonthCalendar {
 // restricted item. Assigning to anyone else must be a deliberate choice.
 func suggestablePeople(v session.View, source task.Source) []roster.Person {
 	item := v.Meetings[source.Meeting].Items[source.Item]
-	return slices.DeleteFunc(v.Roster.Sorted(), func(p roster.Person) bool { return item.Restricted && !slices.Contains(item.Audience, p.ID) })
+	return slices.DeleteFunc(v.Roster.SortedPeople(), func(p roster.Person) bool { return item.Restricted && !slices.Contains(item.Audience, p.ID) })
 }
 
 // ParseTaskSentence extracts the assignee, helpers and deadline from a sentence being typed about the given source.
 // Values that are not found are empty.
 func (svc *Service) ParseTaskSentence(sentence string, source task.Source) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string) {
 	v, today := svc.device.SessionView(), svc.today()
-	if all := task.Propose(sentence, suggestablePeople(v, source), today); len(all) > 0 {
+	if all := task.ProposeFromConclusion(sentence, suggestablePeople(v, source), today); len(all) > 0 {
 		return all[0].Assignee, all[0].Helpers, all[0].Due
 	}
 	return "", nil, task.ParseDueDate(sentence, today)

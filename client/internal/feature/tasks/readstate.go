@@ -112,7 +112,7 @@ var quietHours = task.QuietHours{From: 22 * time.Hour, To: 6 * time.Hour}
 
 // TakeTaskAlerts returns the alerts to show now. Each alert is returned only once on this device.
 func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
-	if at := svc.now(); quietHours.Next(at).After(at) {
+	if at := svc.now(); quietHours.NextAllowedTime(at).After(at) {
 		return alerts
 	}
 	now := svc.boardKey()

@@ -45,7 +45,7 @@ func (svc *Service) Reminders() []Reminder {
 	}
 	var out []Reminder
 	seen := svc.viewContext()
-	for _, d := range task.Digests(all) {
+	for _, d := range task.GroupRemindersByPerson(all) {
 		for _, r := range d.Reminders {
 			x, _ := v.Tasks.Task(r.Task)
 			out = append(out, Reminder{seen.row(x), r.Reason, r.Days})

@@ -108,7 +108,7 @@ func (svc *Service) boardKey() boardKey {
 }
 
 func (b boardKey) equal(o boardKey) bool {
-	return b.login == o.login && b.minute.Equal(o.minute) && b.unsentCount == o.unsentCount && b.readChanges == o.readChanges && b.loaded == o.loaded && b.tasks.Same(o.tasks)
+	return b.login == o.login && b.minute.Equal(o.minute) && b.unsentCount == o.unsentCount && b.readChanges == o.readChanges && b.loaded == o.loaded && b.tasks.IsCopyOf(o.tasks)
 }
 
 // Task returns one task, or false if the user cannot see it.
@@ -236,7 +236,7 @@ func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID
 		assigner = ""
 	}
 	var out []Draft
-	for _, p := range task.Propose(conclusion.Text, suggestablePeople(v, task.Source{Meeting: meetingID, Item: item}), svc.today()) {
+	for _, p := range task.ProposeFromConclusion(conclusion.Text, suggestablePeople(v, task.Source{Meeting: meetingID, Item: item}), svc.today()) {
 		given := slices.ContainsFunc(v.Tasks.All(), func(x task.Task) bool {
 			return x.Source.Meeting == meetingID && x.Source.Item == item && x.Description == p.Description
 		})
@@ -252,8 +252,8 @@ func presidingChair(m meeting.State) meeting.PersonID {
 	if m.Presiding != "" {
 		return m.Presiding
 	}
-	for _, id := range m.Precedence() {
-		if m.People[id].Has(meeting.Chair) {
+	for _, id := range m.PeopleByPrecedence() {
+		if m.People[id].HasRole(meeting.Chair) {
 			return id
 		}
 	}
@@ -279,7 +279,9 @@ func (svc *Service) now() time.Time {
 }
 
 // today returns the current date in Vietnam.
-func (svc *Service) today() string { return svc.now().In(workday.Zone).Format(time.DateOnly) }
+func (svc *Service) today() string {
+	return svc.now().In(workday.VietnamTimeZone).Format(time.DateOnly)
+}
 
 func newStepMessage(text string, files []task.File) task.Message {
 	return task.Message{Step: newStepID(), Text: text, Files: files}

@@ -16,7 +16,7 @@ import (
 )
 
 // now is a Thursday, a week before the Lunar New Year holidays.
-var now = time.Date(2027, 1, 28, 9, 0, 0, 0, workday.Zone)
+var now = time.Date(2027, 1, 28, 9, 0, 0, 0, workday.VietnamTimeZone)
 
 // sampleTasks returns the tasks of member Ngân: those the chair assigned to her and those she assigned.
 func sampleTasks() task.List {

@@ -26,17 +26,17 @@ func TestAbsenteesWhenVoteOpens(t *testing.T) {
 	mc := newMeetingContext(m.View("tuong"), "m", agendatest.Noon)
 	v := meeting.Voting{Plan: meeting.VotePlan{Electors: meeting.Members, Poll: poll.Poll{Method: poll.Approve}}}
 	l := voteStatus{loaded: true, view: protocol.VoteView{Connected: []meeting.PersonID{"came", "left", "hand", "ngan"}}}
-	got := mc.absentNow(v, mc.State.CurrentRoll("1", v.Plan), l, map[meeting.PersonID]bool{"hand": true})
+	got := mc.absentNow(v, mc.State.CurrentVoterRoll("1", v.Plan), l, map[meeting.PersonID]bool{"hand": true})
 	if want := []meeting.PersonID{"hand", "left", "never", "silent"}; !slices.Equal(got, want) {
 		t.Errorf("absent are %v, want %v", got, want)
 	}
 	// While connectivity is unknown, a person without an entry is absent if anyone else has one.
-	got = mc.absentNow(v, mc.State.CurrentRoll("1", v.Plan), voteStatus{}, nil)
+	got = mc.absentNow(v, mc.State.CurrentVoterRoll("1", v.Plan), voteStatus{}, nil)
 	if want := []meeting.PersonID{"came", "left", "never", "ngan", "silent"}; !slices.Equal(got, want) {
 		t.Errorf("without a vote status: absent %v, want %v", got, want)
 	}
 	mc.State.Attendance = nil
-	if got = mc.absentNow(v, mc.State.CurrentRoll("1", v.Plan), voteStatus{}, nil); len(got) > 0 {
+	if got = mc.absentNow(v, mc.State.CurrentVoterRoll("1", v.Plan), voteStatus{}, nil); len(got) > 0 {
 		t.Errorf("without a roll call: absent %v", got)
 	}
 }

@@ -253,7 +253,7 @@ func isRetryable(err error) bool {
 	case string(meeting.BadState), string(meeting.Exists), protocol.CodeNotAllowed, protocol.CodeNotFound, protocol.CodeInvalid:
 		return false
 	}
-	return !errors.Is(err, ballot.ErrForged)
+	return !errors.Is(err, ballot.ErrForgedSignature)
 }
 
 // blindingRequest derives the blinding request from the seed, so the token is the same after a restart.
@@ -274,11 +274,11 @@ func (svc *Service) fetchCredential(login *loginState, r ballotRecord) ([]byte, 
 	if err != nil {
 		return nil, err
 	}
-	answer, err := login.Session.Server().Credential(login.Context, r.VoteRef, req.Blinded())
+	answer, err := login.Session.Server().Credential(login.Context, r.VoteRef, req.BlindedToken())
 	if err != nil {
 		return nil, err
 	}
-	return req.Finish(answer)
+	return req.UnblindSignature(answer)
 }
 
 // castSecret casts a ballot after a random delay, so that the order of ballots does not reveal the order of credential
@@ -386,7 +386,7 @@ func (r ballotRecord) verifyList(list protocol.BallotList, v meeting.Voting) Lis
 	if err != nil || list.Vote != r.Name() || list.Digest != v.Digest || base64.StdEncoding.EncodeToString(list.Key) != v.Key || !again.Equal(v.Result) {
 		return ListInvalid
 	}
-	if !ballot.Contains(list, req.Token(), r.Ballot.Marks) {
+	if !ballot.ListContainsBallot(list, req.Token(), r.Ballot.Marks) {
 		return ListMissing
 	}
 	return ListFound

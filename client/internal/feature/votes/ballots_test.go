@@ -30,10 +30,10 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 		t.Fatal(err)
 	}
 	at := agenda.VoteRef{Meeting: "m", Item: "i", Vote: "v"}
-	rule, _ := poll.BuiltinRule(poll.SetCommittee)
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	members := []poll.PersonID{"a", "b"}
 	list := protocol.BallotList{Format: protocol.BallotFormat, Vote: at.Name(), Question: "Nhân sự?", Taken: 2, Key: key,
-		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule},
+		Poll: poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
 		Roll: poll.Roll{Members: members, Voters: members, Chairman: "a"}}
 	var mine ballotRecord
 	var listed []poll.ListedBallot
@@ -44,22 +44,22 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		answer, err := blindrsa.NewSigner(signer).BlindSign(req.Blinded())
+		answer, err := blindrsa.NewSigner(signer).BlindSign(req.BlindedToken())
 		if err != nil {
 			t.Fatal(err)
 		}
-		if signatures[req.Token()], err = req.Finish(answer); err != nil {
+		if signatures[req.Token()], err = req.UnblindSignature(answer); err != nil {
 			t.Fatal(err)
 		}
 		listed = append(listed, poll.ListedBallot{Token: req.Token(), Marks: []int{1}})
 	}
-	poll.SortList(listed)
+	poll.SortBallotsByToken(listed)
 	votes := poll.Votes{BallotsIssued: 2}
 	for _, b := range listed {
 		list.Ballots = append(list.Ballots, protocol.SecretBallot{Token: hex.EncodeToString(b.Token[:]), Signature: signatures[b.Token], Marks: b.Marks})
 		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})
 	}
-	list.Digest = poll.Digest(list.Vote, listed)
+	list.Digest = poll.BallotListDigest(list.Vote, listed)
 	list.Result = poll.Tally(list.Poll, list.Roll, votes)
 	v := meeting.Voting{Key: mine.PublicKey, Digest: list.Digest, Result: list.Result}
 

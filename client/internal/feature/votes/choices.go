@@ -28,7 +28,7 @@ type VoteSettings struct {
 
 // AnswerSets lists the available answer sets in display order.
 func AnswerSets() []string {
-	return []string{poll.AnswersLaw, poll.AnswersOpinion, poll.AnswersCouncil}
+	return []string{poll.AnswerSetLaw, poll.AnswerSetOpinion, poll.AnswerSetCouncil}
 }
 
 // DefaultSettings returns the template's default settings for a mode.
@@ -61,7 +61,7 @@ func answersOf(p poll.Poll) string {
 		return ""
 	}
 	for _, set := range AnswerSets() {
-		if slices.EqualFunc(p.Options, poll.Answers(set, false), func(a, b poll.Option) bool { return a.Key == b.Key && a.Label == "" && a.Side == b.Side }) {
+		if slices.EqualFunc(p.Options, poll.StandardAnswers(set, false), func(a, b poll.Option) bool { return a.Key == b.Key && a.Label == "" && a.Side == b.Side }) {
 			return set
 		}
 	}
@@ -71,7 +71,7 @@ func answersOf(p poll.Poll) string {
 // apply writes the settings into a plan whose mode is already set, ignoring those that do not apply.
 func (s VoteSettings) apply(p *meeting.VotePlan) {
 	open := p.Poll.Mode != poll.Secret
-	if answers := poll.Answers(s.AnswerSet, open); p.Poll.Method == poll.Approve && answers != nil {
+	if answers := poll.StandardAnswers(s.AnswerSet, open); p.Poll.Method == poll.Approve && answers != nil {
 		p.Poll.Options = answers
 	}
 	if s.Electors != "" {
@@ -112,7 +112,7 @@ func (svc *Service) EligibleVoters(meetingID string, item meeting.ItemID) Eligib
 func (c meetingContext) eligibleVoters(item meeting.ItemID) (out EligibleVoters) {
 	var all []meeting.PersonID
 	for who, p := range c.State.People {
-		if !p.Has(meeting.Projector) && c.State.MaySee(who, item) {
+		if !p.HasRole(meeting.Projector) && c.State.MaySeeItem(who, item) {
 			all = append(all, who)
 		}
 	}
@@ -123,7 +123,7 @@ func (c meetingContext) eligibleVoters(item meeting.ItemID) (out EligibleVoters)
 			out.StandIns = append(out.StandIns, StandIn{c.Name(who), c.Name(p.StandInFor)})
 			continue
 		}
-		out.People = append(out.People, EligibleVoter{ID: who, Name: c.Name(who), Position: c.position(who), IsMember: p.Member, IsGuest: p.Has(meeting.Guest)})
+		out.People = append(out.People, EligibleVoter{ID: who, Name: c.Name(who), Position: c.position(who), IsMember: p.Member, IsGuest: p.HasRole(meeting.Guest)})
 	}
 	return out
 }

@@ -40,9 +40,9 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 	}
 	status, overrides := svc.statusAndOverrides(ref)
 	roll, p := mc.rollForTally(ref.Item, v, status, overrides), v.Plan.Poll
-	form = ManualTallyView{VoteRef: ref, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.choices(p.Options), Grades: mc.choices(p.Grades), PresentCount: roll.VotersPresent(),
+	form = ManualTallyView{VoteRef: ref, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.choices(p.Options), Grades: mc.choices(p.Grades), PresentCount: roll.CountVotersPresent(),
 		MaxMarks: max(1, p.MaxChoices), IsCorrection: v.State == meeting.Announced,
-		NeedsChairmanVote: p.Rule.Tie == poll.TieChairman && p.Mode != poll.Secret && roll.MayVote(roll.Chairman) && !slices.Contains(roll.Absent, roll.Chairman)}
+		NeedsChairmanVote: p.Rule.Tie == poll.TieChairmanDecides && p.Mode != poll.Secret && roll.MayVote(roll.Chairman) && !slices.Contains(roll.Absent, roll.Chairman)}
 	switch {
 	case form.IsCorrection:
 		form.Current = tallyFromResult(p, v.Result)
@@ -78,7 +78,7 @@ func tallyFromResult(p poll.Poll, r poll.Result) *poll.ManualTally {
 
 // chairmanOption returns the option that the Chairman voted for, or -1 if the result does not show it.
 func chairmanOption(p poll.Poll, r poll.Result) int {
-	side, recorded := map[poll.Reason]poll.Side{poll.ChairmanFor: poll.For, poll.ChairmanAgainst: poll.Against, poll.TiedChairmanNeutral: poll.Neutral}[r.Reason]
+	side, recorded := map[poll.Reason]poll.Side{poll.ChairmanVotedFor: poll.For, poll.ChairmanVotedAgainst: poll.Against, poll.TiedChairmanNeutral: poll.Neutral}[r.Reason]
 	if !recorded {
 		return -1
 	}
@@ -101,7 +101,7 @@ func (c meetingContext) rollForTally(item meeting.ItemID, v meeting.Voting, stat
 	if v.State == meeting.Announced {
 		return v.Roll
 	}
-	return c.State.RollWithout(item, v.Plan, c.absentNow(v, c.State.CurrentRoll(item, v.Plan), status, overrides))
+	return c.State.VoterRollWithAbsent(item, v.Plan, c.absentNow(v, c.State.CurrentVoterRoll(item, v.Plan), status, overrides))
 }
 
 func (c meetingContext) canEnterTally(item meeting.ItemID, v meeting.Voting) bool {
@@ -135,7 +135,7 @@ func (svc *Service) EnterManualTally(ref agenda.VoteRef, tally poll.ManualTally)
 		return device.NewError(protocol.CodeNotFound)
 	}
 	status, overrides := svc.statusAndOverrides(ref)
-	absent := mc.absentNow(v, mc.State.CurrentRoll(ref.Item, v.Plan), status, overrides)
+	absent := mc.absentNow(v, mc.State.CurrentVoterRoll(ref.Item, v.Plan), status, overrides)
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.EnterManualTally{Item: ref.Item, Vote: ref.Vote, Absent: absent, Figures: tally})
 }
 

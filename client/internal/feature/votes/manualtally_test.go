@@ -9,8 +9,8 @@ import (
 )
 
 func TestChairmanChoiceIsDerivedFromResult(t *testing.T) {
-	rule, _ := poll.BuiltinRule(poll.SetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 	roll := poll.Roll{Members: []poll.PersonID{"a", "b", "c", "d", "e"}, Voters: []poll.PersonID{"a", "b", "c", "d", "e"}, Chairman: "a"}
 	for _, c := range []struct {
 		counts   []int

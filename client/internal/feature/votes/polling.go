@@ -72,7 +72,7 @@ func (svc *Service) reconcile(_ *device.Login, v session.View) {
 
 // userRunsVote reports whether the user runs the vote: as chair, or as a secretary for a written opinion.
 func (c meetingContext) userRunsVote(v meeting.Voting) bool {
-	return c.State.MayChair(c.Me) || v.Plan.InAdvance && c.State.People[c.Me].Has(meeting.Secretary)
+	return c.State.MayChair(c.Me) || v.Plan.InAdvance && c.State.People[c.Me].HasRole(meeting.Secretary)
 }
 
 // RefreshVoteStatus fetches a vote's connected voters and progress in the background. Requests are limited to one per
@@ -139,9 +139,9 @@ func (svc *Service) fetchVoteStatus(login *loginState, ref agenda.VoteRef) {
 func (svc *Service) List(meetingID string) ListView {
 	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := ListView{Status: agenda.StatusOf(mc.View), CurrentItem: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
-	out.CanPrepare = mc.State.Exists() && mc.State.Phase != meeting.Closed && (mc.State.People[mc.Me].Has(meeting.Secretary) || mc.State.MayChair(mc.Me))
+	out.CanPrepare = mc.State.Exists() && mc.State.Phase != meeting.Closed && (mc.State.People[mc.Me].HasRole(meeting.Secretary) || mc.State.MayChair(mc.Me))
 	for _, item := range mc.State.Agenda {
-		if !mc.State.MaySee(mc.Me, item) {
+		if !mc.State.MaySeeItem(mc.Me, item) {
 			continue
 		}
 		for _, v := range mc.State.Contents[item].Votes {
@@ -169,8 +169,8 @@ func (svc *Service) statusAndOverrides(ref agenda.VoteRef) (voteStatus, map[meet
 func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status voteStatus, overrides map[meeting.PersonID]bool) VoteRow {
 	p, ref := v.Plan.Poll, c.VoteRef(item, v)
 	roll := c.rollOf(item, v)
-	out := VoteRow{VoteRef: ref, ItemNumber: c.State.Number(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, Template: v.Plan.Template, Method: p.Method, Mode: p.Mode,
-		State: v.State, Cause: v.Cause, Threshold: p.Requirement(roll), Choices: c.choices(p.Options), TimeLimitSeconds: v.Plan.Seconds, Turnout: v.Voted.Len(),
+	out := VoteRow{VoteRef: ref, ItemNumber: c.State.ItemNumber(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, Template: v.Plan.Template, Method: p.Method, Mode: p.Mode,
+		State: v.State, Cause: v.Cause, Threshold: p.DescribeRequiredVotes(roll), Choices: c.choices(p.Options), TimeLimitSeconds: v.Plan.Seconds, Turnout: v.Voted.Len(),
 		Voters: len(roll.Voters) + len(roll.Late), Reason: v.Reason, Repeated: v.RepeatOf != "", BallotsReceived: status.view.BallotsReceived, IsRunByUser: c.userRunsVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
 	out.HasDeadline, out.Remaining = c.timeRemaining(v)
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
@@ -178,7 +178,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status vo
 	absent := roll.Absent
 	if v.State == meeting.Prepared || v.State == meeting.Posed {
 		absent = c.absentNow(v, roll, status, overrides)
-		out.Shortfall = p.Shortfall(c.State.RollWithout(item, v.Plan, absent))
+		out.Shortfall = p.WhyCannotPass(c.State.VoterRollWithAbsent(item, v.Plan, absent))
 		if !p.Rule.StandIns {
 			out.StandIns = c.eligibleVoters(item).StandIns
 		}
@@ -220,7 +220,7 @@ func (c meetingContext) isDeadlineUncertain(v meeting.Voting) bool {
 	if !v.Plan.InAdvance || end.IsZero() || v.State == meeting.Announced || v.State == meeting.Cancelled {
 		return false
 	}
-	return !off.HasSchedule(end) || v.State == meeting.Polling && !off.HasSchedule(off.Next(end.AddDate(0, 0, 1)))
+	return !off.HasSchedule(end) || v.State == meeting.Polling && !off.HasSchedule(off.NextWorkday(end.AddDate(0, 0, 1)))
 }
 
 // absentNow returns who would count as absent if the vote opened now. A manual override has priority, then the
@@ -249,7 +249,7 @@ func (c meetingContext) absentNow(v meeting.Voting, roll poll.Roll, status voteS
 // entry is absent unless connected, provided that connectivity or any attendance is known.
 func (c meetingContext) isAbsent(person meeting.PersonID, status voteStatus) bool {
 	connected := status.loaded && slices.Contains(status.view.Connected, person)
-	switch c.State.Attendance.Latest(person).As {
+	switch c.State.Attendance.LatestEntry(person).As {
 	case attendance.Present:
 		return false
 	case attendance.Left, attendance.Phone:
@@ -325,7 +325,7 @@ func (svc *Service) ExtendVote(ref agenda.VoteRef, extra time.Duration) error {
 	}
 	until := from.Add(extra)
 	if v.Plan.InAdvance {
-		until = mc.View.Roster.DaysOff.Next(until)
+		until = mc.View.Roster.DaysOff.NextWorkday(until)
 	}
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.ExtendVote{Item: ref.Item, Vote: ref.Vote, Until: until})
 }
@@ -408,7 +408,7 @@ func (c meetingContext) voteToProject(item meeting.ItemID) *ProjectedVote {
 func (c meetingContext) projectedVote(item meeting.ItemID, v meeting.Voting) *ProjectedVote {
 	roll := c.rollOf(item, v)
 	out := &ProjectedVote{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.choices(v.Plan.Poll.Options),
-		Threshold: v.Plan.Poll.Requirement(roll), Turnout: v.Voted.Len(), Voters: len(roll.Voters) + len(roll.Late), AbsentCount: len(roll.Absent)}
+		Threshold: v.Plan.Poll.DescribeRequiredVotes(roll), Turnout: v.Voted.Len(), Voters: len(roll.Voters) + len(roll.Late), AbsentCount: len(roll.Absent)}
 	out.HasDeadline, out.Remaining = c.timeRemaining(v)
 	if v.State == meeting.Announced {
 		r := c.result(v, v.Result, v.Digest)

@@ -12,7 +12,7 @@ import (
 
 func TestDeadlineUncertainUntilDaysOffAreEntered(t *testing.T) {
 	at := func(year int, month time.Month, d int) time.Time {
-		return time.Date(year, month, d, 17, 0, 0, 0, workday.Zone)
+		return time.Date(year, month, d, 17, 0, 0, 0, workday.VietnamTimeZone)
 	}
 	entered := workday.Calendar{2028: {Source: "Thông báo số 12/TB-BNV"}}
 	for _, c := range []struct {

@@ -18,14 +18,14 @@ func (svc *Service) VoteReport(ref agenda.VoteRef, format string, done func(data
 // OpinionSummary fetches the summary table of all written opinions.
 func (svc *Service) OpinionSummary(ref agenda.VoteRef, done func(data []byte, err error)) {
 	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
-		return s.OpinionReport(ctx, ref, protocol.OpinionSummary)
+		return s.OpinionReport(ctx, ref, protocol.OpinionReportSummary)
 	})
 }
 
 // OpinionForms fetches all submitted opinion forms as one file.
 func (svc *Service) OpinionForms(ref agenda.VoteRef, done func(data []byte, err error)) {
 	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
-		return s.OpinionReport(ctx, ref, protocol.OpinionForms)
+		return s.OpinionReport(ctx, ref, protocol.OpinionReportForms)
 	})
 }
 

@@ -65,7 +65,7 @@ func (svc *Service) currentState() *loginState {
 }
 
 // onRefused records a rejected ballot. It returns false, so the user also gets the usual notice.
-func (svc *Service) onRefused(r replica.Refused) (handled bool) {
+func (svc *Service) onRefused(r replica.RefusedCommand) (handled bool) {
 	name, _ := protocol.ParseStream(r.Stream)
 	if cast, ok := r.Command.(meeting.CastVote); ok {
 		svc.onBallotRefused(name.Meeting, cast, r.Code)

@@ -41,7 +41,7 @@ func (t Template) IsWrittenOpinion() bool { return t == meeting.TemplateOpinion 
 // Threshold describes the template's required majority, without a roll.
 func (t Template) Threshold() poll.Phrase {
 	p, _ := meeting.VoteTemplate(string(t))
-	return p.Poll.Requirement(poll.Roll{})
+	return p.Poll.DescribeRequiredVotes(poll.Roll{})
 }
 
 // DefaultMode returns the template's default voting mode.
@@ -87,7 +87,7 @@ func (svc *Service) PrepareVote(meetingID string, item meeting.ItemID, vote meet
 		vote = meeting.VoteID(uuid.NewString())
 	}
 	if d, ok := svc.device.SessionView().Meetings[meetingID].Contents[item].Document(plan.About.Document); ok && plan.About.Page > 0 {
-		plan.About.Version = d.Latest().Number // page numbers are specific to a version
+		plan.About.Version = d.LatestVersion().Number // page numbers are specific to a version
 	}
 	return svc.device.Submit(meetingID, item, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan})
 }
@@ -101,7 +101,7 @@ func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 	}
 	p := v.Plan.Poll
 	about := svc.agenda.PositionAsOf(ref.Meeting, agenda.Position{Item: ref.Item, Place: v.Plan.About}, time.Time{})
-	if d, _ := mc.State.Contents[ref.Item].Document(about.Place.Document); about.Place.Version > 0 && about.Place.Version < d.Latest().Number {
+	if d, _ := mc.State.Contents[ref.Item].Document(about.Place.Document); about.Place.Version > 0 && about.Place.Version < d.LatestVersion().Number {
 		about.Place.Page = 0 // the page has no match in the latest version
 	}
 	f = VoteForm{Question: v.Plan.Question, Template: Template(v.Plan.Template), Mode: p.Mode, Seats: p.MaxChoices, TimeLimitSeconds: v.Plan.Seconds, Deadline: v.Plan.Until,
@@ -181,6 +181,6 @@ func withRule(p meeting.VotePlan, id roster.RuleID, rules map[roster.RuleID]rost
 			return p, false
 		}
 	}
-	p.Poll.Rule = own.ForMethod(p.Poll.Method, p.Poll.Rule.Seats)
+	p.Poll.Rule = own.AdaptToMethod(p.Poll.Method, p.Poll.Rule.Seats)
 	return p, true
 }

@@ -19,7 +19,7 @@ func TestWrittenOpinionsAreNeverSecret(t *testing.T) {
 
 func committeeRule() roster.Rule {
 	return roster.Rule{ID: "r-1", Version: 1, Name: "Quy chế làm việc", Source: "Quyết định số 12/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers,
-		Need: roster.Share{Num: 2, Den: 3}, Tie: roster.TieLost, StandIns: true}
+		Need: roster.Share{Num: 2, Den: 3}, Tie: roster.TieFails, StandIns: true}
 }
 
 func TestVoteKeepsCopyOfItsRule(t *testing.T) {
@@ -28,7 +28,7 @@ func TestVoteKeepsCopyOfItsRule(t *testing.T) {
 	rules := map[roster.RuleID]roster.Rule{"r-1": committeeRule()}
 	got, ok := withRule(plan, "r-1", rules, poll.Rule{})
 	want := poll.Rule{Set: "r-1", Version: 1, Source: "Quy chế làm việc (Quyết định số 12/QĐ-UBND)", Date: "2026-09-05", Confirmed: true, Base: poll.OfMembers,
-		Need: poll.Share{Num: 2, Den: 3}, Tie: poll.TieLost, StandIns: true}
+		Need: poll.Share{Num: 2, Den: 3}, Tie: poll.TieFails, StandIns: true}
 	if !ok || !got.Poll.Rule.Equal(want) {
 		t.Errorf("%t, %+v", ok, got.Poll.Rule)
 	}
@@ -53,7 +53,7 @@ func TestCustomRuleAppliesToElection(t *testing.T) {
 	plan, _ := f.plan()
 	got, ok := withRule(plan, "r-1", map[roster.RuleID]roster.Rule{"r-1": committeeRule()}, poll.Rule{})
 	r := got.Poll.Rule
-	if _, what := got.Poll.Normalize(); !ok || what != "" || !r.Plurality || r.Seats != 2 || r.Tie != poll.TieOpen {
+	if _, what := got.Poll.Normalize(); !ok || what != "" || !r.Plurality || r.Seats != 2 || r.Tie != poll.TieUndecided {
 		t.Errorf("%t, %q, %+v", ok, what, r)
 	}
 }

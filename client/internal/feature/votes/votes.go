@@ -19,7 +19,7 @@ func (svc *Service) ActiveBallots() []BallotView {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		mc := newMeetingContext(v, id, svc.device.Now())
 		for _, item := range mc.State.Agenda {
-			if !mc.State.MaySee(mc.Me, item) {
+			if !mc.State.MaySeeItem(mc.Me, item) {
 				continue
 			}
 			for _, vote := range mc.State.Contents[item].Votes {
@@ -50,11 +50,11 @@ func (svc *Service) Ballot(ref agenda.VoteRef) (b BallotView, ok bool) {
 func (svc *Service) resolveSubject(b *BallotView, openedAt time.Time) {
 	b.Subject = svc.agenda.PositionAsOf(b.Meeting, b.Subject, openedAt)
 	d, ok := svc.device.SessionView().Meetings[b.Meeting].Contents[b.Subject.Item].Document(b.Subject.Place.Document)
-	b.SubjectOutdated = ok && b.Subject.Place.Version > 0 && b.Subject.Place.Version < d.Latest().Number
+	b.SubjectOutdated = ok && b.Subject.Place.Version > 0 && b.Subject.Place.Version < d.LatestVersion().Number
 }
 
 func (c meetingContext) vote(ref agenda.VoteRef) (meeting.Voting, bool) {
-	if !c.State.MaySee(c.Me, ref.Item) {
+	if !c.State.MaySeeItem(c.Me, ref.Item) {
 		return meeting.Voting{}, false
 	}
 	return c.State.Contents[ref.Item].FindVote(ref.Vote)
@@ -70,7 +70,7 @@ func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, remaining t
 func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ballotRecord) BallotView {
 	p := v.Plan.Poll
 	out := BallotView{VoteRef: c.VoteRef(item, v), Status: agenda.StatusOf(c.View), Item: c.Item(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
-		Choices: c.choices(p.Options), Grades: c.choices(p.Grades), MaxMarks: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: p.Requirement(c.rollOf(item, v)), State: v.State,
+		Choices: c.choices(p.Options), Grades: c.choices(p.Grades), MaxMarks: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: p.DescribeRequiredVotes(c.rollOf(item, v)), State: v.State,
 		Turnout: v.Voted.Len(), Voters: len(v.Roll.Voters) + len(v.Roll.Late), ReminderCount: v.Reminded, Reason: v.Reason, Check: rec.Check, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
 	out.Item.UsedTime, out.Item.Overtime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
 	out.HasDeadline, out.Remaining = c.timeRemaining(v)
@@ -121,7 +121,7 @@ func (c meetingContext) fillUserChoice(item meeting.ItemID, v meeting.Voting, re
 			out.OwnBallot = nil // the choice has been erased
 		}
 	}
-	if b, ok := c.State.Choice(item, v.ID, c.Me); ok {
+	if b, ok := c.State.BallotOf(item, v.ID, c.Me); ok {
 		out.OwnBallot = &b
 	}
 }
@@ -131,13 +131,13 @@ func (c meetingContext) rollOf(item meeting.ItemID, v meeting.Voting) poll.Roll 
 	if v.State != meeting.Prepared && v.State != meeting.Posed {
 		return v.Roll
 	}
-	return c.State.CurrentRoll(item, v.Plan)
+	return c.State.CurrentVoterRoll(item, v.Plan)
 }
 
 func (c meetingContext) choices(options []poll.Option) []Choice {
 	out := make([]Choice, len(options))
 	for i, o := range options {
-		out[i] = Choice{Label: o.Phrase(), Side: o.Side, Remark: o.Remark, Position: c.position(o.Person)}
+		out[i] = Choice{Label: o.LabelPhrase(), Side: o.Side, Remark: o.Remark, Position: c.position(o.Person)}
 	}
 	return out
 }
@@ -152,7 +152,7 @@ func (c meetingContext) position(person meeting.PersonID) string {
 // result converts a tally result to its view model.
 func (c meetingContext) result(v meeting.Voting, r poll.Result, digest string) VoteResult {
 	p := v.Plan.Poll
-	out := VoteResult{Grades: c.choices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.Headline(p), Sentence: v.Sentence(r), RuleCitation: r.Rule.Phrase(),
+	out := VoteResult{Grades: c.choices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.VerdictHeadline(p), Sentence: v.VerdictSentence(r), RuleCitation: r.Rule.SourcePhrase(),
 		Members: r.Members, Present: r.Present, Voters: r.Voters, Cast: r.Cast, NotVoted: r.NotVoted, Absent: r.Absent, BallotListDigest: digest, IsWrittenOpinion: v.Plan.InAdvance,
 		Repeatable: r.Reason == poll.TiedSecret}
 	for i, o := range c.choices(p.Options) {

@@ -93,13 +93,13 @@ func (v *Page) roleLabel() string {
 	switch {
 	case !v.view.Exists:
 		return ""
-	case v.view.Me.Has(meeting.Projector):
+	case v.view.Me.HasRole(meeting.Projector):
 		return i18n.T("role.projector")
-	case v.view.Me.Has(meeting.Chair):
+	case v.view.Me.HasRole(meeting.Chair):
 		return i18n.T("role.chair")
-	case v.view.Me.Has(meeting.Secretary):
+	case v.view.Me.HasRole(meeting.Secretary):
 		return i18n.T("role.secretary")
-	case v.view.Me.Has(meeting.Guest):
+	case v.view.Me.HasRole(meeting.Guest):
 		return i18n.T("role.guest")
 	case v.view.Me.Member:
 		return i18n.T("role.member")

@@ -80,7 +80,7 @@ func (v *itemPage) Draw() fyne.CanvasObject {
 
 // voteCard builds the card of a vote. The card shows the result, or says that the user is asked for a written opinion.
 func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: v.Announced && !v.Verdict.NotAdopted() || v.Answered}, Title: display.TruncateForPreview(v.Question), Compact: true, ShowChevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Vote, Done: v.Announced && !v.Verdict.IsNotAdopted() || v.Answered}, Title: display.TruncateForPreview(v.Question), Compact: true, ShowChevron: true}
 	switch {
 	case v.Announced:
 		data.Subtitle = v.ResultText.Render(i18n.T)

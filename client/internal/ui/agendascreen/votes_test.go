@@ -25,12 +25,12 @@ func fakeWithVotes() *screentest.Fake {
 	at := func(vote string) agenda.VoteRef {
 		return agenda.VoteRef{Meeting: "m", Item: "i1", Vote: meeting.VoteID(vote)}
 	}
-	rule, _ := poll.BuiltinRule(poll.SetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+	p := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 	result := poll.Result{Rule: rule, Members: 19, Present: 17, Cast: 17, For: 12, Base: 19, Needed: 10, Verdict: poll.Passed, Reason: poll.Majority,
 		Options: []poll.Outcome{{Count: 12}, {Count: 3}, {Count: 2}}}
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
-	f.MeetingView.Items[0].Votes = []agenda.ItemVote{{VoteRef: at("past"), Question: "Thông qua báo cáo tình hình kinh tế - xã hội", Announced: true, Verdict: poll.Passed, ResultText: result.Sentence(p)}}
+	f.MeetingView.Items[0].Votes = []agenda.ItemVote{{VoteRef: at("past"), Question: "Thông qua báo cáo tình hình kinh tế - xã hội", Announced: true, Verdict: poll.Passed, ResultText: result.VerdictSentence(p)}}
 	f.MeetingView.Items[2].Votes = []agenda.ItemVote{
 		{VoteRef: at("asked"), Question: "Cho ý kiến dự thảo Nghị quyết", NeedsOpinion: true, Deadline: screentest.SampleMeetingTime.AddDate(0, 0, 3)},
 		{VoteRef: at("answered"), Question: strings.Repeat("Cho ý kiến dự thảo Quyết định ", 20), Answered: true, Deadline: screentest.SampleMeetingTime.AddDate(0, 0, 3)},

@@ -79,7 +79,7 @@ func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("attendance.members", q.Present, q.Members), widget.StyleTitle)}
 	if q.Needed > 0 {
 		chip := widget.NewChip(i18n.T("attendance.met"), widget.ChipLive).WithIcon(icons.Check)
-		if !q.Met() {
+		if !q.IsMet() {
 			chip = widget.NewChip(i18n.T("attendance.needed", q.Needed), widget.ChipNotice).WithIcon(icons.Clock)
 		}
 		source := i18n.T("attendance.no_rule")

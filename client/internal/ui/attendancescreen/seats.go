@@ -112,7 +112,7 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 }
 
 // layoutLabelKeys maps each seating layout to its translation key.
-var layoutLabelKeys = map[seating.Shape]string{seating.U: "seats.u", seating.Round: "seats.round", seating.Rows: "seats.rows", seating.Hall: "seats.hall"}
+var layoutLabelKeys = map[seating.Shape]string{seating.UShape: "seats.u", seating.Round: "seats.round", seating.Rows: "seats.rows", seating.Hall: "seats.hall"}
 
 // buildLayoutChoices offers the standard seating layouts. When a layout is first chosen, everybody is seated by rank.
 // A later change of layout keeps the seat numbers.
@@ -124,7 +124,7 @@ func (v *seatingPage) buildLayoutChoices() []fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T(help), widget.StyleBody)}
 	for _, shape := range seating.Shapes() {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T(layoutLabelKeys[shape]), Subtitle: i18n.T("seats.most", i18n.FormatNumber(shape.Capacity())), Selected: shape == v.seatsView.Shape}
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T(layoutLabelKeys[shape]), Subtitle: i18n.T("seats.most", i18n.FormatNumber(shape.MaxSeatCount())), Selected: shape == v.seatsView.Shape}
 		objects = append(objects, widget.NewCard(data, func() {
 			v.choosingLayout, v.zoomedSeatNumber = false, 0
 			v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: shape, ByPrecedence: first}))

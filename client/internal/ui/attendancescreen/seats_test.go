@@ -76,17 +76,17 @@ func seatingCases() []screentest.Case {
 	wall.Projector = true
 	upright := fyne.NewSize(800, 1280)
 	return []screentest.Case{
-		{"projector-seats-vi", onWall(seating.U, 19), wall, screentest.ProjectorSize, nil},
+		{"projector-seats-vi", onWall(seating.UShape, 19), wall, screentest.ProjectorSize, nil},
 		{"projector-seats-hall-vi", onWall(seating.Hall, 600), wall, screentest.ProjectorSize, nil},
 		{"seats-none-vi", none, screentest.VietnameseOptions(1), screentest.TabletSize, open},
-		{"seats-vi", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.TabletSize, open},
-		{"seats-chosen-vi", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.TabletSize, chosen},
+		{"seats-vi", fakeWithSeating(seating.UShape, 19, true), screentest.VietnameseOptions(1), screentest.TabletSize, open},
+		{"seats-chosen-vi", fakeWithSeating(seating.UShape, 19, true), screentest.VietnameseOptions(1), screentest.TabletSize, chosen},
 		{"seats-chair-en-dark", fakeWithSeating(seating.Round, 19, false), screentest.EnglishOptions(theme.Dark), screentest.TabletSize, open},
 		{"seats-rows-vi-upright", fakeWithSeating(seating.Rows, 45, true), screentest.VietnameseOptions(1), upright, open},
-		{"seats-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.PhoneSize, open},
-		{"seats-near-vi-phone", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(1), screentest.PhoneSize, near},
-		{"seats-vi-phone-200", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(2), screentest.PhoneSize, open},
-		{"seats-vi-200", fakeWithSeating(seating.U, 19, true), screentest.VietnameseOptions(2), screentest.TabletSize, open},
+		{"seats-vi-phone", fakeWithSeating(seating.UShape, 19, true), screentest.VietnameseOptions(1), screentest.PhoneSize, open},
+		{"seats-near-vi-phone", fakeWithSeating(seating.UShape, 19, true), screentest.VietnameseOptions(1), screentest.PhoneSize, near},
+		{"seats-vi-phone-200", fakeWithSeating(seating.UShape, 19, true), screentest.VietnameseOptions(2), screentest.PhoneSize, open},
+		{"seats-vi-200", fakeWithSeating(seating.UShape, 19, true), screentest.VietnameseOptions(2), screentest.TabletSize, open},
 		{"seats-hall-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.VietnameseOptions(1), screentest.TabletSize, open},
 		{"seats-hall-near-vi", fakeWithSeating(seating.Hall, 2000, true), screentest.VietnameseOptions(1), screentest.TabletSize, near},
 	}
@@ -122,7 +122,7 @@ func testAssignSeats(t *testing.T) {
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("seats.u"))
 	s.ExpectCommands("seats of m u 0 true")
-	f.SeatsView = fakeWithSeating(seating.U, 19, true)().SeatsView
+	f.SeatsView = fakeWithSeating(seating.UShape, 19, true)().SeatsView
 	s.Update()
 	s.Tap("Tạ Bích Vân")
 	tapSeat(s, 18)
@@ -176,7 +176,7 @@ func TestLargeHallZoomsOnTap(t *testing.T) {
 func TestLegendCountsSpeakerAndUnseatedAsPresent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		// Of the 17 seated people, 11 are present, including the speaker. One more is present without a seat.
-		s := screentest.New(t, fakeWithSeating(seating.U, 19, true)(), screentest.VietnameseOptions(1), screentest.TabletSize)
+		s := screentest.New(t, fakeWithSeating(seating.UShape, 19, true)(), screentest.VietnameseOptions(1), screentest.TabletSize)
 		areaUnderTest(s).openSeats("m")
 		var labels []string
 		for _, o := range test.LaidOutObjects(s.Window.Canvas().Content()) {

@@ -106,7 +106,7 @@ func (s *Screen) buildAttendance() fyne.CanvasObject {
 	if !v.Exists || v.Phase == meeting.Draft || v.Phase == meeting.Closed || s.options.OnOpenAttendance == nil {
 		return nil
 	}
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck, Done: v.Quorum.Needed > 0 && v.Quorum.Met()}, Title: i18n.T("attendance.title"),
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck, Done: v.Quorum.Needed > 0 && v.Quorum.IsMet()}, Title: i18n.T("attendance.title"),
 		Subtitle: i18n.FormatQuorum(v.Quorum.Present, v.Quorum.Members, v.Quorum.Needed), ShowChevron: true}, s.options.OnOpenAttendance)
 }
 

@@ -94,7 +94,7 @@ func nextStepHintText(v chair.ConsoleView) string {
 func (f *footer) runNextStep() {
 	s, st := f.screen, f.nextStep
 	do := func() { s.showCommandResult(s.services.Chair.PerformStep(s.meetingID, st)) }
-	if st.Kind == chair.StepOpen && !s.view.OpeningQuorum.Met() {
+	if st.Kind == chair.StepOpen && !s.view.OpeningQuorum.IsMet() {
 		s.confirm(noQuorumConfirmation(s.view.OpeningQuorum), do)
 		return
 	}

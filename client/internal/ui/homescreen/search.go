@@ -164,7 +164,7 @@ func (f *meetingSearch) results() []fyne.CanvasObject {
 		var rows []fyne.CanvasObject
 		pages, caption := 0, ""
 		for _, p := range m.Hits {
-			if p.In == protocol.InMeeting {
+			if p.In == protocol.HitInMeeting {
 				continue // already shown on the card
 			}
 			if label := searchHitLabel(p); label != caption {
@@ -172,7 +172,7 @@ func (f *meetingSearch) results() []fyne.CanvasObject {
 				rows = append(rows, widget.Inset(0, 4, widget.NewText(label, widget.StyleSecondary)))
 			}
 			number := ""
-			if p.In == protocol.InPage {
+			if p.In == protocol.HitInPage {
 				number, pages = strconv.Itoa(p.Page), pages+1
 			}
 			rows = append(rows, widget.NewExcerpt(number, p.Before, p.Match, p.After, false, func() { f.OpenSearchHit(m.Meeting.ID, p, v.Phrase) }))
@@ -194,9 +194,9 @@ func (f *meetingSearch) results() []fyne.CanvasObject {
 func searchHitLabel(p protocol.MeetingHit) string {
 	at := i18n.T("agenda.item", p.Number)
 	switch p.In {
-	case protocol.InPage:
+	case protocol.HitInPage:
 		return display.JoinWithDots(at, p.Title)
-	case protocol.InConclusion:
+	case protocol.HitInConclusion:
 		return display.JoinWithDots(at, i18n.T("finding.conclusion"))
 	}
 	return at

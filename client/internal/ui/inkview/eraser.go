@@ -27,9 +27,9 @@ func (v *View) showEraser(pos fyne.Position) {
 // may erase anyone's strokes.
 func (v *View) editableStrokes(target annotations.InkTarget, wholeStrokes bool) []ink.Stroke {
 	if !target.IsShared {
-		return v.state.Private.Page(target.Page)
+		return v.state.Private.StrokesOnPage(target.Page)
 	}
-	all := v.state.Shared.Page(target.Page)
+	all := v.state.Shared.StrokesOnPage(target.Page)
 	if wholeStrokes && v.state.CanEraseAny {
 		return all
 	}
@@ -72,7 +72,7 @@ func (g *eraseGesture) move(p ink.Point) {
 	v := g.view
 	v.showEraser(v.placement.ToView(p.X, p.Y))
 	radius := float64(v.eraserRadius() / v.placement.Zoom)
-	hit := g.index.Hit(g.lastPoint.X, g.lastPoint.Y, p.X, p.Y, radius)
+	hit := g.index.StrokesTouchedBy(g.lastPoint.X, g.lastPoint.Y, p.X, p.Y, radius)
 	changed := false
 	for _, id := range hit {
 		changed = g.erase(id, p, radius) || changed

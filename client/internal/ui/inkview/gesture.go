@@ -175,8 +175,8 @@ func newFreehandGesture(v *View, target annotations.InkTarget, p ink.Point) *fre
 
 // A stroke that reaches one of these limits is ended, and drawing continues in a new stroke.
 const (
-	strokeSplitPointCount     = ink.MaxPoints - 200
-	strokeSplitDurationMillis = ink.MaxMillis - 5000
+	strokeSplitPointCount     = ink.MaxStrokePoints - 200
+	strokeSplitDurationMillis = ink.MaxStrokeMillis - 5000
 )
 
 func (g *freehandGesture) addPoint(p ink.Point) {

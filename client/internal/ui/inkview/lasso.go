@@ -40,7 +40,7 @@ func (v *View) beginLasso(target annotations.InkTarget, p ink.Point) gesture {
 }
 
 func (l *lassoGesture) move(p ink.Point) {
-	if len(l.path) >= ink.MaxPoints {
+	if len(l.path) >= ink.MaxStrokePoints {
 		return
 	}
 	l.path = append(l.path, [2]float64{p.X, p.Y})
@@ -58,7 +58,7 @@ func (l *lassoGesture) end(p ink.Point) {
 	v := l.view
 	v.clearIndicator(lassoIndicator)
 	all := v.editableStrokes(l.target, false)
-	inside := ink.NewIndex(all).Inside(l.path)
+	inside := ink.NewIndex(all).StrokesInsideLasso(l.path)
 	v.selectStrokes(slices.DeleteFunc(all, func(s ink.Stroke) bool { return !slices.Contains(inside, s.ID) }))
 }
 
@@ -149,7 +149,7 @@ func (g *moveGesture) end(p ink.Point) {
 	var moved []ink.Stroke
 	for _, s := range v.selectedStrokes {
 		m, err := s.Translate(annotations.NewStrokeID(), dx, dy)
-		if err != nil || !m.OnPage(float64(v.placement.W), float64(v.placement.H)) {
+		if err != nil || !m.IsOnPage(float64(v.placement.W), float64(v.placement.H)) {
 			v.drawSelectionBox() // do not move strokes off the page
 			return
 		}

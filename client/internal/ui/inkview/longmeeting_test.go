@@ -93,7 +93,7 @@ func (f *fixture) assertMemoryIsBounded(stage string) {
 	if len(f.liveLayer.Objects)+len(f.liveStrokes)+len(f.tiles.pendingRemovals) != 0 {
 		f.t.Errorf("%s: %d strokes are wet, %d known, %d drying", stage, len(f.liveLayer.Objects), len(f.liveStrokes), len(f.tiles.pendingRemovals))
 	}
-	strokes := f.model.Shared.Count(1)
+	strokes := f.model.Shared.CountOnPage(1)
 	if len(f.tiles.strokes) != strokes || len(f.tiles.rasterizer.boundsCache) > strokes {
 		f.t.Errorf("%s: %d strokes and %d boxes of %d", stage, len(f.tiles.strokes), len(f.tiles.rasterizer.boundsCache), strokes)
 	}
@@ -129,7 +129,7 @@ func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
 	})
 	d.waitUntilIdle()
 	d.assertMemoryIsBounded("after two hours")
-	if n := d.model.Shared.Count(1); n != longMeetingMinutes*strokesPerMinute*longMeetingAnnotatorCount {
+	if n := d.model.Shared.CountOnPage(1); n != longMeetingMinutes*strokesPerMinute*longMeetingAnnotatorCount {
 		t.Fatalf("%d strokes", n)
 	}
 	a, b := p99(first), p99(last)

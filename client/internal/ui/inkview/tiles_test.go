@@ -14,13 +14,13 @@ import (
 func TestTilesMatchStrokesAfterEdits(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	d.drawWithEveryTool()
-	all := d.model.Private.Page(1)
+	all := d.model.Private.StrokesOnPage(1)
 	d.model.Private = d.model.Private.Apply(ink.StrokesErased{IDs: []string{all[0].ID, all[3].ID}}, "me", time.Time{})
 	d.Show(d.model)
 	d.model.Shared = d.model.Shared.Apply(ink.StrokeAdded{Stroke: all[0]}, "other", time.Time{})
 	d.Show(d.model)
 	d.waitUntilIdle()
-	want := append(d.model.Shared.Page(1), d.model.Private.Page(1)...)
+	want := append(d.model.Shared.StrokesOnPage(1), d.model.Private.StrokesOnPage(1)...)
 	scale := d.tiles.scale
 	for at, tl := range d.tiles.tiles {
 		img := image.NewRGBA(tileArea(at).Intersect(pageBoundsInPixels(d.View.placement)))
@@ -52,7 +52,7 @@ func TestEmptiedTileCanBeDrawnOnAgain(t *testing.T) {
 		if !shown(image.Point{}) {
 			t.Fatal("the stroke is not to be seen")
 		}
-		id := d.model.Private.Page(1)[0].ID
+		id := d.model.Private.StrokesOnPage(1)[0].ID
 		d.model.Private = d.model.Private.Apply(ink.StrokesErased{IDs: []string{id}}, "me", time.Time{})
 		d.Show(d.model)
 		d.waitUntilIdle()

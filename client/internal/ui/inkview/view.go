@@ -156,7 +156,7 @@ func (v *View) update() {
 		v.layers = [2]ink.Layer{}
 	}
 	now := [2]ink.Layer{v.state.Shared, v.state.Private}
-	if page != 0 && !(now[0].Same(v.layers[0]) && now[1].Same(v.layers[1])) {
+	if page != 0 && !(now[0].IsCopyOf(v.layers[0]) && now[1].IsCopyOf(v.layers[1])) {
 		was := v.layers
 		v.layers = now
 		if done := v.newLiveStrokeCleanup(); !v.appendNewStrokes(was, done) {
@@ -185,7 +185,7 @@ func (v *View) mergeLayers(onDrawn func()) {
 		onDrawn()
 		return
 	}
-	strokes := append(v.layers[0].Page(v.page), v.layers[1].Page(v.page)...)
+	strokes := append(v.layers[0].StrokesOnPage(v.page), v.layers[1].StrokesOnPage(v.page)...)
 	if len(v.erasedIDs)+len(v.erasedStrokeFragments) > 0 {
 		kept := strokes[:0]
 		for _, s := range strokes {
@@ -206,8 +206,8 @@ func (v *View) appendNewStrokes(previous [2]ink.Layer, onDrawn func()) bool {
 	}
 	var added []ink.Stroke
 	for i, l := range v.layers {
-		came, went, top := l.Changes(previous[i], v.page)
-		if len(went) > 0 || !top || i == 0 && len(came) > 0 && previous[1].Count(v.page) > 0 {
+		came, went, top := l.ChangesSince(previous[i], v.page)
+		if len(went) > 0 || !top || i == 0 && len(came) > 0 && previous[1].CountOnPage(v.page) > 0 {
 			return false
 		}
 		added = append(added, came...)

@@ -362,13 +362,13 @@ func TestErasersAndLasso(t *testing.T) {
 	d.draw(pointer.KindMouse, [2]float64{100, 200}, [2]float64{300, 200}, [2]float64{500, 200})
 	d.selectTool(annotations.ToolPartialEraser)
 	d.draw(pointer.KindMouse, [2]float64{300, 150}, [2]float64{300, 230})
-	page := d.model.Private.Page(1)
+	page := d.model.Private.StrokesOnPage(1)
 	if len(page) != 3 {
 		t.Fatalf("after rubbing a part: %d strokes", len(page))
 	}
 	d.selectTool(annotations.ToolEraser)
 	d.draw(pointer.KindMouse, [2]float64{200, 60}, [2]float64{200, 130})
-	if n := len(d.model.Private.Page(1)); n != 2 {
+	if n := len(d.model.Private.StrokesOnPage(1)); n != 2 {
 		t.Fatalf("after erasing a stroke: %d strokes", n)
 	}
 	d.selectTool(annotations.ToolLasso)
@@ -383,7 +383,7 @@ func TestErasersAndLasso(t *testing.T) {
 		t.Errorf("moved to %v", points[0])
 	}
 	d.DeleteSelection()
-	if n := len(d.model.Private.Page(1)); n != 1 || d.SelectedCount() != 0 {
+	if n := len(d.model.Private.StrokesOnPage(1)); n != 1 || d.SelectedCount() != 0 {
 		t.Errorf("after taking it away: %d strokes, %d held", n, d.SelectedCount())
 	}
 	d.selectTool(annotations.ToolNote)

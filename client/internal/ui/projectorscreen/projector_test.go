@@ -82,13 +82,13 @@ func projectorStates() []struct {
 		{Name: "Đỗ Văn Hưng", Position: "Giám đốc Sở Xây dựng"}, {Name: "Hoàng Quốc Việt", Position: "Giám đốc Sở Y tế"},
 		{Name: "Bùi Thị Lan", Position: "Giám đốc Sở Nội vụ"}, {Name: "Trịnh Công Sơn", Position: "Giám đốc Sở Tư pháp"}, {Name: "Ngô Bảo Anh", Position: "Chỉ huy trưởng Bộ Chỉ huy quân sự"},
 	}
-	rule, _ := poll.BuiltinRule(poll.SetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 	vote := func(v *chair.ProjectorView) *votes.ProjectedVote {
 		out := &votes.ProjectedVote{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v"}, Question: "Thông qua nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027",
 			Mode: poll.NamedLive, State: meeting.Polling, Turnout: 14, Voters: 19}
 		for _, o := range p.Options {
-			out.Choices = append(out.Choices, votes.Choice{Label: o.Phrase(), Side: o.Side})
+			out.Choices = append(out.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side})
 		}
 		v.Vote = out
 		return out
@@ -118,7 +118,7 @@ func projectorStates() []struct {
 				voteCards.Named[id] = poll.Ballot{Marks: []int{i / 16}}
 			}
 			t := poll.Tally(p, roll, voteCards)
-			shown.Result = &votes.VoteResult{Verdict: t.Verdict, Headline: t.Headline(p), Sentence: t.Sentence(p), RuleCitation: t.Rule.Phrase(),
+			shown.Result = &votes.VoteResult{Verdict: t.Verdict, Headline: t.VerdictHeadline(p), Sentence: t.VerdictSentence(p), RuleCitation: t.Rule.SourcePhrase(),
 				Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast}
 			for i, o := range t.Options {
 				shown.Result.Outcomes = append(shown.Result.Outcomes, votes.Outcome{Choice: shown.Choices[i], Count: o.Count})

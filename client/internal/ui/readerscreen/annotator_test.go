@@ -232,7 +232,7 @@ func TestEnterAddsLineToNote(t *testing.T) {
 			break
 		}
 	}
-	page := f.InkView.Private.Page(6)
+	page := f.InkView.Private.StrokesOnPage(6)
 	if f.InkView.PrivateCount() != before+1 || page[len(page)-1].Text != "Số liệu\nThời hạn" {
 		t.Errorf("%d notes, the last is %q", f.InkView.PrivateCount()-before, page[len(page)-1].Text)
 	}

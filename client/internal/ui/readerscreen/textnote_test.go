@@ -43,7 +43,7 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 	}
 	f.Err = nil
 	top.Tapped(&fyne.PointEvent{})
-	page := f.InkView.Private.Page(6)
+	page := f.InkView.Private.StrokesOnPage(6)
 	if f.InkView.PrivateCount() != before+1 || page[len(page)-1].Text != "Hỏi lại nguồn" {
 		t.Errorf("%d notes, the last is %q", f.InkView.PrivateCount()-before, page[len(page)-1].Text)
 	}
@@ -78,7 +78,7 @@ func TestNoteDialogKeepsFocus(t *testing.T) {
 	s.Window.Canvas().Unfocus() // a tap on the dialog
 	s.TypeText(" phố?")
 	s.Window.Canvas().Overlays().Top().(*widget.Dialog).Tapped(&fyne.PointEvent{})
-	page := f.InkView.Private.Page(6)
+	page := f.InkView.Private.StrokesOnPage(6)
 	if f.InkView.PrivateCount() != before+1 || page[len(page)-1].Text != "Nhà phố?" {
 		t.Errorf("%d notes after a tap outside the dialog, the last is %q", f.InkView.PrivateCount()-before, page[len(page)-1].Text)
 	}
@@ -105,7 +105,7 @@ func TestEscapeConfirmsBeforeDiscardingNote(t *testing.T) {
 	answer(i18n.T("ink.note_go_on"))
 	s.TypeText(" phố")
 	s.Window.Canvas().Overlays().Top().(*widget.Dialog).Tapped(&fyne.PointEvent{})
-	page := f.InkView.Private.Page(6)
+	page := f.InkView.Private.StrokesOnPage(6)
 	if f.InkView.PrivateCount() != before+1 || page[len(page)-1].Text != "Nhà phố" {
 		t.Errorf("%d notes, the last is %q", f.InkView.PrivateCount()-before, page[len(page)-1].Text)
 	}

@@ -160,7 +160,7 @@ func (v *serviceRequestPage) sendQuestion() {
 	if v.Field.Text() == "" {
 		return // an empty question is an accidental tap
 	}
-	if !v.SubmitText(secretariat.MaxServiceText, func(text string) error { return v.Requests.RequestAssistance(v.meetingID, secretariat.Question, text) }) {
+	if !v.SubmitText(secretariat.MaxServiceTextLen, func(text string) error { return v.Requests.RequestAssistance(v.meetingID, secretariat.Question, text) }) {
 		v.scroll.Refresh()
 		return
 	}
@@ -206,7 +206,7 @@ func (v *announcementForm) send() {
 	if v.aboutCurrentItem {
 		item = v.item
 	}
-	if !v.SubmitText(secretariat.MaxAnnouncementText, func(text string) error { return v.Requests.SendAnnouncement(v.meetingID, item, v.recipient.ID, text) }) {
+	if !v.SubmitText(secretariat.MaxAnnouncementTextLen, func(text string) error { return v.Requests.SendAnnouncement(v.meetingID, item, v.recipient.ID, text) }) {
 		v.scroll.Refresh()
 		return
 	}

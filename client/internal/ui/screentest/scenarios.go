@@ -60,7 +60,7 @@ func FakeWithConclusion(text string) *Fake {
 	f := FakeTakingMinutes()
 	row := f.MeetingView.Items[1]
 	row.Votes = []agenda.ItemVote{{VoteRef: agenda.VoteRef{Meeting: "m", Item: row.ID, Vote: "v"}, Announced: true,
-		Question: "Thông qua nội dung trình Hội đồng nhân dân về kế hoạch đầu tư công", ResultText: poll.Literal("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")}}
+		Question: "Thông qua nội dung trình Hội đồng nhân dân về kế hoạch đầu tư công", ResultText: poll.LiteralPhrase("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")}}
 	if text != "" {
 		row.Conclusion = agenda.Conclusion{Revision: 2, Text: text, AuthorName: "Đỗ Thị Lan", At: SampleMeetingTime}
 	}
@@ -145,13 +145,13 @@ func FakeWithSearchResults() *Fake {
 		return protocol.MeetingSummary{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: string(m.Phase), Starts: m.Starts}
 	}
 	page := func(n int, before, match, after string) protocol.MeetingHit {
-		return protocol.MeetingHit{In: protocol.InPage, Item: "i2", Number: "2", Title: "Tờ trình về dự toán ngân sách năm 2027", Document: "d1", Version: 1, Page: n, Before: before, Match: match, After: after}
+		return protocol.MeetingHit{In: protocol.HitInPage, Item: "i2", Number: "2", Title: "Tờ trình về dự toán ngân sách năm 2027", Document: "d1", Version: 1, Page: n, Before: before, Match: match, After: after}
 	}
 	f.MeetingSearchView = reader.MeetingSearchView{Phrase: "đầu tư", MatchDiacritics: true, HasMore: true, Meetings: []protocol.MeetingMatch{
 		{Meeting: line(0), Pages: 14, Hits: []protocol.MeetingHit{
-			{In: protocol.InConclusion, Item: "i2", Number: "2", Title: "Dự toán", Before: "Thống nhất kế hoạch", Match: "đầu tư", After: "công trung hạn; giao Sở Tài chính hoàn thiện tờ trình."},
+			{In: protocol.HitInConclusion, Item: "i2", Number: "2", Title: "Dự toán", Before: "Thống nhất kế hoạch", Match: "đầu tư", After: "công trung hạn; giao Sở Tài chính hoàn thiện tờ trình."},
 			page(6, "Tổng mức", "đầu tư", "công nguồn ngân sách địa phương năm 2027 dự kiến là 4.215 tỷ đồng"), page(11, "…theo Luật", "Đầu tư", "công")}},
-		{Meeting: line(2), Hits: []protocol.MeetingHit{{In: protocol.InItem, Item: "i1", Number: "1", Title: "Dự án đầu tư khu dân cư", Before: "Dự án", Match: "đầu tư", After: "khu dân cư"}}},
+		{Meeting: line(2), Hits: []protocol.MeetingHit{{In: protocol.HitInItem, Item: "i1", Number: "1", Title: "Dự án đầu tư khu dân cư", Before: "Dự án", Match: "đầu tư", After: "khu dân cư"}}},
 	}}
 	return f
 }

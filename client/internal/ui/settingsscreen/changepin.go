@@ -127,7 +127,7 @@ func (a *Area) ShowPINResetNotices() {
 	}
 	var lines []string
 	for _, r := range resets {
-		at := r.At.In(workday.Zone)
+		at := r.At.In(workday.VietnamTimeZone)
 		lines = append(lines, i18n.T("signin.reset_by", r.Name, i18n.FormatTimeOfDay(at), i18n.FormatDate(at)))
 	}
 	help := strings.Join(append(lines, i18n.T("signin.reset_help")), "\n")

@@ -59,7 +59,7 @@ func TestChangedServerKeyOffersNoSignIn(t *testing.T) {
 
 // A version mismatch must not offer sign-out, which would lose pending commands.
 func TestVersionMismatchExplainsFix(t *testing.T) {
-	for _, why := range []string{protocol.CodeVersion, session.CodeClientTooOld, session.CodeServerTooOld} {
+	for _, why := range []string{protocol.CodeVersionMismatch, session.CodeClientTooOld, session.CodeServerTooOld} {
 		f := screentest.SignedInFake()
 		f.MeetingsView.Status = agenda.Status{ConnState: session.Ended, EndErrorCode: why}
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)

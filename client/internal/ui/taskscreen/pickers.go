@@ -174,8 +174,8 @@ func newDatePicker(a *Area, dueDate string, then func(string)) *datePicker {
 	if today := a.Tasks.TaskMonthCalendar(time.Time{}).Today; from < today {
 		from = today
 	}
-	day, _ := time.ParseInLocation(time.DateOnly, from, workday.Zone)
-	v.month = time.Date(day.Year(), day.Month(), 1, 12, 0, 0, 0, workday.Zone)
+	day, _ := time.ParseInLocation(time.DateOnly, from, workday.VietnamTimeZone)
+	v.month = time.Date(day.Year(), day.Month(), 1, 12, 0, 0, 0, workday.VietnamTimeZone)
 	return v
 }
 

@@ -245,8 +245,8 @@ func (b *Ballot) castBallot() {
 	switch {
 	case b.isRequiredRemarkMissing():
 		wrong = i18n.T("vote.ahead.words_needed")
-	case utf8.RuneCountInString(ballot.Remark) > poll.MaxRemark:
-		wrong = i18n.T("vote.remark_long", poll.MaxRemark, utf8.RuneCountInString(ballot.Remark))
+	case utf8.RuneCountInString(ballot.Remark) > poll.MaxRemarkLen:
+		wrong = i18n.T("vote.remark_long", poll.MaxRemarkLen, utf8.RuneCountInString(ballot.Remark))
 	}
 	if wrong != "" {
 		b.remarkField.SetError(wrong)

@@ -39,7 +39,7 @@ func TestFiveHundredOptionsAndALongQuestion(t *testing.T) {
 	v := electionBallot()
 	v.Choices = nil
 	for i := range 500 {
-		v.Choices = append(v.Choices, votes.Choice{Label: poll.Literal(fmt.Sprint("Phương án ", i))})
+		v.Choices = append(v.Choices, votes.Choice{Label: poll.LiteralPhrase(fmt.Sprint("Phương án ", i))})
 	}
 	v.Question = strings.Repeat("Thông qua nội dung. ", 500)
 	d := &fakeBallotActions{views: []votes.BallotView{v}}

@@ -25,7 +25,7 @@ func talliedOpinionRow() votes.VoteRow {
 	r.State, r.IsRunByUser, r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel, r.Question = meeting.Tallied, true, false, false, false, false, opinionBallot().Question
 	r.CanAnnounce, r.ItemNumber = true, "7a"
 	p := committeePoll(poll.NamedAfterResult)
-	p.Options = poll.Answers(poll.AnswersOpinion, true)
+	p.Options = poll.StandardAnswers(poll.AnswerSetOpinion, true)
 	all := map[poll.PersonID]poll.Ballot{}
 	for i, mark := range []int{0, 1, 2, 0, 0} {
 		all[poll.PersonID(fmt.Sprintf("p%02d", i))] = poll.Ballot{Marks: []int{mark}, Remark: []string{"", "Chưa rõ nguồn vốn.\nĐề nghị giải trình.", "Bổ sung quy định về họp trực tuyến"}[mark]}

@@ -124,10 +124,10 @@ func TestRemarkIsSentOnlyIfChoiceAcceptsIt(t *testing.T) {
 	if b.remarkField.Label() != i18n.T("vote.remark_of") || b.remarkField.Text() != "Chưa rõ nguồn vốn" {
 		t.Errorf("%q has %q", b.remarkField.Label(), b.remarkField.Text())
 	}
-	b.remarkField.SetText(strings.Repeat("dài ", poll.MaxRemark))
+	b.remarkField.SetText(strings.Repeat("dài ", poll.MaxRemarkLen))
 	b.castBallot()
 	wantCalls(t, d.calls)
-	if !showsText(canvas, i18n.T("vote.remark_long", poll.MaxRemark, 4*poll.MaxRemark-1)) {
+	if !showsText(canvas, i18n.T("vote.remark_long", poll.MaxRemarkLen, 4*poll.MaxRemarkLen-1)) {
 		t.Error("nothing says that it is too long")
 	}
 	b.Back()

@@ -52,8 +52,8 @@ const sampleQuestion = "Thông qua nội dung trình Hội đồng nhân dân th
 
 func sampleStandardChoices() []votes.Choice {
 	var out []votes.Choice
-	for _, o := range poll.Answers(poll.AnswersLaw, false) {
-		out = append(out, votes.Choice{Label: o.Phrase(), Side: o.Side})
+	for _, o := range poll.StandardAnswers(poll.AnswerSetLaw, false) {
+		out = append(out, votes.Choice{Label: o.LabelPhrase(), Side: o.Side})
 	}
 	return out
 }
@@ -72,15 +72,15 @@ func sampleVoterRoll(members, absent int) poll.Roll {
 }
 
 func committeePoll(mode poll.Mode) poll.Poll {
-	rule, _ := poll.BuiltinRule(poll.SetCommittee)
-	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+	return poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 }
 
 // newlyOpenedBallot returns a vote that has just been opened.
 func newlyOpenedBallot() votes.BallotView {
 	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{ConnState: session.Live}, Question: sampleQuestion,
 		Subject: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: sampleStandardChoices(),
-		Threshold: committeePoll(poll.NamedLive).Requirement(sampleVoterRoll(19, 2)), State: meeting.Polling, HasDeadline: true, Remaining: 85 * time.Second, Turnout: 3, Voters: 19, MayVote: true, AllowsChanges: true}
+		Threshold: committeePoll(poll.NamedLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), State: meeting.Polling, HasDeadline: true, Remaining: 85 * time.Second, Turnout: 3, Voters: 19, MayVote: true, AllowsChanges: true}
 }
 
 func modifiedCopy(v votes.BallotView, change func(*votes.BallotView)) votes.BallotView {
@@ -102,14 +102,14 @@ func votedBallot(state votes.BallotState, mode poll.Mode) votes.BallotView {
 // tallyResult runs a real tally and converts it to a view.
 func tallyResult(p poll.Poll, r poll.Roll, voteData poll.Votes) *votes.VoteResult {
 	t := poll.Tally(p, r, voteData)
-	out := &votes.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Headline: t.Headline(p), Sentence: t.Sentence(p), RuleCitation: t.Rule.Phrase(),
+	out := &votes.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Headline: t.VerdictHeadline(p), Sentence: t.VerdictSentence(p), RuleCitation: t.Rule.SourcePhrase(),
 		Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast, NotVoted: t.NotVoted, Absent: t.Absent, Repeatable: t.Reason == poll.TiedSecret}
 	for i, o := range p.Options {
-		out.Outcomes = append(out.Outcomes, votes.Outcome{Choice: votes.Choice{Label: o.Phrase(), Side: o.Side}, Count: t.Options[i].Count,
+		out.Outcomes = append(out.Outcomes, votes.Outcome{Choice: votes.Choice{Label: o.LabelPhrase(), Side: o.Side}, Count: t.Options[i].Count,
 			Grades: t.Options[i].Grades, Won: t.Options[i].Won, Tied: t.Options[i].Tied, ConsequenceKey: t.Options[i].Mark})
 	}
 	for _, g := range p.Grades {
-		out.Grades = append(out.Grades, votes.Choice{Label: g.Phrase()})
+		out.Grades = append(out.Grades, votes.Choice{Label: g.LabelPhrase()})
 	}
 	return out
 }
@@ -142,7 +142,7 @@ func candidateOptions() (out []poll.Option) {
 
 func choicesOf(options []poll.Option) (out []votes.Choice) {
 	for _, o := range options {
-		out = append(out, votes.Choice{Label: o.Phrase(), Position: "Phó Giám đốc Sở Tài chính"})
+		out = append(out, votes.Choice{Label: o.LabelPhrase(), Position: "Phó Giám đốc Sở Tài chính"})
 	}
 	return out
 }
@@ -151,7 +151,7 @@ func electionBallot() votes.BallotView {
 	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
 		v.Method, v.Mode, v.MaxMarks, v.Choices = poll.ChooseMany, poll.Secret, 3, choicesOf(candidateOptions())
 		v.Question = "Bầu 3 đại biểu dự Hội nghị toàn quốc"
-		v.Threshold = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true}}.Requirement(poll.Roll{})
+		v.Threshold = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true}}.DescribeRequiredVotes(poll.Roll{})
 	})
 }
 
@@ -160,15 +160,15 @@ func confidenceBallot() votes.BallotView {
 		v.Method, v.Mode, v.Choices = poll.Grade, poll.Secret, choicesOf(candidateOptions())[:3]
 		v.Grades = nil
 		for _, g := range poll.ConfidenceGrades() {
-			v.Grades = append(v.Grades, votes.Choice{Label: g.Phrase()})
+			v.Grades = append(v.Grades, votes.Choice{Label: g.LabelPhrase()})
 		}
 		v.Question = "Lấy phiếu tín nhiệm đối với các chức danh do Ủy ban nhân dân bổ nhiệm"
-		v.Threshold = poll.Poll{Method: poll.Grade}.Requirement(poll.Roll{})
+		v.Threshold = poll.Poll{Method: poll.Grade}.DescribeRequiredVotes(poll.Roll{})
 	})
 }
 
 func gradedResult() *votes.VoteResult {
-	rule, _ := poll.BuiltinRule(poll.SetConfidence)
+	rule, _ := poll.BuiltinRule(poll.RuleSetConfidence)
 	p := poll.Poll{Method: poll.Grade, Mode: poll.Secret, Options: candidateOptions()[:3], Grades: poll.ConfidenceGrades(), Rule: rule}
 	var all []poll.Ballot
 	for i := range 17 {

@@ -111,7 +111,7 @@ func testVoters(votedCount, offlineCount int) (out []votes.VoterRow) {
 
 func preparedVoteRow() votes.VoteRow {
 	return votes.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Prepared,
-		Threshold: committeePoll(poll.NamedLive).Requirement(sampleVoterRoll(19, 2)), Electors: testVoters(0, 2), Voters: 8, CanPose: true, CanEdit: true, CanRemove: true, CanCancel: true}
+		Threshold: committeePoll(poll.NamedLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), Electors: testVoters(0, 2), Voters: 8, CanPose: true, CanEdit: true, CanRemove: true, CanCancel: true}
 }
 
 func voteRow(modify func(*votes.VoteRow)) votes.VoteRow {

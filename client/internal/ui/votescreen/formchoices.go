@@ -103,8 +103,8 @@ func (v *voteForm) answerSetChoice() fyne.CanvasObject {
 	labels := make([]string, len(sets))
 	for i, set := range sets {
 		var parts []string
-		for _, o := range poll.Answers(set, false) {
-			parts = append(parts, translatePhrase(o.Phrase()))
+		for _, o := range poll.StandardAnswers(set, false) {
+			parts = append(parts, translatePhrase(o.LabelPhrase()))
 		}
 		labels[i] = strings.Join(parts, " / ")
 	}

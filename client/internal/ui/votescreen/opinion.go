@@ -29,21 +29,21 @@ const opinionDeadlineExtension = 24 * time.Hour
 
 // deadlineOptions returns the deadlines to offer, including the one already set.
 func deadlineOptions(calendar workday.Calendar, now, current time.Time) []time.Time {
-	now = now.In(workday.Zone)
-	end := time.Date(now.Year(), now.Month(), now.Day(), workdayEndHour, 0, 0, 0, workday.Zone)
+	now = now.In(workday.VietnamTimeZone)
+	end := time.Date(now.Year(), now.Month(), now.Day(), workdayEndHour, 0, 0, 0, workday.VietnamTimeZone)
 	var out []time.Time
 	for _, n := range deadlineChoicesInWorkingDays {
-		out = append(out, calendar.Add(end, n))
+		out = append(out, calendar.AddWorkdays(end, n))
 	}
 	if !current.IsZero() && !slices.ContainsFunc(out, current.Equal) {
-		out = append([]time.Time{current.In(workday.Zone)}, out...)
+		out = append([]time.Time{current.In(workday.VietnamTimeZone)}, out...)
 	}
 	return out
 }
 
 // formatDeadline formats a deadline in Vietnam's time zone, in which it was computed.
 func formatDeadline(t time.Time) string {
-	t = t.In(workday.Zone)
+	t = t.In(workday.VietnamTimeZone)
 	return i18n.FormatTimeOfDay(t) + ", " + i18n.FormatDate(t)
 }
 

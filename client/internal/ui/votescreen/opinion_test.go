@@ -20,15 +20,15 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-var opinionDeadline = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.Zone)
+var opinionDeadline = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.VietnamTimeZone)
 
 // opinionBallot returns a request for a written opinion.
 func opinionBallot() votes.BallotView {
 	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
 		v.Vote, v.IsWrittenOpinion, v.Deadline, v.HasDeadline, v.Remaining, v.Mode = "o1", true, opinionDeadline, true, 72*time.Hour, poll.NamedAfterResult
 		v.Question, v.Choices = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc", nil
-		for _, o := range poll.Answers(poll.AnswersOpinion, true) {
-			v.Choices = append(v.Choices, votes.Choice{Label: o.Phrase(), Side: o.Side, Remark: o.Remark})
+		for _, o := range poll.StandardAnswers(poll.AnswerSetOpinion, true) {
+			v.Choices = append(v.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side, Remark: o.Remark})
 		}
 	})
 }
@@ -172,12 +172,12 @@ func TestSendOpinionRequestAndExtendByADay(t *testing.T) {
 }
 
 func TestDeadlinesAreEndsOfWorkingDays(t *testing.T) {
-	now := time.Date(2026, 12, 30, 22, 15, 0, 0, workday.Zone)
+	now := time.Date(2026, 12, 30, 22, 15, 0, 0, workday.VietnamTimeZone)
 	all := deadlineOptions(nil, now, time.Time{})
-	if want := time.Date(2026, 12, 31, 17, 0, 0, 0, workday.Zone); len(all) != len(deadlineChoicesInWorkingDays) || !all[0].Equal(want) {
+	if want := time.Date(2026, 12, 31, 17, 0, 0, 0, workday.VietnamTimeZone); len(all) != len(deadlineChoicesInWorkingDays) || !all[0].Equal(want) {
 		t.Errorf("offered %v", all)
 	}
-	if want := time.Date(2027, 1, 4, 17, 0, 0, 0, workday.Zone); !all[1].Equal(want) {
+	if want := time.Date(2027, 1, 4, 17, 0, 0, 0, workday.VietnamTimeZone); !all[1].Equal(want) {
 		t.Errorf("after a holiday and a weekend: %s", all[1])
 	}
 	if with := deadlineOptions(nil, now, opinionDeadline); len(with) != len(all)+1 || !with[0].Equal(opinionDeadline) {
@@ -190,7 +190,7 @@ func TestDeadlinesAreEndsOfWorkingDays(t *testing.T) {
 
 func TestSecretaryPreparesOpinionRequest(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView()}
-	o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.Zone)
+	o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.VietnamTimeZone)
 	_, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 	tapButton(t, canvas, "vote.desk.add")
 	findAll[*input.TextField](canvas)[0].SetText("Cho ý kiến")
@@ -234,7 +234,7 @@ func TestOpinionScreenshots(t *testing.T) {
 	})
 	t.Run("opinion-form", func(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView()}
-		o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.Zone)
+		o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.VietnamTimeZone)
 		d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 		d.openForm("", votes.VoteForm{Question: opinionBallot().Question, Template: meeting.TemplateOpinion, Mode: poll.NamedAfterResult})
 		canvas.Unfocus()

@@ -39,10 +39,10 @@ func TestProjectorShowsAllContent(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	var elected, many []votes.Outcome
 	for i := range 15 {
-		elected = append(elected, votes.Outcome{Choice: votes.Choice{Label: poll.Literal(fmt.Sprintf("Người%02d", i))}, Count: 19 - i, Won: true})
+		elected = append(elected, votes.Outcome{Choice: votes.Choice{Label: poll.LiteralPhrase(fmt.Sprintf("Người%02d", i))}, Count: 19 - i, Won: true})
 	}
 	for i := range 40 {
-		many = append(many, votes.Outcome{Choice: votes.Choice{Label: poll.Literal(fmt.Sprintf("Dòng%02d", i))}, Count: i})
+		many = append(many, votes.Outcome{Choice: votes.Choice{Label: poll.LiteralPhrase(fmt.Sprintf("Dòng%02d", i))}, Count: i})
 	}
 	long := make([]string, 300)
 	for i := range long {
@@ -55,7 +55,7 @@ func TestProjectorShowsAllContent(t *testing.T) {
 	}
 	var choices []votes.Choice
 	for i := range 30 {
-		choices = append(choices, votes.Choice{Label: poll.Literal(fmt.Sprintf("Chọn%02d", i))})
+		choices = append(choices, votes.Choice{Label: poll.LiteralPhrase(fmt.Sprintf("Chọn%02d", i))})
 	}
 	for name, c := range map[string]struct {
 		view  votes.ProjectedVote

@@ -108,7 +108,7 @@ func TestProjectorScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	hall := fyne.NewSize(1920, 1080)
 	shown := func(f func(*votes.ProjectedVote)) votes.ProjectedVote {
-		v := votes.ProjectedVote{Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Polling, Choices: sampleStandardChoices(), Threshold: committeePoll(poll.NamedLive).Requirement(sampleVoterRoll(19, 2)),
+		v := votes.ProjectedVote{Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Polling, Choices: sampleStandardChoices(), Threshold: committeePoll(poll.NamedLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)),
 			HasDeadline: true, Remaining: 85 * time.Second, Turnout: 14, Voters: 19}
 		f(&v)
 		return v

@@ -85,7 +85,7 @@ func TestVoteFormOffersEverySetting(t *testing.T) {
 		{"other answers", resolutionForm(), func(c fyne.Canvas) {
 			tapButton(t, c, "vote.desk.more")
 			tapLabel(t, c, "Đồng ý / Không đồng ý / Phiếu trắng")
-		}, func(f *votes.VoteForm) { f.Settings.AnswerSet = poll.AnswersCouncil }},
+		}, func(f *votes.VoteForm) { f.Settings.AnswerSet = poll.AnswerSetCouncil }},
 		{"named people", resolutionForm(), func(c fyne.Canvas) {
 			tapButton(t, c, "vote.desk.more")
 			tapButton(t, c, "vote.electors.named")

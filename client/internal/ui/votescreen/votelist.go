@@ -148,7 +148,7 @@ func disconnectedVotersText(vote votes.VoteRow) string {
 
 // didNotPass reports whether the result is known and is not an approval.
 func didNotPass(vote votes.VoteRow) bool {
-	return vote.Result != nil && vote.Result.Verdict.NotAdopted()
+	return vote.Result != nil && vote.Result.Verdict.IsNotAdopted()
 }
 
 // voteCard returns the list card of a vote with its status.

@@ -76,7 +76,7 @@ func TestVoteListOpensWithOneTap(t *testing.T) {
 func TestVoteListConfirmsOpeningUndecidableVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(voteRow(func(r *votes.VoteRow) {
-			r.State, r.CanOpen, r.Shortfall = meeting.Posed, true, poll.Literal("too few")
+			r.State, r.CanOpen, r.Shortfall = meeting.Posed, true, poll.LiteralPhrase("too few")
 		}))}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.openAllVotes()

@@ -13,7 +13,7 @@ import (
 
 // TestTextIsExtractable checks with pdftotext that the documents' text comes out unchanged.
 func TestTextIsExtractable(t *testing.T) {
-	prereq.Programs(t, "pdftotext")
+	prereq.RequirePrograms(t, "pdftotext")
 	files, err := generatedDocuments()
 	if err != nil {
 		t.Fatal(err)

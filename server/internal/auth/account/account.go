@@ -20,7 +20,7 @@ var (
 	// ErrInvalidCredentials means that the PIN is wrong or the person does not exist; the two are deliberately
 	// indistinguishable (protocol.CodeWrongPIN).
 	ErrInvalidCredentials = errors.New("the person and the PIN do not match")
-	// ErrNoSession means that a token has no session, or its session has ended (protocol.CodeSignIn).
+	// ErrNoSession means that a token has no session, or its session has ended (protocol.CodeSignInRequired).
 	ErrNoSession = errors.New("no session: sign in again")
 	// ErrInvalidDevice means that a client's device details are invalid. The ID must be 1 to 64 characters of
 	// [A-Za-z0-9_-], and the name one line of at most 80 runes.

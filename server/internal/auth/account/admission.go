@@ -14,7 +14,8 @@ import (
 )
 
 // ErrAdmissionCodeAccepted means that the user entered a valid admission code (a code from a secretary that unblocks
-// one device) instead of a PIN. No session was started; the device may now try the PIN (protocol.CodeAdmitted).
+// one device) instead of a PIN. No session was started; the device may now try the PIN
+// (protocol.CodeAdmissionAccepted).
 var ErrAdmissionCodeAccepted = errors.New("the device is admitted: now enter the PIN")
 
 const (

@@ -210,7 +210,7 @@ func (s *Service) SignIn(ctx context.Context, person roster.PersonID, pin string
 // base64url and is not stored.
 func (s *Service) SignInWithKey(ctx context.Context, req protocol.SignInRequest, address string) (token string, _ Session, err error) {
 	device, err := checkDevice(req.Device)
-	if err != nil || len(req.DeviceKey) > protocol.MaxPIN {
+	if err != nil || len(req.DeviceKey) > protocol.MaxPINBytes {
 		return "", Session{}, ErrInvalidDevice
 	}
 	a := signInAttempt{personIDOrEmptyIfInvalid(roster.PersonID(req.Person)), deviceRef{device.ID, sha256Hex(req.DeviceKey)}, cmp.Or(address, "unknown")}

@@ -185,9 +185,9 @@ func addressKind(a netip.Addr) string {
 	case !a.IsValid():
 		return ""
 	case a.IsLoopback():
-		return protocol.FromServer
+		return protocol.SignInFromServer
 	case a.IsPrivate(), a.IsLinkLocalUnicast():
-		return protocol.FromNetwork
+		return protocol.SignInFromLocalNetwork
 	}
-	return protocol.FromOutside
+	return protocol.SignInFromOutside
 }

@@ -84,7 +84,7 @@ func (c *FileCertificate) load() (*tls.Certificate, keypin.Fingerprint, error) {
 		}
 		certs = append(certs, parsed)
 	}
-	f, err := keypin.Identity(certs)
+	f, err := keypin.FingerprintOfChain(certs)
 	if err != nil {
 		return fail(err)
 	}
@@ -142,7 +142,7 @@ func (c *FileCertificate) haveFilesChanged(now time.Time) bool {
 func (c *FileCertificate) Fingerprint() string { return c.fingerprint.String() }
 
 // ShortFingerprint returns the short fingerprint that people compare.
-func (c *FileCertificate) ShortFingerprint() string { return c.fingerprint.Code() }
+func (c *FileCertificate) ShortFingerprint() string { return c.fingerprint.ShortCode() }
 
 // InstitutionCert returns the certificate being served.
 func (c *FileCertificate) InstitutionCert() *x509.Certificate {

@@ -87,7 +87,7 @@ func TestFileCertificate(t *testing.T) {
 		return cs.PeerCertificates[0]
 	}
 	first := seen()
-	if f := keypin.FingerprintOf(first); f.String() != c.Fingerprint() || f.Code() != c.ShortFingerprint() || c.CertificatePEM() != nil {
+	if f := keypin.FingerprintOf(first); f.String() != c.Fingerprint() || f.ShortCode() != c.ShortFingerprint() || c.CertificatePEM() != nil {
 		t.Errorf("fingerprint %s, code %s; the key's is %s", c.Fingerprint(), c.ShortFingerprint(), f)
 	}
 

@@ -206,8 +206,8 @@ func issueCACert(key *ecdsa.PrivateKey, now time.Time) (keyPair, error) {
 		// The subject depends only on the key, so that a browser that trusts an older CA certificate still accepts the
 		// server.
 		Subject: pkix.Name{
-			CommonName:         "phonghop " + keypin.Fingerprint(sha256.Sum256(spki)).Code(),
-			OrganizationalUnit: []string{keypin.RoomCAUnit},
+			CommonName:         "phonghop " + keypin.Fingerprint(sha256.Sum256(spki)).ShortCode(),
+			OrganizationalUnit: []string{keypin.RoomCAOrganizationalUnit},
 		},
 		NotBefore:             now.Add(-caCertBackdating),
 		NotAfter:              now.Add(caCertLifetime),
@@ -272,7 +272,7 @@ func earlierTime(a, b time.Time) time.Time {
 func (a *Authority) Fingerprint() string { return a.fingerprint.String() }
 
 // ShortFingerprint returns the short fingerprint that people compare.
-func (a *Authority) ShortFingerprint() string { return a.fingerprint.Code() }
+func (a *Authority) ShortFingerprint() string { return a.fingerprint.ShortCode() }
 
 // CertificatePEM returns the CA certificate for a browser or system trust store.
 func (a *Authority) CertificatePEM() []byte {

@@ -104,7 +104,7 @@ func TestClientsPinRoomKey(t *testing.T) {
 	if _, err := handshake(t, room.TLSConfig(fixedClock(today)), keypin.ClientConfig(learnedPin)); err != nil {
 		t.Fatal(err)
 	}
-	if f := learnedPin.Fingerprint(); f.String() != room.Fingerprint() || f.Code() != room.ShortFingerprint() {
+	if f := learnedPin.Fingerprint(); f.String() != room.Fingerprint() || f.ShortCode() != room.ShortFingerprint() {
 		t.Errorf("pinned fingerprint = %s, want %s (%s)", f, room.Fingerprint(), room.ShortFingerprint())
 	}
 	var changed *keypin.KeyChangedError

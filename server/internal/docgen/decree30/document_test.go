@@ -155,7 +155,7 @@ func TestMottoUnderlineMatchesTextWidth(t *testing.T) {
 
 // The PDF respects the margins, and has page numbers at the top centre from page 2.
 func TestPrintedPages(t *testing.T) {
-	prereq.Programs(t, "pdftotext")
+	prereq.RequirePrograms(t, "pdftotext")
 	file := filepath.Join(t.TempDir(), "a.pdf")
 	var out bytes.Buffer
 	if err := errors.Join(sampleDocument().PDF(&out), os.WriteFile(file, out.Bytes(), 0o600)); err != nil {

@@ -44,7 +44,7 @@ func pageTexts(t *testing.T, p Document) []string {
 }
 
 func TestPDFSignaturesStayWithLastBlock(t *testing.T) {
-	prereq.Programs(t, "pdftotext")
+	prereq.RequirePrograms(t, "pdftotext")
 	for name, ending := range endings {
 		for n := 16; n < 26; n += 3 {
 			pages := pageTexts(t, afterLines(n, ending))
@@ -62,7 +62,7 @@ func TestPDFSignaturesStayWithLastBlock(t *testing.T) {
 }
 
 func TestPDFLabelNeverEndsPage(t *testing.T) {
-	prereq.Programs(t, "pdftotext")
+	prereq.RequirePrograms(t, "pdftotext")
 	label := Text{Runs: []Run{{Text: "Kết luận:", Bold: true}}}
 	for n := 21; n < 26; n++ {
 		if first := pageTexts(t, afterLines(n, label, Paragraph("Một."), Paragraph("Hết")))[0]; strings.HasSuffix(strings.TrimSpace(first), ":") {

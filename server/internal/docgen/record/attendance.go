@@ -122,7 +122,7 @@ func visitsIn(state meeting.State, s Sitting) map[meeting.PersonID][]Visit {
 	out := map[meeting.PersonID][]Visit{}
 	for _, id := range state.Agenda {
 		for who, entries := range state.Items[id].Guests {
-			out[who] = append(out[who], mergeVisits(itemVisits(state.Number(id), entries, s.Started))...)
+			out[who] = append(out[who], mergeVisits(itemVisits(state.ItemNumber(id), entries, s.Started))...)
 		}
 	}
 	for who, visits := range out {

@@ -144,7 +144,7 @@ func (b *builder) finish() Meeting {
 		}
 		out.Sittings = append(out.Sittings, sitting.finish(i+1, register))
 	}
-	numbers := s.Numbers()
+	numbers := s.ItemNumbers()
 	for _, id := range s.Agenda {
 		out.Items = append(out.Items, b.finishItem(id, numbers[id], out.Sittings))
 	}
@@ -202,7 +202,7 @@ func (b *builder) personAt(sitting int, id meeting.PersonID) Person {
 func byPrecedence(people map[meeting.PersonID]Person) []Person {
 	out := make([]Person, 0, len(people))
 	for _, p := range people {
-		if !p.Has(meeting.Projector) {
+		if !p.HasRole(meeting.Projector) {
 			out = append(out, p)
 		}
 	}

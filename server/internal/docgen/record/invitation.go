@@ -31,13 +31,13 @@ func invitationOf(s, latest meeting.State) Invitation {
 	out := Invitation{Description: s.Description}
 	for _, p := range byPrecedence(s.People) {
 		switch {
-		case out.Chair.Person == "" && p.Has(meeting.Chair):
+		case out.Chair.Person == "" && p.HasRole(meeting.Chair):
 			out.Chair = p
 		case p.ExpectsRSVP():
 			out.Invitees = append(out.Invitees, p)
 		}
 	}
-	numbers := s.Numbers()
+	numbers := s.ItemNumbers()
 	for _, id := range s.Agenda {
 		item := s.Items[id]
 		if item.State == meeting.Postponed || item.State == meeting.Withdrawn {

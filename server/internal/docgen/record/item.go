@@ -97,7 +97,7 @@ func (b *builder) trackRunningItem(e meeting.Event) {
 	switch e.Body.(type) {
 	case meeting.ItemStateSet, meeting.ChairPassed, meeting.AudienceSet, meeting.ParticipantSet:
 		for who := range b.state.People {
-			if !h.audience[who] && b.state.MaySee(who, id) {
+			if !h.audience[who] && b.state.MaySeeItem(who, id) {
 				h.audience[who] = true
 			}
 		}
@@ -209,7 +209,7 @@ func (b *builder) outcome(id meeting.ItemID) Outcome {
 		return Unfinished
 	case meeting.Waiting, meeting.Suspended:
 	}
-	out := b.outcomeOfParent(b.state.Children(id))
+	out := b.outcomeOfParent(b.state.SubItems(id))
 	if out == NotOpened && b.wasTreated(id) {
 		out = Unfinished
 	}

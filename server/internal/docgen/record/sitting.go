@@ -41,7 +41,7 @@ func (h *sittingHistory) started() time.Time {
 }
 
 func (h *sittingHistory) setParticipant(p Person, at time.Time) {
-	if !p.Has(meeting.Projector) { // a person who is turned into a projector has still attended as a person
+	if !p.HasRole(meeting.Projector) { // a person who is turned into a projector has still attended as a person
 		h.people[p.Person] = p
 	}
 	h.setMembership(p.Person, p.Member, at)
@@ -63,7 +63,7 @@ func (h *sittingHistory) setMembership(who meeting.PersonID, isMember bool, at t
 func (h *sittingHistory) finish(number int, register attendance.Register) Sitting {
 	stored := h.atEnd.Sittings[number-1]
 	out := Sitting{Number: number, Place: h.atEnd.Place, Started: stored.Started, Ended: stored.Ended}
-	if h.atEnd.Starts.After(h.atStart.DueTime()) { // it was rescheduled meanwhile, so a new place is for the next sitting
+	if h.atEnd.Starts.After(h.atStart.ArrivalDeadline()) { // it was rescheduled meanwhile, so a new place is for the next sitting
 		out.Place = h.atStart.Place
 	}
 	for _, who := range stored.Presided {
@@ -119,12 +119,12 @@ func (h *sittingHistory) attendee(p Person, t attendanceTrace) Attendee {
 		a.Member, a.MemberFrom, a.MemberUntil = false, time.Time{}, time.Time{}
 	}
 	_, wasInvited := h.atStart.People[p.Person]
-	a.Late = wasInvited && !p.Has(meeting.Guest) && attendance.IsLate(a.Arrived, h.atStart.DueTime())
+	a.Late = wasInvited && !p.HasRole(meeting.Guest) && attendance.IsLate(a.Arrived, h.atStart.ArrivalDeadline())
 	if a.Attended {
 		return a
 	}
-	reply := h.atEnd.AnswerOf(p.Person)
-	if later := h.replies.AnswerOf(p.Person); later.Reply == meeting.Absent || later.Reply == meeting.StandsIn {
+	reply := h.atEnd.InvitationAnswerOf(p.Person)
+	if later := h.replies.InvitationAnswerOf(p.Person); later.Reply == meeting.Absent || later.Reply == meeting.StandsIn {
 		reply = later
 	}
 	a.AbsenceReason = reply.Reason
@@ -144,7 +144,7 @@ func (h *sittingHistory) countOpening(out *Sitting, stored meeting.Sitting, pres
 		p.Member = a.Member && a.MemberFrom.IsZero()
 		opening.People[a.Person] = p
 	}
-	register := attendance.Register(nil).With(attendance.Entry{As: attendance.Present}, present...)
+	register := attendance.Register(nil).WithEntry(attendance.Entry{As: attendance.Present}, present...)
 	out.Opening = opening.QuorumOf(register, stored.Rule)
 	stored.Rule.StandIns = false
 	out.OpeningStandIns = out.Opening.Present - opening.QuorumOf(register, stored.Rule).Present
@@ -156,7 +156,7 @@ func (h *sittingHistory) minuteTaker(s Sitting) (best Person) {
 	bestScore := 0
 	for _, p := range byPrecedence(h.people) {
 		a := s.Attendee(p.Person)
-		if !p.Has(meeting.Secretary) || p.Person == s.LastChair().Person {
+		if !p.HasRole(meeting.Secretary) || p.Person == s.LastChair().Person {
 			continue
 		}
 		score := 0

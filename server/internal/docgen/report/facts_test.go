@@ -81,7 +81,7 @@ func TestDocumentsStateTheDecisionThatWasTaken(t *testing.T) {
 			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0011222")
 			unannounced := s.state.Contents["fee"].Votes[0]
 			unannounced.State = meeting.Tallied
-			if key := unannounced.Sentence(unannounced.Result).Key; key != "vote.result.chairman_for" {
+			if key := unannounced.VerdictSentence(unannounced.Result).Key; key != "vote.result.chairman_for" {
 				s.t.Errorf("the verdict before the announcement is %q, want a proposal", key)
 			}
 		}, []string{"minutes: Thông qua: số phiếu ngang nhau (2 và 2)", "protocols: Thông qua: số phiếu ngang nhau (2 và 2)", "protocols! Đề nghị xác nhận"}},

@@ -73,8 +73,8 @@ func assertSameLayout(t *testing.T, one, other []placedWord) {
 
 // LibreOffice renders the DOCX with the same words at the same positions as the PDF.
 func TestDOCXAndPDFHaveSameLayout(t *testing.T) {
-	prereq.FullTier(t, "LibreOffice")
-	prereq.Programs(t, "soffice", "pdftotext")
+	prereq.SkipInQuickTier(t, "LibreOffice")
+	prereq.RequirePrograms(t, "soffice", "pdftotext")
 	dir := t.TempDir()
 	if looks := os.Getenv("PHONGHOP_PAPERS"); looks != "" {
 		dir = looks

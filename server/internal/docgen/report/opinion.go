@@ -122,7 +122,7 @@ func (o Opinion) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 	said := false
 	for i, option := range p.Options {
 		ticked := given && len(b.Marks) == 1 && b.Marks[0] == i
-		d.Checkbox(sanitize(o.translatePhrase(option.Phrase())), ticked)
+		d.Checkbox(sanitize(o.translatePhrase(option.LabelPhrase())), ticked)
 		switch {
 		case ticked && b.Remark != "":
 			said = true
@@ -142,7 +142,7 @@ func (o Opinion) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 func (o Opinion) drawComplexAnswer(d *typeset.Doc, who meeting.PersonID, given bool) {
 	if !given {
 		for _, option := range o.Voting.Plan.Poll.Options {
-			d.Checkbox(sanitize(o.translatePhrase(option.Phrase())), false)
+			d.Checkbox(sanitize(o.translatePhrase(option.LabelPhrase())), false)
 		}
 		return
 	}
@@ -201,7 +201,7 @@ func (o Opinion) Summary(w io.Writer) error {
 	d.Text("Gửi lấy ý kiến: " + o.formatDateTime(o.Voting.Opened) + ". Kết thúc: " + o.formatDateTime(o.Voting.Closed) + ".")
 	d.Text(o.countsSentence())
 	d.Paragraph(sanitize(o.sentence(o.Result))+".", typeset.ParagraphStyle{Style: "B", Indent: 12.7})
-	d.Text(sanitize(o.translatePhrase(o.Result.Rule.Phrase())) + ".")
+	d.Text(sanitize(o.translatePhrase(o.Result.Rule.SourcePhrase())) + ".")
 	for _, text := range o.corrections() {
 		d.Text(sanitize(text))
 	}

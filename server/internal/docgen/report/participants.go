@@ -134,7 +134,7 @@ func openingText(sitting record.Sitting) string {
 	switch {
 	case q.Needed == 0:
 		return text + "."
-	case q.Met():
+	case q.IsMet():
 		return text + fmt.Sprintf(", đủ điều kiện tiến hành phiên họp (tối thiểu %d/%d thành viên).", q.Needed, q.Members)
 	}
 	return text + fmt.Sprintf("; cần ít nhất %d.", q.Needed)

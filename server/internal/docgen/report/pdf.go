@@ -94,7 +94,7 @@ func (v Vote) contextBlocks() []decree30.Block {
 		out = append(out, decree30.Paragraph("Địa điểm: "+v.Place+"."))
 	}
 	return append(out, decree30.Paragraph("Phiên họp: "+v.Meeting+"."), decree30.Paragraph("Nội dung "+v.Number+": "+v.Item+"."),
-		decree30.Paragraph("Hình thức: "+capitalize(v.form())+"."), decree30.Paragraph(v.translatePhrase(v.Result.Rule.Phrase())+"."))
+		decree30.Paragraph("Hình thức: "+capitalize(v.form())+"."), decree30.Paragraph(v.translatePhrase(v.Result.Rule.SourcePhrase())+"."))
 }
 
 func sameDay(a, b time.Time) bool { return a.Format(time.DateOnly) == b.Format(time.DateOnly) }
@@ -110,7 +110,7 @@ func (v Vote) attendanceBlocks() []decree30.Block {
 		out = append(out, decree30.Paragraph(fmt.Sprintf("Số thành viên tối thiểu phải có mặt: %d.", r.Quorum)))
 	}
 	out = append(out, decree30.Paragraph(fmt.Sprintf("Số người được biểu quyết: %d.", r.Voters)))
-	if list := v.joinNames(v.Voting.NotPresent()); list != "" {
+	if list := v.joinNames(v.Voting.AbsentNonVoters()); list != "" {
 		out = append(out, decree30.Paragraph("Không có mặt khi biểu quyết: "+list+"."))
 	}
 	if list := v.joinNames(v.Voting.Roll.Late); list != "" {
@@ -135,7 +135,7 @@ func (v Vote) resultBlocks() []decree30.Block {
 		table.Columns = append(table.Columns, decree30.Column{Title: "Số phiếu", Width: 18, Center: true}, decree30.Column{Title: "Tỷ lệ", Width: 18, Center: true})
 	}
 	for _, g := range grades {
-		table.Columns = append(table.Columns, decree30.Column{Title: v.translatePhrase(g.Phrase()), Width: 24, Center: true})
+		table.Columns = append(table.Columns, decree30.Column{Title: v.translatePhrase(g.LabelPhrase()), Width: 24, Center: true})
 	}
 	table.Columns = append(table.Columns, decree30.Column{Title: "Ghi chú", Width: 32})
 	add := func(word, note string, numbers ...int) {

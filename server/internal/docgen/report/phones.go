@@ -23,7 +23,7 @@ func (p ContactList) XLSX(w io.Writer) error {
 	out.addTitles(p.Meeting.Title)
 	out.addHeader(phonesColumns)
 	n := 0
-	for _, id := range p.Meeting.Precedence() {
+	for _, id := range p.Meeting.PeopleByPrecedence() {
 		who := p.Meeting.People[id]
 		if !who.ExpectsRSVP() {
 			continue

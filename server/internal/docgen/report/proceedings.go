@@ -227,7 +227,7 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	if v.Plan.InAdvance {
 		how = "Thời gian: từ " + s.formatDateTime(v.Opened) + " đến " + s.formatEnd(v.Opened, v.Closed)
 	}
-	out := []decree30.Block{decree30.Paragraph(voteIntro(v) + " " + how + ". " + w.translatePhrase(v.Result.Rule.Phrase()) + "."),
+	out := []decree30.Block{decree30.Paragraph(voteIntro(v) + " " + how + ". " + w.translatePhrase(v.Result.Rule.SourcePhrase()) + "."),
 		decree30.Paragraph("Kết quả: " + strings.Join(s.voteCounts(v), "; ") + ".")}
 	if len(v.Plan.Poll.Grades) > 0 {
 		out = append(out, gradesTable(w))
@@ -287,7 +287,7 @@ func (s MeetingData) voteCounts(v record.Vote) []string {
 func gradesTable(v Vote) decree30.Table {
 	out := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 12, Center: true}, {Title: "Nội dung", Width: 60}}}
 	for _, g := range v.Voting.Plan.Poll.Grades {
-		out.Columns = append(out.Columns, decree30.Column{Title: v.translatePhrase(g.Phrase()), Width: 28, Center: true})
+		out.Columns = append(out.Columns, decree30.Column{Title: v.translatePhrase(g.LabelPhrase()), Width: 28, Center: true})
 	}
 	for i, l := range v.resultRows() {
 		if l.note != "" {

@@ -45,7 +45,7 @@ type Vote struct {
 func (v Vote) translatePhrase(p poll.Phrase) string { return p.Render(v.Translate) }
 
 // sentence words a current or earlier result of the vote, without a full stop.
-func (v Vote) sentence(r poll.Result) string { return v.translatePhrase(v.Voting.Sentence(r)) }
+func (v Vote) sentence(r poll.Result) string { return v.translatePhrase(v.Voting.VerdictSentence(r)) }
 
 // form describes how the vote was held, starting in lower case.
 func (v Vote) form() string {
@@ -116,7 +116,7 @@ func (v Vote) resultRows() []resultRow {
 	p := v.Voting.Plan.Poll
 	out := make([]resultRow, 0, len(p.Options))
 	for i, o := range p.Options {
-		l := resultRow{label: v.translatePhrase(o.Phrase())}
+		l := resultRow{label: v.translatePhrase(o.LabelPhrase())}
 		if i < len(v.Result.Options) {
 			got := v.Result.Options[i]
 			l.count, l.grades = got.Count, got.Grades
@@ -166,7 +166,7 @@ func (v Vote) CSV(w io.Writer) error {
 	if len(v.Voting.Plan.Poll.Grades) > 0 {
 		head = head[:1]
 		for _, g := range v.Voting.Plan.Poll.Grades {
-			head = append(head, v.translatePhrase(g.Phrase()))
+			head = append(head, v.translatePhrase(g.LabelPhrase()))
 		}
 	}
 	row(append(head, v.Translate("vote.paper.note"))...)

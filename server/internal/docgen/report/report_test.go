@@ -39,8 +39,8 @@ func vietnameseTranslator(t testingT) func(string, ...any) string {
 
 // sampleVote returns a vote of 19 members, two of them absent, with the given count per option.
 func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
-	rule, _ := poll.BuiltinRule(poll.SetCommittee)
-	p := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+	p := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 	v := Vote{Room: "Ủy ban nhân dân thành phố Hải Lam", Meeting: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Number: "2",
 		Item: "Dự toán ngân sách", Presiding: Person{Name: "Nguyễn Văn Minh"}, Secretary: Person{Name: "Đỗ Thị Lan"}, Zone: time.FixedZone("", 7*3600),
 		Translate: vietnameseTranslator(t), People: map[meeting.PersonID]meeting.Participant{}}
@@ -169,7 +169,7 @@ func TestManyOptionsAndGrades(t *testing.T) {
 	v := sampleVote(t, poll.Secret, 10)
 	v.Voting.Plan.Poll.Method, v.Voting.Plan.Poll.MaxChoices = poll.ChooseMany, 3
 	v.Voting.Plan.Poll.Options = nil
-	v.Voting.Plan.Poll.Rule = poll.Rule{Set: poll.SetOwn, Plurality: true, Seats: 3}
+	v.Voting.Plan.Poll.Rule = poll.Rule{Set: poll.RuleSetCustom, Plurality: true, Seats: 3}
 	for i := range 500 {
 		v.Voting.Plan.Poll.Options = append(v.Voting.Plan.Poll.Options, poll.Option{Label: fmt.Sprint("Phương án ", i)})
 	}
@@ -177,7 +177,7 @@ func TestManyOptionsAndGrades(t *testing.T) {
 	pdf(t, v)
 	v.Voting.Plan.Poll.Method, v.Voting.Plan.Poll.Grades = poll.Grade, poll.ConfidenceGrades()
 	v.Voting.Plan.Poll.MaxChoices, v.Voting.Plan.Poll.Options = 0, v.Voting.Plan.Poll.Options[:3]
-	v.Voting.Plan.Poll.Rule, _ = poll.BuiltinRule(poll.SetConfidence)
+	v.Voting.Plan.Poll.Rule, _ = poll.BuiltinRule(poll.RuleSetConfidence)
 	v.Result = poll.Tally(v.Voting.Plan.Poll, v.Voting.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{0, 1, 2}}}, BallotsIssued: 1})
 	pdf(t, v)
 }

@@ -47,7 +47,7 @@ var sevenMembers = []meeting.PersonID{"m1", "m2", "m3", "m4", "m5", "m6", "m7"}
 // newScript creates a draft that is planned for 08:00 on 24 November 2026. Its clock starts the day before.
 func newScript(t testingT) *meetingScript {
 	s := &meetingScript{t: t, translate: sync.OnceValue(func() func(string, ...any) string { return vietnameseTranslator(t) })}
-	s.now = time.Date(2026, 11, 23, 8, 0, 0, 0, workday.Zone).UTC()
+	s.now = time.Date(2026, 11, 23, 8, 0, 0, 0, workday.VietnamTimeZone).UTC()
 	s.must(secretary, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ tháng 11", Place: "Phòng họp số 1", Starts: s.now.Add(24 * time.Hour)},
 		Creator: meeting.Participant{Name: "Đỗ Thị Lan", Position: "Chuyên viên", Order: 20}})
 	return s
@@ -94,7 +94,7 @@ func (s *meetingScript) must(who meeting.PersonID, commands ...meeting.Command) 
 
 // at sets the clock to a local time on a day of November 2026.
 func (s *meetingScript) at(day, hour, minute int) *meetingScript {
-	s.now = time.Date(2026, 11, day, hour, minute, 0, 0, workday.Zone).UTC()
+	s.now = time.Date(2026, 11, day, hour, minute, 0, 0, workday.VietnamTimeZone).UTC()
 	return s
 }
 
@@ -187,7 +187,7 @@ func (s *meetingScript) conclude(item meeting.ItemID, text string, approve bool)
 }
 
 func (s *meetingScript) data() MeetingData {
-	return MeetingData{Room: "Ủy ban nhân dân thành phố Hải Lam", Recipients: lists.Recipients(), Meeting: record.Build(s.events), Zone: workday.Zone, Translate: s.translate()}
+	return MeetingData{Room: "Ủy ban nhân dân thành phố Hải Lam", Recipients: lists.Recipients(), Meeting: record.Build(s.events), Zone: workday.VietnamTimeZone, Translate: s.translate()}
 }
 
 // plainText returns all text of a document, one passage per line.

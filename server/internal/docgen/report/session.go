@@ -97,7 +97,7 @@ func (s MeetingData) addressed(p record.Person) string {
 	switch form := cmp.Or(s.Meeting.Address, meeting.Comrade); {
 	case p.Name == "":
 		return ""
-	case form == meeting.Comrade && !p.Has(meeting.Guest):
+	case form == meeting.Comrade && !p.HasRole(meeting.Guest):
 		title = "đồng chí "
 	case form == meeting.Deputy && p.Member:
 		title = "đại biểu "

@@ -52,7 +52,7 @@ func (l SignIns) CSV(w io.Writer) error {
 			from += ", " + l.Translate("sign_ins.clear")
 		}
 		name := s.Name
-		if name == "" && s.What != protocol.GuessingSeen {
+		if name == "" && s.What != protocol.PINGuessingDetected {
 			name = l.Translate("sign_ins.nobody")
 		}
 		row(l.time(s.At), name, what, times, s.Device.Name, s.Device.ID, from, s.By)

@@ -115,7 +115,7 @@ func (t TaskList) summary(all []taskRow) string {
 		}
 		open++
 	}
-	out := fmt.Sprintf("Đến %s, có %d việc chưa kết thúc", typeset.LongDate(t.Now.In(workday.Zone)), open)
+	out := fmt.Sprintf("Đến %s, có %d việc chưa kết thúc", typeset.LongDate(t.Now.In(workday.VietnamTimeZone)), open)
 	if late > 0 {
 		out += fmt.Sprintf(", trong đó %d việc quá hạn", late)
 	}
@@ -127,10 +127,10 @@ func (t TaskList) summary(all []taskRow) string {
 
 // Document returns the list in the Decree 30/2020 format.
 func (t TaskList) Document() decree30.Document {
-	day, all := t.Now.In(workday.Zone), t.rows()
-	out := decree30.Document{Title: task.ReviewTitle, Author: t.Room, Created: day, FontSize: 13,
+	day, all := t.Now.In(workday.VietnamTimeZone), t.rows()
+	out := decree30.Document{Title: task.TaskReviewItemTitle, Author: t.Room, Created: day, FontSize: 13,
 		Head: decree30.Head{Issuer: issuerLines(issuingBody(t.Room, "")), PlaceAndDate: townName(t.Room, "") + ", " + typeset.LongDate(day)},
-		Kind: "DANH MỤC NHIỆM VỤ", Subject: []string{task.ReviewTitle}, Body: []decree30.Block{decree30.Paragraph(t.summary(all))}}
+		Kind: "DANH MỤC NHIỆM VỤ", Subject: []string{task.TaskReviewItemTitle}, Body: []decree30.Block{decree30.Paragraph(t.summary(all))}}
 	list := decree30.Table{Columns: []decree30.Column{
 		{Title: "STT", Width: 11, Center: true}, {Title: "Nội dung", Width: 66}, {Title: "Chủ trì", Width: 36}, {Title: "Hạn", Width: 23, Center: true}, {Title: "Tình trạng", Width: 32},
 	}}
@@ -157,7 +157,7 @@ func (t TaskList) XLSX(w io.Writer) error {
 			helpers = append(helpers, partyName(p))
 		}
 		due, _ := time.Parse(time.DateOnly, e.Due) // zero if the task has no deadline
-		out.addRow(i+1, e.Description, e.Assignee.Name, e.Assignee.Unit, strings.Join(helpers, "; "), e.Assigner.Name, e.AssignedAt.In(workday.Zone), due, e.state, e.Source.Paper)
+		out.addRow(i+1, e.Description, e.Assignee.Name, e.Assignee.Unit, strings.Join(helpers, "; "), e.Assigner.Name, e.AssignedAt.In(workday.VietnamTimeZone), due, e.state, e.Source.Paper)
 	}
 	if err := out.write(w); err != nil {
 		return fmt.Errorf("task list: %w", err)

@@ -15,7 +15,7 @@ import (
 
 // sampleTasks returns tasks in every state, as of a Wednesday.
 func sampleTasks() TaskList {
-	now := time.Date(2027, 3, 10, 9, 0, 0, 0, workday.Zone)
+	now := time.Date(2027, 3, 10, 9, 0, 0, 0, workday.VietnamTimeZone)
 	x := func(what, due string, state task.State) task.Task {
 		return task.Task{ID: task.ID(what), Description: what, Due: due, State: state, AssignedAt: now.AddDate(0, -1, 0), Assigner: task.Party{Name: "Nguyễn Văn Minh"},
 			Assignee: task.Party{Name: "Lê Quốc Bình", Unit: "Sở Tài chính"}, Source: task.Source{Paper: "Thông báo kết luận số 45/TB-VP"}}

@@ -206,7 +206,7 @@ func renderWithPdfium(t testing.TB, p *Pool, path string, w float64) image.Image
 
 func renderWithPoppler(t testing.TB, path string) image.Image {
 	t.Helper()
-	prereq.Programs(t, "pdftoppm")
+	prereq.RequirePrograms(t, "pdftoppm")
 	to := filepath.Join(t.TempDir(), "page")
 	if out, err := exec.CommandContext(t.Context(), "pdftoppm", "-png", "-cropbox", "-singlefile", "-r", fmt.Sprint(72*pixelsPerPoint), path, to).CombinedOutput(); err != nil {
 		t.Fatalf("pdftoppm: %v\n%s", err, out)
@@ -317,7 +317,7 @@ func TestExportedNoteIsText(t *testing.T) {
 	if err != nil || info.Size() > 40_000 {
 		t.Errorf("%d bytes, %v: the font is not cut down", info.Size(), err)
 	}
-	prereq.Programs(t, "pdftotext")
+	prereq.RequirePrograms(t, "pdftotext")
 	got, err := exec.CommandContext(t.Context(), "pdftotext", out, "-").Output()
 	if err != nil || !strings.Contains(string(got), "Đề nghị làm rõ số liệu") {
 		t.Errorf("pdftotext: %q, %v", got, err)

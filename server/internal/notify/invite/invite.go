@@ -175,14 +175,14 @@ func (inv Invitation) agendaLines() (out []string) {
 // guestItemLines lists the items that a guest is invited to, or nil for other participants. Restricted items show only
 // their number.
 func guestItemLines(m meeting.State, recipient meeting.Participant) (out []string) {
-	if !recipient.Has(meeting.Guest) {
+	if !recipient.HasRole(meeting.Guest) {
 		return nil
 	}
 	for _, id := range m.Agenda {
 		i := m.Items[id]
 		for _, p := range i.Audience {
 			if p == recipient.Person && i.State != meeting.Withdrawn && i.State != meeting.Postponed {
-				line := "Nội dung " + m.Number(id)
+				line := "Nội dung " + m.ItemNumber(id)
 				if !i.Restricted {
 					line += ": " + m.ItemDetails(id).Title
 				}

@@ -43,7 +43,7 @@ func sampleMeeting() meeting.State {
 }
 
 func newInvitation(m meeting.State, previous Revision) Invitation {
-	return Invitation{Data: report.MeetingData{Room: "UBND thành phố Hải Lam", Meeting: record.Planned(m), Zone: workday.Zone}, State: m, Meeting: "m",
+	return Invitation{Data: report.MeetingData{Room: "UBND thành phố Hải Lam", Meeting: record.Planned(m), Zone: workday.VietnamTimeZone}, State: m, Meeting: "m",
 		Previous: previous, Revision: previous.Next(m.Description, false), At: time.Date(2026, 11, 20, 2, 0, 0, 0, time.UTC)}
 }
 

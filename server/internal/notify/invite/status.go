@@ -56,7 +56,7 @@ func Statuses(m meeting.State, contacts map[roster.PersonID]roster.Contact, deli
 			s.LastSent, s.deliveredToAddress = revision, delivery.Address
 		}
 	}
-	for _, id := range m.Precedence() {
+	for _, id := range m.PeopleByPrecedence() {
 		p := m.People[id]
 		if !p.ExpectsRSVP() {
 			continue

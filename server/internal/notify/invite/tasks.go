@@ -46,5 +46,5 @@ func describeTaskSource(t task.Task) string {
 	if t.Source.Paper != "" {
 		return t.Source.Paper
 	}
-	return t.Assigner.Name + " giao ngày " + t.AssignedAt.In(workday.Zone).Format("02/01/2006")
+	return t.Assigner.Name + " giao ngày " + t.AssignedAt.In(workday.VietnamTimeZone).Format("02/01/2006")
 }

@@ -19,7 +19,7 @@ func sampleMessage() Message {
 	return Message{
 		ID: "a1.p7@hailam.gov.vn", From: mail.Address{Name: "Văn phòng Ủy ban nhân dân thành phố Hải Lam, tỉnh Quảng Ninh", Address: "vanphong@hailam.gov.vn"},
 		To:   mail.Address{Name: "Nguyễn Thị Hồng Hạnh", Address: "hanh@hailam.gov.vn"},
-		Date: time.Date(2026, 11, 20, 8, 30, 0, 0, workday.Zone), Subject: "Giấy mời dự Phiên họp thường kỳ tháng 11 của Ủy ban nhân dân thành phố Hải Lam nhiệm kỳ 2026-2031",
+		Date: time.Date(2026, 11, 20, 8, 30, 0, 0, workday.VietnamTimeZone), Subject: "Giấy mời dự Phiên họp thường kỳ tháng 11 của Ủy ban nhân dân thành phố Hải Lam nhiệm kỳ 2026-2031",
 		Text:     "Kính gửi: Nguyễn Thị Hồng Hạnh\n\nTrân trọng kính mời.\n.\nMột dòng = một ý.",
 		Calendar: []byte("BEGIN:VCALENDAR\r\nEND:VCALENDAR\r\n"), CalendarMethod: "REQUEST",
 		Attachments: []Attachment{{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: bytes.Repeat([]byte("%PDF-"), 100)}, {Name: "lich.ics", MediaType: "application/ics", Data: []byte("x")}},

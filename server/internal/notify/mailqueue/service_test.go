@@ -106,7 +106,7 @@ func TestSomeRecipientsAreRefused(t *testing.T) {
 		fx.enqueue("one", 6)
 		fx.enqueue("one", 6) // the client retries after a lost reply
 		synctest.Wait()
-		want := []string{"refused " + protocol.MailNoMailbox, "sent ", "refused " + protocol.MailFull, "sent ", "refused " + protocol.MailRefused, "sent "}
+		want := []string{"refused " + protocol.MailNoMailbox, "sent ", "refused " + protocol.MailMailboxFull, "sent ", "refused " + protocol.MailRefused, "sent "}
 		fx.wantStates(want...)
 		fx.wantRecipients(address(1), address(3), address(5))
 		if all, _ := fx.Deliveries(t.Context(), "m"); all[0].ServerReply != "550 5.1.1 <p0>: no such user here" {
@@ -127,7 +127,7 @@ func TestServerClosesConnection(t *testing.T) {
 		fx.mail.RcptReplies[address(1)] = "421 4.3.2 no more for " + address(1)
 		fx.enqueue("one", 3)
 		synctest.Wait()
-		fx.wantStates("sent ", "waiting "+protocol.MailLater, "waiting "+protocol.MailLater)
+		fx.wantStates("sent ", "waiting "+protocol.MailTryAgainLater, "waiting "+protocol.MailTryAgainLater)
 		fx.mail.Set(func(s *smtptest.Server) { delete(s.RcptReplies, address(1)) })
 		time.Sleep(time.Hour)
 		fx.wantStates("sent ", "sent ", "sent ")
@@ -144,7 +144,7 @@ func TestGreylistedEmailIsRetried(t *testing.T) {
 		fx.mail.RcptReplies[address(0)] = "451 4.7.1 greylisted, try again later"
 		fx.enqueue("one", 2)
 		synctest.Wait()
-		fx.wantStates("waiting "+protocol.MailLater, "sent ")
+		fx.wantStates("waiting "+protocol.MailTryAgainLater, "sent ")
 		time.Sleep(30 * time.Second)
 		fx.mail.Set(func(s *smtptest.Server) { delete(s.RcptReplies, address(0)) })
 		time.Sleep(time.Minute)

@@ -83,10 +83,10 @@ func (s *SMTP) handshake(c *smtpConn) (err error) {
 		return nil
 	}
 	if _, encrypted := c.client.TLSConnectionState(); !encrypted {
-		return &Failure{Code: protocol.MailCertificate, ServerReply: "the mail server offers no encryption: the password is not sent", Temporary: true, AffectsAllEmails: true}
+		return &Failure{Code: protocol.MailCertificateUntrusted, ServerReply: "the mail server offers no encryption: the password is not sent", Temporary: true, AffectsAllEmails: true}
 	}
 	if err := c.client.Auth(smtpAuth{s.User, s.Password}); err != nil {
-		return newServerFailure(protocol.MailSignIn, err)
+		return newServerFailure(protocol.MailSignInFailed, err)
 	}
 	return nil
 }
@@ -141,7 +141,7 @@ func (c *smtpConn) Send(ctx context.Context, m Message) error {
 		return err
 	}
 	if err := c.client.Mail(m.From.Address); err != nil {
-		return newServerFailure(protocol.MailSender, err)
+		return newServerFailure(protocol.MailSenderRejected, err)
 	}
 	err := c.client.Rcpt(m.To.Address)
 	if err != nil {
@@ -186,17 +186,17 @@ const maxReplyRunes = 300
 func newServerFailure(code string, err error) *Failure {
 	var certErr *tls.CertificateVerificationError
 	if errors.As(err, &certErr) {
-		code = protocol.MailCertificate
+		code = protocol.MailCertificateUntrusted
 	}
 	var reply *textproto.Error
 	switch {
-	case code == protocol.MailCertificate:
+	case code == protocol.MailCertificateUntrusted:
 	case !errors.As(err, &reply):
 		code = protocol.MailNoServer
 	case reply.Code == 530: // authentication required
-		code = protocol.MailSignIn
+		code = protocol.MailSignInFailed
 	case reply.Code < 500:
-		code = protocol.MailLater
+		code = protocol.MailTryAgainLater
 	}
 	return &Failure{Code: code, ServerReply: replyText(err), Temporary: true, AffectsAllEmails: true}
 }
@@ -209,20 +209,20 @@ func newMessageFailure(err error, defaultCode string) *Failure {
 		return newServerFailure(protocol.MailNoServer, err)
 	}
 	if reply.Code == 421 { // the server closes the connection; omit its text, which may name the recipient, because all e-mails show this failure
-		return &Failure{Code: protocol.MailLater, ServerReply: "421", Temporary: true, AffectsAllEmails: true}
+		return &Failure{Code: protocol.MailTryAgainLater, ServerReply: "421", Temporary: true, AffectsAllEmails: true}
 	}
 	f := &Failure{Code: defaultCode, ServerReply: replyText(err), Temporary: reply.Code < 500}
 	status, _, _ := strings.Cut(reply.Msg, " ") // such as 5.1.1, see RFC 3463
 	_, detail, _ := strings.Cut(status, ".")
 	switch {
 	case detail == "2.2":
-		f.Code = protocol.MailFull
+		f.Code = protocol.MailMailboxFull
 	case detail == "3.4", detail == "2.3", reply.Code == 552 && defaultCode == protocol.MailRefused:
 		f.Code = protocol.MailTooLarge
 	case reply.Code == 552:
-		f.Code = protocol.MailFull
+		f.Code = protocol.MailMailboxFull
 	case f.Temporary:
-		f.Code = protocol.MailLater
+		f.Code = protocol.MailTryAgainLater
 	case strings.HasPrefix(detail, "7."), reply.Code == 554:
 		f.Code = protocol.MailRefused
 	}

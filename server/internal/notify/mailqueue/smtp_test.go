@@ -65,11 +65,11 @@ func TestSMTPAuth(t *testing.T) {
 		{"plain", &smtptest.Server{TLS: conf, User: "vp", Password: "mật khẩu"}, &mailqueue.SMTP{User: "vp", Password: "mật khẩu", Roots: roots}, ""},
 		{"login", &smtptest.Server{TLS: conf, User: "vp", Password: "1", OffersOnlyAuthLogin: true}, &mailqueue.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
 		{"implicit TLS", &smtptest.Server{TLS: conf, ImplicitTLS: true, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1", Roots: roots}, ""},
-		{"implicit TLS with an untrusted certificate", &smtptest.Server{TLS: conf, ImplicitTLS: true}, &mailqueue.SMTP{}, protocol.MailCertificate},
-		{"wrong password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "2", Roots: roots}, protocol.MailSignIn},
-		{"no password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{Roots: roots}, protocol.MailSignIn},
-		{"no encryption", &smtptest.Server{User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1"}, protocol.MailCertificate},
-		{"untrusted certificate", &smtptest.Server{TLS: conf}, &mailqueue.SMTP{}, protocol.MailCertificate},
+		{"implicit TLS with an untrusted certificate", &smtptest.Server{TLS: conf, ImplicitTLS: true}, &mailqueue.SMTP{}, protocol.MailCertificateUntrusted},
+		{"wrong password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "2", Roots: roots}, protocol.MailSignInFailed},
+		{"no password", &smtptest.Server{TLS: conf, User: "vp", Password: "1"}, &mailqueue.SMTP{Roots: roots}, protocol.MailSignInFailed},
+		{"no encryption", &smtptest.Server{User: "vp", Password: "1"}, &mailqueue.SMTP{User: "vp", Password: "1"}, protocol.MailCertificateUntrusted},
+		{"untrusted certificate", &smtptest.Server{TLS: conf}, &mailqueue.SMTP{}, protocol.MailCertificateUntrusted},
 		{"local relay without TLS or authentication", &smtptest.Server{}, &mailqueue.SMTP{}, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {

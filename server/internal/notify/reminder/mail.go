@@ -54,21 +54,21 @@ func (n EmailNotifier) Remind(ctx context.Context, batch Batch) error {
 	return n.Queue.Send(ctx, out)
 }
 
-func formatSubject(batch Batch, digest task.Digest) string {
+func formatSubject(batch Batch, digest task.ReminderDigest) string {
 	overdue := 0
 	for _, r := range digest.Reminders {
 		if r.Reason == task.PastDue || r.Reason == task.Escalated {
 			overdue++
 		}
 	}
-	out := fmt.Sprintf("Nhắc việc ngày %s: %d việc", batch.At.In(workday.Zone).Format("02/01/2006"), len(digest.Reminders))
+	out := fmt.Sprintf("Nhắc việc ngày %s: %d việc", batch.At.In(workday.VietnamTimeZone).Format("02/01/2006"), len(digest.Reminders))
 	if overdue > 0 {
 		out += fmt.Sprintf(", %d việc quá hạn", overdue)
 	}
 	return out
 }
 
-func formatBody(room string, to roster.Person, batch Batch, digest task.Digest) string {
+func formatBody(room string, to roster.Person, batch Batch, digest task.ReminderDigest) string {
 	name := to.Name
 	if to.Position != "" {
 		name += ", " + to.Position

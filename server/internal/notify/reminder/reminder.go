@@ -43,7 +43,7 @@ type Batch struct {
 	// ID stays the same when a batch is repeated after a crash.
 	ID      string
 	At      time.Time
-	Digests []task.Digest // one per person
+	Digests []task.ReminderDigest // one per person
 	Tasks   map[task.ID]task.Task
 }
 
@@ -113,7 +113,7 @@ func (s *Service) hasWorkdayMorning(from, to time.Time) bool {
 		return false
 	}
 	schedule := task.NewSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
-	return schedule.At(from) < schedule.At(to)
+	return schedule.MorningIndexAt(from) < schedule.MorningIndexAt(to)
 }
 
 // dateOfLastMorning returns the date of the last morning before t, workday or not.
@@ -148,7 +148,7 @@ func (s *Service) sendReminders(ctx context.Context, from, to time.Time) error {
 			all, batch.Tasks[t.ID] = append(all, reminders...), t
 		}
 	}
-	if batch.Digests = task.Digests(all); len(batch.Digests) == 0 {
+	if batch.Digests = task.GroupRemindersByPerson(all); len(batch.Digests) == 0 {
 		return nil
 	}
 	return s.Notifier.Remind(ctx, batch)

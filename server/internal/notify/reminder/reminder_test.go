@@ -51,7 +51,7 @@ func (fx *fixture) Remind(_ context.Context, m Batch) error {
 	}
 	fx.seenBatches[m.ID] = true
 	for _, digest := range fx.Digests(m) {
-		fx.sent = append(fx.sent, m.At.In(workday.Zone).Format("02/01 15:04 ")+digest)
+		fx.sent = append(fx.sent, m.At.In(workday.VietnamTimeZone).Format("02/01 15:04 ")+digest)
 	}
 	return nil
 }
@@ -71,7 +71,7 @@ func (fx *fixture) service() *Service {
 func withFixture(t *testing.T, f func(t *testing.T, fx *fixture)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
-		start := time.Date(2027, 1, 4, 12, 0, 0, 0, workday.Zone)
+		start := time.Date(2027, 1, 4, 12, 0, 0, 0, workday.VietnamTimeZone)
 		time.Sleep(time.Until(start))
 		fx := &fixture{settings: map[string]string{}, seenBatches: map[string]bool{}}
 		fx.openTasks = []task.Task{{ID: "t1", Due: "2027-01-13", AssignedAt: start, State: task.Accepted, Since: start, Assignee: task.Party{Person: "binh"}, Assigner: task.Party{Person: "an"}}}
@@ -191,7 +191,7 @@ func TestEmailOmitsTaskContent(t *testing.T) {
 		"t1": {Description: "BÍ MẬT", Due: "2027-01-13", Source: task.Source{Paper: "Thông báo kết luận số 45/TB-VP"}}, "t2": {Description: "BÍ MẬT"},
 	}}
 	for _, person := range []task.PersonID{"an", "binh", "gone"} {
-		m.Digests = append(m.Digests, task.Digest{To: person, Reminders: []task.Reminder{{To: person, Task: "t1", Reason: task.PastDue, Days: 3}, {To: person, Task: "t2", Reason: task.NotAccepted, Days: 2}}})
+		m.Digests = append(m.Digests, task.ReminderDigest{To: person, Reminders: []task.Reminder{{To: person, Task: "t1", Reason: task.PastDue, Days: 3}, {To: person, Task: "t2", Reason: task.NotAccepted, Days: 2}}})
 	}
 	if err := (EmailNotifier{queue, func() roster.State { return room }}).Remind(t.Context(), m); err != nil || len(queue.sent) != 1 || len(queue.sent[0].Emails) != 1 {
 		t.Fatalf("err = %v, queue.sent = %+v", err, queue.sent)

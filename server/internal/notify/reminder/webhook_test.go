@@ -91,7 +91,7 @@ func setupWebhook(t *testing.T, service *fakeMessagingService) (newWebhook func(
 	}
 	batch = Batch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t1": {Description: "BÍ MẬT", Due: "2027-01-13"}}}
 	for _, person := range []task.PersonID{"an", "binh", "chi", "gone"} {
-		batch.Digests = append(batch.Digests, task.Digest{To: person, Reminders: []task.Reminder{{To: person, Task: "t1", Reason: task.PastDue, Days: 3}}})
+		batch.Digests = append(batch.Digests, task.ReminderDigest{To: person, Reminders: []task.Reminder{{To: person, Task: "t1", Reason: task.PastDue, Days: 3}}})
 	}
 	return newWebhook, batch
 }

@@ -113,7 +113,7 @@ func TestBackupsContainNoPlaintext(t *testing.T) {
 
 // The commands are taken from the manual, so that they are known to work.
 func TestManualRecoveryWithAge(t *testing.T) {
-	prereq.Programs(t, "age", "tar", "sha256sum", "sh")
+	prereq.RequirePrograms(t, "age", "tar", "sha256sum", "sh")
 	manual := must(os.ReadFile("../../../../docs/admin/backup.md"))
 	script := regexp.MustCompile("(?s)```sh\n(mkdir -m 700 .*?)```").FindSubmatch(manual)
 	if script == nil {

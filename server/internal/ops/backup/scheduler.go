@@ -398,7 +398,7 @@ func (s *Scheduler) deleteOldBackups(ctx context.Context, full bool) error {
 			return err
 		}
 	}
-	if err := s.series.remove(expiredBackups(s.series.backups, workday.Zone)); err != nil || !full {
+	if err := s.series.remove(expiredBackups(s.series.backups, workday.VietnamTimeZone)); err != nil || !full {
 		return err
 	}
 	return errors.Join(s.series.collectGarbage(), s.removeStaleTemp())

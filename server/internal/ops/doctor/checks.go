@@ -20,7 +20,7 @@ import (
 // checks returns all checks in report order.
 func (c Config) checks() []check {
 	probe := sync.OnceValue(func() portProbe { return probePort(context.Background(), c.ListenAddr) })
-	const timeoutUnknown, timeoutBad = protocol.CheckUnknown, protocol.CheckBad
+	const timeoutUnknown, timeoutBad = protocol.HealthCheckUnknown, protocol.HealthCheckBad
 	return []check{
 		{"port", func(context.Context) Finding { return checkPort(probe()) }, timeoutBad},
 		{"version", func(context.Context) Finding { return checkVersion(c.ProgramVersion, probe()) }, timeoutUnknown},

@@ -17,7 +17,7 @@ import (
 // Finding is the result of one check.
 type Finding struct {
 	CheckID    string // ID of the check
-	State      string // protocol.CheckGood and so on
+	State      string // protocol.HealthCheckGood and so on
 	messageKey string // message key within the check's ID
 	args       []any  // values for the message's placeholders
 	variant    string // selects a variant of the message, such as "ufw"
@@ -180,21 +180,21 @@ func (d *Doctor) markCheckFinished(id string) {
 
 // HasFailures reports whether any check has failed. Warnings do not count.
 func HasFailures(r protocol.HealthReport) bool {
-	return slices.ContainsFunc(r.Checks, func(c protocol.HealthCheck) bool { return c.State == protocol.CheckBad })
+	return slices.ContainsFunc(r.Checks, func(c protocol.HealthCheck) bool { return c.State == protocol.HealthCheckBad })
 }
 
 func okFinding(id, key string, args ...any) Finding {
-	return Finding{CheckID: id, State: protocol.CheckGood, messageKey: key, args: args}
+	return Finding{CheckID: id, State: protocol.HealthCheckGood, messageKey: key, args: args}
 }
 
 func warningFinding(id, key string, args ...any) Finding {
-	return Finding{CheckID: id, State: protocol.CheckWarning, messageKey: key, args: args}
+	return Finding{CheckID: id, State: protocol.HealthCheckWarning, messageKey: key, args: args}
 }
 
 func failedFinding(id, key string, args ...any) Finding {
-	return Finding{CheckID: id, State: protocol.CheckBad, messageKey: key, args: args}
+	return Finding{CheckID: id, State: protocol.HealthCheckBad, messageKey: key, args: args}
 }
 
 func unknownFinding(id, key string, args ...any) Finding {
-	return Finding{CheckID: id, State: protocol.CheckUnknown, messageKey: key, args: args}
+	return Finding{CheckID: id, State: protocol.HealthCheckUnknown, messageKey: key, args: args}
 }

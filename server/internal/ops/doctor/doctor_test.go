@@ -24,8 +24,8 @@ import (
 func newTestDoctor(runs *int, disk chan struct{}) *Doctor {
 	return &Doctor{now: time.Now, runningCheckIDs: map[string]bool{}, checks: func() []check {
 		return []check{
-			{"version", func(context.Context) Finding { *runs++; return okFinding("version", "same", "1") }, protocol.CheckUnknown},
-			{"writing", func(context.Context) Finding { <-disk; return okFinding("writing", "fast", 1) }, protocol.CheckBad},
+			{"version", func(context.Context) Finding { *runs++; return okFinding("version", "same", "1") }, protocol.HealthCheckUnknown},
+			{"writing", func(context.Context) Finding { <-disk; return okFinding("writing", "fast", 1) }, protocol.HealthCheckBad},
 		}
 	}}
 }

@@ -28,10 +28,10 @@ import (
 )
 
 const (
-	stateGood    = protocol.CheckGood
-	stateWarning = protocol.CheckWarning
-	stateBad     = protocol.CheckBad
-	stateUnknown = protocol.CheckUnknown
+	stateGood    = protocol.HealthCheckGood
+	stateWarning = protocol.HealthCheckWarning
+	stateBad     = protocol.HealthCheckBad
+	stateUnknown = protocol.HealthCheckUnknown
 )
 
 var (

@@ -87,9 +87,9 @@ func (l Language) formatValue(v any) string {
 		if v.IsZero() {
 			return l.messages["never"]
 		}
-		return v.In(workday.Zone).Format("15:04 " + l.dateLayout)
+		return v.In(workday.VietnamTimeZone).Format("15:04 " + l.dateLayout)
 	case dateOnly:
-		return time.Time(v).In(workday.Zone).Format(l.dateLayout)
+		return time.Time(v).In(workday.VietnamTimeZone).Format(l.dateLayout)
 	case byteSize:
 		if v >= 10<<30 {
 			return fmt.Sprintf("%d GB", v>>30)

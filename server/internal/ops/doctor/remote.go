@@ -22,7 +22,7 @@ func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthRepo
 	d.checks = func() []check {
 		return slices.DeleteFunc(slices.Clone(all), func(one check) bool {
 			reported, ok := remote[one.id]
-			return ok && reported.State != protocol.CheckUnknown && !slices.Contains(alwaysLocalChecks, one.id)
+			return ok && reported.State != protocol.HealthCheckUnknown && !slices.Contains(alwaysLocalChecks, one.id)
 		})
 	}
 	found, err := d.RunChecks(ctx)
@@ -37,7 +37,7 @@ func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthRepo
 	out.Checks = nil
 	for _, one := range all {
 		check, ranLocally := local[one.id]
-		if reported, ok := remote[one.id]; ok && (!ranLocally || check.State == protocol.CheckUnknown && reported.State != protocol.CheckUnknown) {
+		if reported, ok := remote[one.id]; ok && (!ranLocally || check.State == protocol.HealthCheckUnknown && reported.State != protocol.HealthCheckUnknown) {
 			check = reported
 		}
 		if check.ID != "" { // a check may have nothing to report

@@ -10,7 +10,7 @@ import (
 )
 
 // statesByImportance lists the check states, most important first.
-var statesByImportance = []string{protocol.CheckBad, protocol.CheckWarning, protocol.CheckUnknown, protocol.CheckGood}
+var statesByImportance = []string{protocol.HealthCheckBad, protocol.HealthCheckWarning, protocol.HealthCheckUnknown, protocol.HealthCheckGood}
 
 // FormatTable formats a report for a terminal of the given width, most important findings first.
 func (l Language) FormatTable(r protocol.HealthReport, width int) string {

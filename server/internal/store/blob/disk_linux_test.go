@@ -10,7 +10,7 @@ import (
 )
 
 func TestDiskFull(t *testing.T) {
-	prereq.FullTier(t, "root")
+	prereq.SkipInQuickTier(t, "root")
 	dir := t.TempDir()
 	prereq.Check(t, syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=256k"))
 	t.Cleanup(func() {

@@ -87,7 +87,7 @@ func convertSearchRow(row []any) []any {
 	if words == "" {
 		return nil
 	}
-	exact, folded := text.Index(words)
+	exact, folded := text.SearchableForms(words)
 	return append(row[:2], exact, folded, indexTokens(folded))
 }
 

@@ -34,7 +34,7 @@ func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, plain stri
 		_, err := tx.Exec(ctx, `DELETE FROM page_text WHERE document = (SELECT id FROM document WHERE hash = $1) AND number = $2`, hash, page)
 		return err
 	}
-	exact, folded := text.Index(plain)
+	exact, folded := text.SearchableForms(plain)
 	_, err := tx.Exec(ctx, `INSERT INTO page_text (document, number, exact, folded, words) SELECT id, $2, $3, $4, $5 FROM document WHERE hash = $1
 		ON CONFLICT (document, number) DO UPDATE SET exact = excluded.exact, folded = excluded.folded, words = excluded.words`,
 		hash, page, exact, folded, indexTokens(folded))
@@ -44,7 +44,7 @@ func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, plain stri
 // matchCondition returns the SQL condition for pages f that contain the phrase $1, whose index tokens are $2.
 func matchCondition(q text.Query) (condition string, args []any) {
 	column := "folded"
-	if q.Exact() {
+	if q.IsAccentSensitive() {
 		column = "exact"
 	}
 	return `f.words @> $2 AND strpos(' ' || f.` + column + ` || ' ', ' ' || $1 || ' ') > 0`, []any{q.Phrase(), indexTokens(text.Fold(q.Phrase()))}

@@ -17,7 +17,7 @@ import (
 // mountSmallDisk mounts a tmpfs of the given size.
 func mountSmallDisk(t *testing.T, bytes int) string {
 	t.Helper()
-	prereq.FullTier(t, "root")
+	prereq.SkipInQuickTier(t, "root")
 	dir := t.TempDir()
 	prereq.Check(t, syscall.Mount("phonghop-test", dir, "tmpfs", 0, fmt.Sprintf("size=%d", bytes)))
 	t.Cleanup(func() {

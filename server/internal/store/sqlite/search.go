@@ -26,7 +26,7 @@ var registerSearchFuncs = sync.OnceFunc(func() {
 			if !ok {
 				return nil, fmt.Errorf("%s: argument is not text", name)
 			}
-			return pick(text.Index(page)), nil
+			return pick(text.SearchableForms(page)), nil
 		})
 	}
 })
@@ -36,7 +36,7 @@ func (c *txn) indexPage(hash string, page int, encoded string) error {
 	if _, err := c.Exec(`DELETE FROM page_text WHERE rowid = (SELECT id << 20 | ? FROM document WHERE hash = ?)`, page, hash); err != nil || encoded == "" {
 		return err
 	}
-	exact, folded := text.Index(encoded)
+	exact, folded := text.SearchableForms(encoded)
 	_, err := c.Exec(`INSERT INTO page_text (rowid, exact, folded) SELECT id << 20 | ?, ?, ? FROM document WHERE hash = ?`, page, exact, folded, hash)
 	return err
 }
@@ -65,7 +65,7 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 // matchExpr returns the FTS5 MATCH expression for q.
 func matchExpr(q text.Query) string {
 	column := "folded"
-	if q.Exact() {
+	if q.IsAccentSensitive() {
 		column = "exact"
 	}
 	return column + ` : "` + q.Phrase() + `"`

@@ -196,7 +196,7 @@ func BenchmarkSearch(b *testing.B) {
 		b.Run(c.name, func(b *testing.B) {
 			q := parseQuery(b, c.typed)
 			column := "folded"
-			if q.Exact() {
+			if q.IsAccentSensitive() {
 				column = "exact"
 			}
 			var ours, plain time.Duration

@@ -21,7 +21,7 @@ const benchmarkTaskCount = 50_000
 func BenchmarkTasks(b *testing.B) {
 	dir := b.TempDir()
 	db := openAt(b, dir)
-	now := time.Date(2027, 1, 27, 9, 0, 0, 0, workday.Zone)
+	now := time.Date(2027, 1, 27, 9, 0, 0, 0, workday.VietnamTimeZone)
 	for from := 0; from < benchmarkTaskCount; from += 1000 {
 		batch := engine.Batch{Owner: "tasks"}
 		for n := from; n < from+1000; n++ {
@@ -81,7 +81,7 @@ func BenchmarkTasks(b *testing.B) {
 			for _, x := range decodeTasks(b, all) {
 				out = append(out, task.Reminders(x, task.DefaultReminderRules, schedule, now.AddDate(0, 0, -1), now)...)
 			}
-			if n := len(task.Digests(out)); n < 100 {
+			if n := len(task.GroupRemindersByPerson(out)); n < 100 {
 				b.Fatal(n, "people are reminded")
 			}
 			storeTime += time.Since(start)
@@ -120,7 +120,7 @@ func newBenchmarkTask(b *testing.B, n int, now time.Time) engine.TaskRow {
 		b.Fatal(err)
 	}
 	row := engine.TaskRow{TaskID: string(x.ID), RootTaskID: string(x.ID), AssignerID: string(x.Assigner.Person), MeetingID: fmt.Sprint("m-", n/50), DueDate: x.Due, ChangedAt: assignedAt, Body: body}
-	for _, p := range x.People() {
+	for _, p := range x.InvolvedPeople() {
 		row.People = append(row.People, string(p))
 	}
 	return row

@@ -18,7 +18,7 @@ func RunAuditStoreTests(t *testing.T, setup func(t *testing.T) (open func() audi
 
 func newSignInRecord(minutes int, person, kind string) protocol.SignInRecord {
 	return protocol.SignInRecord{At: testTime.Add(time.Duration(minutes) * time.Minute), What: kind, Person: person, Name: "Đỗ Khắc Tường",
-		Device: protocol.Device{ID: "d1", Name: "Máy tính bảng 12", Shared: true}, From: protocol.FromNetwork, Unencrypted: true, Code: "wrong_pin", Times: 3, By: "Trần Thu Vân"}
+		Device: protocol.Device{ID: "d1", Name: "Máy tính bảng 12", Shared: true}, From: protocol.SignInFromLocalNetwork, Unencrypted: true, Code: "wrong_pin", Times: 3, By: "Trần Thu Vân"}
 }
 
 func testAuditFind(t *testing.T, open func() audit.Store) {

@@ -323,7 +323,7 @@ func (s *Service) Seal(ctx context.Context, vote string) ([]poll.ListedBallot, e
 	for i, b := range ballots {
 		list[i] = poll.ListedBallot{Token: b.Token, Marks: b.Marks}
 	}
-	poll.SortList(list)
+	poll.SortBallotsByToken(list)
 	return list, nil
 }
 

@@ -51,8 +51,8 @@ func (fx *fixture) close(t testing.TB) {
 }
 
 func secretPoll() poll.Poll {
-	rule, _ := poll.BuiltinRule(poll.SetCommittee)
-	return poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.Answers(poll.AnswersLaw, false), Rule: rule}
+	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+	return poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 }
 
 func voteKey(t testing.TB, fx *fixture, name string) []byte {
@@ -71,14 +71,14 @@ func obtainSignedBallot(t testing.TB, fx *fixture, name, person string, seed byt
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := fx.Claim(context.Background(), name, secretPoll(), 20, person, r.Blinded()); err != nil {
+	if err := fx.Claim(context.Background(), name, secretPoll(), 20, person, r.BlindedToken()); err != nil {
 		t.Fatal(err)
 	}
-	blindSignature, err := fx.Sign(context.Background(), name, person, r.Blinded())
+	blindSignature, err := fx.Sign(context.Background(), name, person, r.BlindedToken())
 	if err != nil {
 		t.Fatal(err)
 	}
-	signature, err := r.Finish(blindSignature)
+	signature, err := r.UnblindSignature(blindSignature)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -113,10 +113,10 @@ func TestSecretBallots(t *testing.T) {
 	castAndCheck(t, fx, withMarks(binh, 0, 1), false, ballotbox.ErrInvalidBallot)
 	forged := binh
 	forged.Token[3] ^= 1
-	castAndCheck(t, fx, withMarks(forged, 0), false, ballot.ErrForged)
+	castAndCheck(t, fx, withMarks(forged, 0), false, ballot.ErrForgedSignature)
 	moved := other
 	moved.Vote = testVoteName
-	castAndCheck(t, fx, withMarks(moved, 0), false, ballot.ErrForged)
+	castAndCheck(t, fx, withMarks(moved, 0), false, ballot.ErrForgedSignature)
 	nowhere := binh
 	nowhere.Vote = "m/i/none"
 	castAndCheck(t, fx, withMarks(nowhere, 0), false, ballotbox.ErrNoVote)
@@ -132,10 +132,10 @@ func TestSecretBallots(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := fx.Claim(ctx, testVoteName, secretPoll(), 20, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrTokenAlreadyIssued) {
+	if err := fx.Claim(ctx, testVoteName, secretPoll(), 20, "binh", r.BlindedToken()); !errors.Is(err, ballotbox.ErrTokenAlreadyIssued) {
 		t.Errorf("a second ballot of one person: %v", err)
 	}
-	if _, err := fx.Sign(ctx, testVoteName, "binh", r.Blinded()); !errors.Is(err, ballotbox.ErrTokenAlreadyIssued) {
+	if _, err := fx.Sign(ctx, testVoteName, "binh", r.BlindedToken()); !errors.Is(err, ballotbox.ErrTokenAlreadyIssued) {
 		t.Errorf("a second signature of one person: %v", err)
 	}
 	castAndCheck(t, fx, withMarks(binh, 2), false, nil)
@@ -147,8 +147,8 @@ func TestSecretBallots(t *testing.T) {
 	castAndCheck(t, fx, withMarks(binh, 2), true, nil)
 	late := withMarks(obtainSignedBallot(t, fx, "m/i/w", "chi", 9), 0)
 	late.Vote = testVoteName
-	castAndCheck(t, fx, late, false, ballot.ErrForged)
-	if err := fx.Claim(ctx, testVoteName, secretPoll(), 20, "dung", r.Blinded()); !errors.Is(err, ballotbox.ErrVoteEnded) {
+	castAndCheck(t, fx, late, false, ballot.ErrForgedSignature)
+	if err := fx.Claim(ctx, testVoteName, secretPoll(), 20, "dung", r.BlindedToken()); !errors.Is(err, ballotbox.ErrVoteEnded) {
 		t.Errorf("a claim after the close: %v", err)
 	}
 	if err := fx.Discard(ctx, testVoteName); err != nil {
@@ -341,10 +341,10 @@ func BenchmarkCredential(b *testing.B) {
 	for b.Loop() {
 		who, r := fmt.Sprint("voter-", n), requests[n%len(requests)]
 		n++
-		if err := fx.Claim(ctx, testVoteName, secretPoll(), 1000, who, r.Blinded()); err != nil {
+		if err := fx.Claim(ctx, testVoteName, secretPoll(), 1000, who, r.BlindedToken()); err != nil {
 			b.Fatal(err)
 		}
-		if _, err := fx.Sign(ctx, testVoteName, who, r.Blinded()); err != nil {
+		if _, err := fx.Sign(ctx, testVoteName, who, r.BlindedToken()); err != nil {
 			b.Fatal(err)
 		}
 	}

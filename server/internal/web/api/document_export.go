@@ -132,7 +132,7 @@ func (h *DocumentHandler) strokesForExport(r *http.Request, caller httpx.Caller,
 	for _, documentID := range annotations.Documents {
 		strokes := annotations.StrokesByDocument[documentID]
 		if !shared {
-			strokes = privateNotes.Layer(meeting.LayerID{Item: meeting.ItemID(item), Document: documentID}).Page(0)
+			strokes = privateNotes.Layer(meeting.LayerID{Item: meeting.ItemID(item), Document: documentID}).StrokesOnPage(0)
 		}
 		placed, err := h.mapStrokesToVersion(r.Context(), strokes, annotations.HashesByVersion[documentID], annotations.VersionByDocument[documentID])
 		if err != nil {
@@ -176,7 +176,7 @@ func (h *DocumentHandler) mapStrokesToVersion(ctx context.Context, strokes []ink
 				mapsByVersion[oldVersion] = m
 			}
 			var placed bool
-			if exported.Stroke, placed = m.Stroke(stroke, version); !placed {
+			if exported.Stroke, placed = m.MapStroke(stroke, version); !placed {
 				unplacedPages[oldVersion] = append(unplacedPages[oldVersion], stroke.Page)
 				continue
 			}

@@ -31,7 +31,7 @@ func (h *ReportHandler) loadInvitationState(r *http.Request, caller httpx.Caller
 	if err != nil {
 		return inv, err
 	}
-	if !state.People[caller.Person.ID].Has(meeting.Secretary) {
+	if !state.People[caller.Person.ID].HasRole(meeting.Secretary) {
 		return inv, httpx.ErrNotAllowed
 	}
 	if inv.emails, err = h.Mail.Deliveries(r.Context(), id); err != nil {

@@ -99,7 +99,7 @@ func (h *ReportHandler) buildReportText(doc requestedReport, edits passageEdits,
 
 // canEdit reports whether the caller is a secretary of the meeting.
 func (d requestedReport) canEdit(caller httpx.Caller) bool {
-	return d.state.People[meeting.PersonID(caller.ID())].Has(meeting.Secretary)
+	return d.state.People[meeting.PersonID(caller.ID())].HasRole(meeting.Secretary)
 }
 
 // passageETag returns a hash of a passage's text and source, used to detect concurrent edits.
@@ -138,7 +138,7 @@ func (h *ReportHandler) editReportText(w http.ResponseWriter, r *http.Request, c
 		if err != nil {
 			return 0, nil, err
 		}
-		if len(stored) > protocol.MaxPassages || len(data) > protocol.MaxEditedSize {
+		if len(stored) > protocol.MaxPassages || len(data) > protocol.MaxEditedTextBytes {
 			return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.TooMany), "passages")
 		}
 		err = h.KV.Put(r.Context(), kvstore.File{Name: editsStorageKey(r.PathValue("meeting"), doc.kind, doc.item), By: caller.ID(), At: h.Now(), Data: data})

@@ -30,7 +30,7 @@ func (h *ReportHandler) serveSeatCards(w http.ResponseWriter, r *http.Request, c
 	if err != nil {
 		return 0, nil, err
 	}
-	if p := state.People[meeting.PersonID(caller.ID())]; !p.Has(meeting.Secretary) && !p.Has(meeting.Chair) {
+	if p := state.People[meeting.PersonID(caller.ID())]; !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair) {
 		return 0, nil, httpx.ErrNotAllowed
 	}
 	address := r.URL.Query().Get("address")
@@ -45,9 +45,9 @@ func (h *ReportHandler) serveSeatCards(w http.ResponseWriter, r *http.Request, c
 		Link: h.joinLink(address, url.Values{httpx.CheckInMeetingParam: {id}}),
 	}
 	if !state.Starts.IsZero() {
-		printout.Starts = state.Starts.In(workday.Zone)
+		printout.Starts = state.Starts.In(workday.VietnamTimeZone)
 	}
-	for _, person := range state.BySeat() {
+	for _, person := range state.PeopleInSeatOrder() {
 		p := state.People[person]
 		printout.People = append(printout.People, report.SeatCard{Seat: state.Seating.SeatOf(person), Name: p.Name, Position: p.Position,
 			Link: h.joinLink(address, url.Values{httpx.CheckInMeetingParam: {id}, httpx.CheckInPersonParam: {string(person)}})})
@@ -94,7 +94,7 @@ func (h *ReportHandler) servePINHandouts(w http.ResponseWriter, r *http.Request,
 		if !ok {
 			return 0, nil, httpx.ErrNotFound
 		}
-		if len(slip.PIN) > protocol.MaxPIN {
+		if len(slip.PIN) > protocol.MaxPINBytes {
 			return 0, nil, httpx.NewBadRequestError("pin")
 		}
 		printout.People = append(printout.People, report.PINSlip{Name: p.Name, Position: p.Position, Unit: p.Unit, PIN: slip.PIN})

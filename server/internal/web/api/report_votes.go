@@ -60,7 +60,7 @@ func (h *ReportHandler) voteReportData(voteReport engine.VoteReport) report.Vote
 	}
 	return report.Vote{Room: voteReport.Room, Meeting: voteReport.Title, Place: voteReport.Place, Number: voteReport.Number, Item: voteReport.Item,
 		Presiding: personOf(voteReport.Presiding), Secretary: personOf(voteReport.Secretary), Voting: voteReport.Voting, Result: *voteReport.Result, Digest: voteReport.Digest, People: voteReport.People,
-		Zone: workday.Zone, Translate: h.Translator.FormatVietnamese}
+		Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
 }
 
 // errPollNotOpened reports that the poll has not been opened.
@@ -98,16 +98,16 @@ func (h *ReportHandler) serveOpinionPollReport(w http.ResponseWriter, r *http.Re
 	}
 	form := r.URL.Query().Get("form")
 	switch {
-	case form != "" && form != protocol.OpinionSummary && form != protocol.OpinionForms:
+	case form != "" && form != protocol.OpinionReportSummary && form != protocol.OpinionReportForms:
 		return 0, nil, httpx.NewBadRequestError("form")
-	case form == protocol.OpinionForms && !voteReport.CanManage:
+	case form == protocol.OpinionReportForms && !voteReport.CanManage:
 		return 0, nil, httpx.ErrNotAllowed
 	case voteReport.Result == nil:
 		return 0, nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(voteReport.Voting.State))
 	}
 	var out bytes.Buffer
 	name := "Bảng tổng hợp ý kiến nội dung "
-	if form == protocol.OpinionForms {
+	if form == protocol.OpinionReportForms {
 		release, slotErr := h.acquireRenderSlot(r)
 		if slotErr != nil {
 			return 0, nil, slotErr

@@ -56,7 +56,7 @@ var reportKinds = map[string]struct {
 // meetingForReports returns the meeting in the path. The caller must be one of its secretaries or chairs.
 func (h *ReportHandler) meetingForReports(r *http.Request, caller httpx.Caller) (meeting.State, error) {
 	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, r.PathValue("meeting"))
-	if p := state.People[meeting.PersonID(caller.ID())]; err == nil && !p.Has(meeting.Secretary) && !p.Has(meeting.Chair) {
+	if p := state.People[meeting.PersonID(caller.ID())]; err == nil && !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair) {
 		err = httpx.ErrNotAllowed
 	}
 	return state, err
@@ -78,7 +78,7 @@ func (h *ReportHandler) buildReport(r *http.Request, caller httpx.Caller, kind s
 	}
 	generator, known := reportKinds[kind]
 	out := requestedReport{state: state, kind: kind, fileName: generator.fileName, item: meeting.ItemID(r.URL.Query().Get("item"))}
-	if !known || out.item != "" && (kind != protocol.ReportMinutes || !state.MaySee(meeting.PersonID(caller.ID()), out.item)) {
+	if !known || out.item != "" && (kind != protocol.ReportMinutes || !state.MaySeeItem(meeting.PersonID(caller.ID()), out.item)) {
 		return out, httpx.ErrNotFound
 	}
 	data, err := h.loadMeetingReportData(r)
@@ -184,7 +184,7 @@ func (h *ReportHandler) saveTemplate(w http.ResponseWriter, r *http.Request, cal
 	if err != nil {
 		return 0, nil, err
 	}
-	title, ok := text.CleanLine(r.URL.Query().Get("name"), 1, protocol.MaxTemplateName)
+	title, ok := text.CleanLine(r.URL.Query().Get("name"), 1, protocol.MaxTemplateNameLen)
 	if !ok {
 		return 0, nil, httpx.NewBadRequestError("name")
 	}
@@ -245,11 +245,11 @@ func (h *ReportHandler) loadMeetingReportData(r *http.Request) (report.MeetingDa
 // toMeetingReportData combines the record of a meeting with the room's settings.
 func (h *ReportHandler) toMeetingReportData(m record.Meeting) report.MeetingData {
 	room := h.Registry.Roster().State()
-	recipients, customized := room.Lists[roster.ListRecipients]
+	recipients, customized := room.Lists[roster.ListOfRecipients]
 	if !customized {
 		recipients = lists.Recipients()
 	}
-	return report.MeetingData{Room: room.Name, Issuers: room.Lists[roster.ListIssuers], Recipients: recipients, Meeting: m, Zone: workday.Zone, Translate: h.Translator.FormatVietnamese}
+	return report.MeetingData{Room: room.Name, Issuers: room.Lists[roster.ListOfIssuers], Recipients: recipients, Meeting: m, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
 }
 
 // serveTaskList sends the tasks that the caller may browse, as PDF, DOCX or XLSX.
@@ -280,6 +280,6 @@ func (h *ReportHandler) serveTaskList(w http.ResponseWriter, r *http.Request, ca
 	if err := write(&out); err != nil {
 		return 0, nil, err
 	}
-	sendDownload(w, contentType, task.ReviewTitle+"."+format, out.Bytes())
+	sendDownload(w, contentType, task.TaskReviewItemTitle+"."+format, out.Bytes())
 	return 0, nil, nil
 }

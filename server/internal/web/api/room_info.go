@@ -82,7 +82,7 @@ func (p *peopleCache) get(state *roster.State) (precompressedResponseEnd, error)
 	if p.state == state {
 		return p.precompressedResponseEnd, nil
 	}
-	list, err := json.Marshal(state.Sorted())
+	list, err := json.Marshal(state.SortedPeople())
 	if err != nil {
 		return precompressedResponseEnd{}, err
 	}

@@ -64,7 +64,7 @@ func TestPeopleListIsCompressedOnce(t *testing.T) {
 	}
 	got, err := p.get(session)
 	var list []roster.Person
-	if err := json.Unmarshal(bytes.TrimSuffix(got.uncompressed, []byte("}")), &list); err != nil || !reflect.DeepEqual(list, session.Sorted()) {
+	if err := json.Unmarshal(bytes.TrimSuffix(got.uncompressed, []byte("}")), &list); err != nil || !reflect.DeepEqual(list, session.SortedPeople()) {
 		t.Errorf("%d people, %v", len(list), err)
 	}
 	if _, other := p.get(two); p.buildCount != 2 || err != nil || other != nil {

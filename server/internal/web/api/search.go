@@ -38,7 +38,7 @@ func (h *DocumentHandler) search(_ http.ResponseWriter, r *http.Request, caller 
 	for i, file := range files {
 		hashes[i], filesByHash[file.Hash] = file.Hash, file
 	}
-	out := protocol.SearchResponse{Exact: q.Exact(), Hits: []protocol.Hit{}}
+	out := protocol.SearchResponse{Exact: q.IsAccentSensitive(), Hits: []protocol.Hit{}}
 	pages := offset
 	err = h.Documents.Search(r.Context(), hashes, q, offset, func(hash string, page int, pageText document.Text) bool {
 		if len(out.Hits) >= protocol.MaxHits {
@@ -122,7 +122,7 @@ func (h *DocumentHandler) searchAllMeetings(_ http.ResponseWriter, r *http.Reque
 			return 0, nil, err
 		}
 	}
-	out := protocol.MeetingSearchResponse{Exact: q.Exact(), Meetings: []protocol.MeetingMatch{}}
+	out := protocol.MeetingSearchResponse{Exact: q.IsAccentSensitive(), Meetings: []protocol.MeetingMatch{}}
 	var matches []matchingFiles
 	matched := 0
 	err = h.Registry.Search(r.Context(), caller.ID(), filter, func(m engine.SearchableMeeting) bool {

@@ -96,7 +96,7 @@ func (h *PeopleHandler) listSignIns(w http.ResponseWriter, r *http.Request, _ ht
 	}
 	if format == "csv" {
 		var out bytes.Buffer
-		table := report.SignIns{Room: h.Registry.Roster().State().Name, Made: h.Now(), Lines: records, Head: chainHead, Zone: workday.Zone, Translate: h.Translator.FormatVietnamese}
+		table := report.SignIns{Room: h.Registry.Roster().State().Name, Made: h.Now(), Lines: records, Head: chainHead, Zone: workday.VietnamTimeZone, Translate: h.Translator.FormatVietnamese}
 		if err := table.CSV(&out); err != nil {
 			return 0, nil, err
 		}
@@ -131,7 +131,7 @@ func parseDayParam(query url.Values, name string) (time.Time, error) {
 	if query.Get(name) == "" {
 		return time.Time{}, nil
 	}
-	day, err := time.ParseInLocation(time.DateOnly, query.Get(name), workday.Zone)
+	day, err := time.ParseInLocation(time.DateOnly, query.Get(name), workday.VietnamTimeZone)
 	if err != nil {
 		return time.Time{}, httpx.NewBadRequestError(name)
 	}
@@ -149,7 +149,7 @@ func (h *PeopleHandler) ReportPINGuessing(person roster.PersonID) {
 	} else {
 		h.Log.Warn("many wrong PINs for one account; somebody may be guessing, see the sign-in log", "person", name)
 	}
-	if err := h.AuditLog.Record(ctx, protocol.SignInRecord{What: protocol.GuessingSeen, Person: string(person), Name: name}, ""); err != nil {
+	if err := h.AuditLog.Record(ctx, protocol.SignInRecord{What: protocol.PINGuessingDetected, Person: string(person), Name: name}, ""); err != nil {
 		h.Log.Error("cannot write a guessing alert to the sign-in log", "err", err)
 	}
 	h.Registry.NotifyListChanged()

@@ -28,7 +28,7 @@ func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller 
 	body := &idleTimeoutReader{body: r.Body, controller: http.NewResponseController(w)}
 	d, err := h.receiveUpload(r, caller, body)
 	if errors.Is(err, document.ErrUploadOffsetMismatch) {
-		return 0, nil, httpx.NewError(http.StatusConflict, protocol.CodeOffset, "from")
+		return 0, nil, httpx.NewError(http.StatusConflict, protocol.CodeWrongUploadOffset, "from")
 	}
 	if err != nil {
 		var refused *document.Refusal

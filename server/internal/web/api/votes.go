@@ -205,7 +205,7 @@ func ballotBoxError(err error) error {
 		return httpx.NewError(http.StatusConflict, string(meeting.Exists), "token")
 	case errors.Is(err, ballotbox.ErrInvalidBallot):
 		return httpx.NewBadRequestError("ballot")
-	case errors.Is(err, ballot.ErrForged):
+	case errors.Is(err, ballot.ErrForgedSignature):
 		return httpx.NewError(http.StatusForbidden, protocol.CodeNotAllowed, "signature")
 	}
 	return err

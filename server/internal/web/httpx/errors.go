@@ -46,9 +46,9 @@ var (
 	ErrNotFound       = NewError(http.StatusNotFound, protocol.CodeNotFound, "")
 	ErrNotAllowed     = NewError(http.StatusForbidden, protocol.CodeNotAllowed, "")
 	ErrCrossOrigin    = NewError(http.StatusForbidden, protocol.CodeNotAllowed, "cross-origin request")
-	errSignInRequired = NewError(http.StatusUnauthorized, protocol.CodeSignIn, "")
+	errSignInRequired = NewError(http.StatusUnauthorized, protocol.CodeSignInRequired, "")
 	// errPersonRemoved tells the device of a removed person to wipe the room's data.
-	errPersonRemoved = &Error{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignIn, What: protocol.RemovedFromRoom, Wipe: protocol.WipeSynced}}
+	errPersonRemoved = &Error{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignInRequired, What: protocol.RemovedFromRoom, Wipe: protocol.WipeSynced}}
 	// ErrSocketTicketUnavailable means that the one-time ticket for opening a WebSocket is unknown or expired. The
 	// session may still be valid, because the server may have paused or restarted since it issued the ticket.
 	ErrSocketTicketUnavailable = NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "ticket")
@@ -99,8 +99,8 @@ func (rs *Responder) WriteError(w http.ResponseWriter, r *http.Request, err erro
 
 // Message returns the text for an error in the request's language.
 func (rs *Responder) Message(r *http.Request, p Error) string {
-	if p.Code == protocol.CodeSlowDown && p.What == protocol.Blocked {
-		p.Code = protocol.Blocked
+	if p.Code == protocol.CodeSlowDown && p.What == protocol.SignInBlocked {
+		p.Code = protocol.SignInBlocked
 	}
 	return rs.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code)
 }
@@ -169,11 +169,11 @@ func mapAccountError(err error) *Error {
 	case errors.As(err, &rateLimited):
 		p := NewError(http.StatusTooManyRequests, protocol.CodeSlowDown, "")
 		if p.RetryAfter = RoundUpToSeconds(rateLimited.RetryAfter); rateLimited.SharedLimitReached {
-			p.What = protocol.Blocked
+			p.What = protocol.SignInBlocked
 		}
 		return p
 	case errors.Is(err, account.ErrAdmissionCodeAccepted):
-		return NewError(http.StatusUnauthorized, protocol.CodeAdmitted, "")
+		return NewError(http.StatusUnauthorized, protocol.CodeAdmissionAccepted, "")
 	case errors.As(err, &weak):
 		return NewError(http.StatusUnprocessableEntity, protocol.CodeWeakPIN, "pin")
 	case errors.Is(err, account.ErrInvalidCredentials):
@@ -241,5 +241,5 @@ func RoundUpToSeconds(d time.Duration) int { return int(math.Ceil(d.Seconds())) 
 
 // IsSignInRequired reports whether err means that the client has no valid session.
 func (rs *Responder) IsSignInRequired(r *http.Request, err error) bool {
-	return rs.ToClientError(r, err).Code == protocol.CodeSignIn
+	return rs.ToClientError(r, err).Code == protocol.CodeSignInRequired
 }

@@ -115,7 +115,7 @@ func (h *Handler) fillCertificateDetails(r *http.Request, data *certificateData,
 	}
 }
 
-func formatDay(t time.Time) string { return t.In(workday.Zone).Format("02/01/2006") }
+func formatDay(t time.Time) string { return t.In(workday.VietnamTimeZone).Format("02/01/2006") }
 
 // fillPlaceholders replaces {0}, {1}, ... in text with values.
 func fillPlaceholders(text string, values ...string) string {

@@ -54,7 +54,7 @@ type signInPageData struct {
 func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, status int, chosen roster.PersonID, errorText string) {
 	data := signInPageData{commonPageData: h.commonPageDataFor(r), Selected: chosen, ErrorText: errorText}
 	data.ReturnPath = adminReturnPath(r)
-	for _, p := range h.Registry.Roster().State().Sorted() {
+	for _, p := range h.Registry.Roster().State().SortedPeople() {
 		if p.Kind != roster.KindProjector {
 			data.People = append(data.People, p)
 		}
@@ -164,14 +164,14 @@ func (h *Handler) showNoScriptMeetingList(w http.ResponseWriter, r *http.Request
 		return err
 	}
 	for _, reset := range resets {
-		at := reset.At.In(workday.Zone)
+		at := reset.At.In(workday.VietnamTimeZone)
 		fill := strings.NewReplacer("{0}", reset.Name, "{1}", at.Format("15:04"), "{2}", at.Format("02/01/2006"))
 		data.PINResets = append(data.PINResets, fill.Replace(data.T("signin.reset_by")))
 	}
 	for _, m := range h.Registry.Meetings(caller.ID()) {
 		row := meetingRow{ID: m.ID, Title: m.Title, Running: m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused)}
 		if !m.Starts.IsZero() {
-			row.StartTime = m.Starts.In(workday.Zone).Format("15:04, 02/01/2006")
+			row.StartTime = m.Starts.In(workday.VietnamTimeZone).Format("15:04, 02/01/2006")
 		}
 		data.Meetings = append(data.Meetings, row)
 	}
@@ -206,9 +206,9 @@ func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, cal
 	data := agendaPageData{commonPageData: h.commonPageDataFor(r), ID: id, Meeting: state.Title, Presenting: state.Current != ""}
 	for _, i := range state.Agenda {
 		content, known := state.Contents[i]
-		item := agendaRow{ID: string(i), Number: state.Number(i), Title: state.ItemDetails(i).Title, Hidden: !known}
+		item := agendaRow{ID: string(i), Number: state.ItemNumber(i), Title: state.ItemDetails(i).Title, Hidden: !known}
 		for _, d := range content.Documents {
-			if v := d.Latest(); v.Hash != "" {
+			if v := d.LatestVersion(); v.Hash != "" {
 				item.Documents = append(item.Documents, documentRow{v.Hash, d.Title, v.Pages})
 			}
 		}

@@ -30,7 +30,7 @@ func (c *conn) readMessage() (m protocol.Message, err error) {
 	case err != nil:
 		return m, err
 	case kind != websocket.TextMessage || len(data) > protocol.MaxClientMessage || json.Unmarshal(data, &m) != nil:
-		return m, closeError(protocol.CloseInvalid)
+		return m, closeError(protocol.CloseInvalidMessage)
 	}
 	return m, nil
 }
@@ -126,7 +126,7 @@ func (c *conn) deliver(f *engine.Frame, urgent bool) {
 	size, queued := f.QueuedSizeBytes(), c.queue.len()
 	if c.addQueuedBytesToQuota(size) > maxQueuedBytes && queued > 0 || queued >= protocol.MaxQueuedMessages {
 		c.subtractFrameFromQuota(f)
-		c.closeWithLocked(protocol.CloseSlow)
+		c.closeWithLocked(protocol.CloseClientTooSlow)
 		return
 	}
 	c.queue.push(f)
@@ -190,7 +190,7 @@ func (c *conn) startPings() {
 	var timer *time.Timer
 	timer = time.AfterFunc(protocol.PingInterval, func() {
 		if c.now().After(c.sessionExpiresAt) {
-			c.closeWith(protocol.CloseSignIn)
+			c.closeWith(protocol.CloseSignInRequired)
 		}
 		c.mu.Lock()
 		defer c.mu.Unlock()
@@ -286,7 +286,7 @@ func (c *conn) sendClose() {
 	c.netConn.setCloseDeadline() // the deadline may have passed while waiting for a sender
 	data := websocket.FormatCloseMessage(c.closeCode, "")
 	err := c.ws.WriteControl(websocket.CloseMessage, data, time.Now().Add(closeTimeout))
-	if err != nil || c.closeCode == protocol.CloseSlow || c.closeCode == protocol.CloseReplaced {
+	if err != nil || c.closeCode == protocol.CloseClientTooSlow || c.closeCode == protocol.CloseReplaced {
 		return // the peer is not reading
 	}
 	// Wait for the peer's close frame. If the TCP connection closed earlier, the peer might never read the close code.

@@ -149,11 +149,11 @@ func TestSlowEncodingDoesNotLoseCloseCode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPipeConn(t, NewHub(1), "one")
 		p.isWriting = true // a sender holds the frame and waits for it to be encoded
-		p.closeWith(protocol.CloseRestart)
+		p.closeWith(protocol.CloseServerRestart)
 		time.Sleep(2 * closeTimeout)
 		go func() { _ = p.writeFrame(engine.NewFrame([]byte("0"), nil)); p.sendClose(); _ = p.ws.Close() }()
 		p.expectNumberedMessages(t, 0, 1)
-		if _, _, err := p.peer.ReadMessage(); !websocket.IsCloseError(err, protocol.CloseRestart) {
+		if _, _, err := p.peer.ReadMessage(); !websocket.IsCloseError(err, protocol.CloseServerRestart) {
 			t.Error(err)
 		}
 		time.Sleep(closeTimeout)
@@ -220,7 +220,7 @@ func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
 		p.peer.SetPingHandler(func(string) error { pings++; return nil })
 		p.startPings()
 		_, _, err := p.peer.ReadMessage()
-		if !websocket.IsCloseError(err, protocol.CloseSignIn) || time.Since(start) > time.Hour+2*protocol.PingInterval {
+		if !websocket.IsCloseError(err, protocol.CloseSignInRequired) || time.Since(start) > time.Hour+2*protocol.PingInterval {
 			t.Errorf("after %s: %v", time.Since(start), err)
 		}
 		if want := int(time.Hour / protocol.PingInterval); pings != want {
@@ -250,7 +250,7 @@ func TestQueuedBytesAreBounded(t *testing.T) {
 	if two.isClosing() {
 		t.Fatal("ended by its first message")
 	}
-	if fill(two, 1); !two.isClosing() || two.closeCode != protocol.CloseSlow {
+	if fill(two, 1); !two.isClosing() || two.closeCode != protocol.CloseClientTooSlow {
 		t.Errorf("a second socket has more: ended %v with %d", two.isClosing(), two.closeCode)
 	}
 	if n := fill(other, fits); n != fits || other.isClosing() {

@@ -123,7 +123,7 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return // the upgrader has responded
 	}
 	if err != nil {
-		closeNow(ws, protocol.CloseSignIn)
+		closeNow(ws, protocol.CloseSignInRequired)
 		return
 	}
 	c := newConn(ws, caller, h.Now)
@@ -139,7 +139,7 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	c.startPings()
 	// Check again: a sign-out or removal just before hub.join would not have closed this connection.
 	if _, err := h.Auth.AuthenticateToken(r.Context(), caller.Token); err != nil && h.IsSignInRequired(r, err) {
-		c.closeWith(protocol.CloseSignIn)
+		c.closeWith(protocol.CloseSignInRequired)
 	}
 	h.readLoop(c)
 	close(c.readDone)
@@ -206,7 +206,7 @@ func closeCode(err error) int {
 	case errors.As(err, &code):
 		return int(code)
 	case errors.Is(err, engine.ErrClosed):
-		return protocol.CloseRestart
+		return protocol.CloseServerRestart
 	}
 	return websocket.CloseGoingAway
 }

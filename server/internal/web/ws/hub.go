@@ -49,9 +49,9 @@ func (h *Hub) addConn(c *conn) (code int) {
 	quota := h.quotaByPerson[c.personID]
 	switch {
 	case h.closed:
-		return protocol.CloseRestart
+		return protocol.CloseServerRestart
 	case len(h.conns) >= h.maxConns || quota != nil && quota.socketCount >= maxSocketsPerPerson:
-		return protocol.CloseBusy
+		return protocol.CloseServerBusy
 	case quota == nil:
 		quota = &personQuota{}
 		h.quotaByPerson[c.personID] = quota
@@ -123,7 +123,7 @@ func (h *Hub) DisconnectSession(session string) {
 	defer h.mu.Unlock()
 	for c := range h.conns {
 		if c.sessionID == session {
-			c.closeWith(protocol.CloseSignIn)
+			c.closeWith(protocol.CloseSignInRequired)
 		}
 	}
 }
@@ -134,7 +134,7 @@ func (h *Hub) DisconnectPerson(person string) {
 	defer h.mu.Unlock()
 	for c := range h.conns {
 		if c.personID == person {
-			c.closeWith(protocol.CloseSignIn)
+			c.closeWith(protocol.CloseSignInRequired)
 		}
 	}
 }
@@ -144,7 +144,7 @@ func (h *Hub) DisconnectAll() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for c := range h.conns {
-		c.closeWith(protocol.CloseRestart)
+		c.closeWith(protocol.CloseServerRestart)
 	}
 }
 
@@ -152,7 +152,7 @@ func (h *Hub) close(ctx context.Context) error {
 	h.mu.Lock()
 	h.closed = true
 	for c := range h.conns {
-		c.closeWith(protocol.CloseRestart)
+		c.closeWith(protocol.CloseServerRestart)
 	}
 	h.mu.Unlock()
 	done := make(chan struct{})

@@ -57,21 +57,21 @@ func (s *socketSession) handle(ctx context.Context, m protocol.Message) error {
 	case protocol.TypePresence:
 		var p protocol.Presence
 		if json.Unmarshal(m.Body, &p) != nil {
-			return closeError(protocol.CloseInvalid)
+			return closeError(protocol.CloseInvalidMessage)
 		}
 		return s.handler.Registry.SendPresence(ctx, s.conn, m.Stream, p)
 	}
-	return closeError(protocol.CloseInvalid)
+	return closeError(protocol.CloseInvalidMessage)
 }
 
 func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) error {
 	switch {
 	case m.Type != protocol.TypeHello:
-		return closeError(protocol.CloseInvalid)
+		return closeError(protocol.CloseInvalidMessage)
 	case m.Version != protocol.Version:
-		return closeError(protocol.CloseVersion)
+		return closeError(protocol.CloseVersionMismatch)
 	case !text.ValidID(m.Client):
-		return closeError(protocol.CloseInvalid)
+		return closeError(protocol.CloseInvalidMessage)
 	}
 	if err := s.handler.Hub.registerClient(ctx, s.conn, m.Client); err != nil {
 		return err
@@ -118,7 +118,7 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 		s.send(protocol.Message{Type: protocol.TypeRefused, Command: m.Command, Stream: m.Stream, Code: code, What: what})
 	}
 	if !text.ValidID(m.Command) || m.After != "" && !text.ValidID(m.After) {
-		return closeError(protocol.CloseInvalid)
+		return closeError(protocol.CloseInvalidMessage)
 	}
 	name, ok := protocol.ParseStream(m.Stream)
 	if ok && name.IsTasks() {

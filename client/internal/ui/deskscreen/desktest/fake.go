@@ -475,7 +475,7 @@ func (r *Fake) TaskStatistics(filter session.TaskFilter, done func([]task.Stats,
 func (r *Fake) AddTaskReviewItem(id string, done func(meeting.ItemID, error)) {
 	r.recordAsync(wrapWithSuccessAction(func(err error) { done("review", err) }, func() {
 		if r.View.Items[0].ID != "review" {
-			r.View.Items = slices.Concat([]agenda.ItemRow{SampleItem("review", "1", task.ReviewTitle, "", 0)}, r.View.Items)
+			r.View.Items = slices.Concat([]agenda.ItemRow{SampleItem("review", "1", task.TaskReviewItemTitle, "", 0)}, r.View.Items)
 		}
 	}), "review tasks in %s", id)
 }

@@ -152,7 +152,7 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	f := form.New(d.host, "document", d.meeting.ID, string(item), string(doc.ID))
 	title := f.AddInput(i18n.T("desk.document_title"), "", doc.Title, true, meeting.MaxTitle)
 	kind := f.AddInput(i18n.T("desk.document_kind"), i18n.T("desk.document_kind_hint"), doc.Kind, false, meeting.MaxKind)
-	f.AddSuggestions(kind, d.services.RoomAdmin.People().Entries(roster.ListDocuments))
+	f.AddSuggestions(kind, d.services.RoomAdmin.People().Entries(roster.ListOfDocumentKinds))
 	e := &meetingedit.FormEdit[documentTitleAndKind]{Session: d.meeting, BaseValue: documentTitleAndKind{doc.Title, doc.Kind}, Merge: mergeTitleAndKind, Equal: sameTitleAndKind,
 		Current: func() (documentTitleAndKind, bool) {
 			_, now, ok := d.findDocument(item, doc.ID)

@@ -50,7 +50,7 @@ func (d *Section) rotatePages(f *form.Form, item meeting.ItemID, doc agenda.Docu
 		use := func(v meeting.Version) func() error {
 			return func() error { return svc.UseVersion(d.meeting.ID, item, doc.ID, v) }
 		}
-		d.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_turn", doc.Title), Undo: use(before.Latest()), Redo: use(now.Latest())})
+		d.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_turn", doc.Title), Undo: use(before.LatestVersion()), Redo: use(now.LatestVersion())})
 		if !f.IsClosed {
 			f.Close()
 		}

@@ -108,7 +108,7 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission admin.Submissi
 }
 
 func (d *Section) acceptSubmission(item meeting.ItemID, submission admin.SubmissionRow) {
-	kind := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListDocuments)).guessKind(submission.FileName)
+	kind := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListOfDocumentKinds)).guessKind(submission.FileName)
 	d.meeting.ShowCommandResult(d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, titleFromFileName(submission.FileName), kind))
 }
 

@@ -35,12 +35,12 @@ func (d *Section) startNewVersionUpload(item meeting.ItemID, id meeting.Document
 	}
 	s.Undo = func() error {
 		now, _ := svc.DocumentOf(d.meeting.ID, item, id)
-		if now.Latest() == before.Latest() { // the upload has not finished yet
+		if now.LatestVersion() == before.LatestVersion() { // the upload has not finished yet
 			svc.CancelUpload(upload)
 			return nil
 		}
-		after = now.Latest()
-		return svc.UseVersion(d.meeting.ID, item, id, before.Latest())
+		after = now.LatestVersion()
+		return svc.UseVersion(d.meeting.ID, item, id, before.LatestVersion())
 	}
 	s.Redo = func() error {
 		if after.Hash == "" {
@@ -178,7 +178,7 @@ func (d *Section) attachFiles(item meeting.ItemID, files []admin.File) {
 		d.meeting.SetNotice(i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), i18n.FormatNumber(over)))
 	}
 	all := make([]fileAssignment, len(files))
-	find := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListDocuments))
+	find := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListOfDocumentKinds))
 	for n, f := range files {
 		f.Title, f.Kind = titleFromFileName(f.Name), find.guessKind(f.Name)
 		all[n] = fileAssignment{file: f, item: item}

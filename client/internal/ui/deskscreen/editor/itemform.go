@@ -51,7 +51,7 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *it
 		x.parent = &p
 	}
 	x.minutes.Validate = validateMinutes
-	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(ed.services.RoomAdmin.People().People, deskui.UnitOf, slices.Concat(ed.services.RoomAdmin.People().Entries(roster.ListUnits), ed.services.RoomAdmin.People().Entries(roster.ListIssuers))))
+	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(ed.services.RoomAdmin.People().People, deskui.UnitOf, slices.Concat(ed.services.RoomAdmin.People().Entries(roster.ListOfUnits), ed.services.RoomAdmin.People().Entries(roster.ListOfIssuers))))
 	x.kind = form.NewOptionGroup(false, itemKindLabels(), max(slices.Index(itemKinds, values.Kind), 0))
 	restricted := []int{}
 	if values.Restricted {

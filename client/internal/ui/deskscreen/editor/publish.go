@@ -77,7 +77,7 @@ func audienceText(i agenda.ItemRow) string {
 func (ed *Editor) guestAccessCards() []fyne.CanvasObject {
 	var cards []fyne.CanvasObject
 	for _, p := range ed.Meeting.View.People {
-		if !p.Has(meeting.Guest) {
+		if !p.HasRole(meeting.Guest) {
 			continue
 		}
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: i18n.T("desk.guest_sees_none"), Compact: true}

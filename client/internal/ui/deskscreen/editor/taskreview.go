@@ -55,7 +55,7 @@ func (r *taskReview) isAvailable() bool {
 
 // isOnAgenda reports whether the agenda has the review item.
 func (r *taskReview) isOnAgenda() bool {
-	return slices.ContainsFunc(r.editor.Meeting.View.Items, func(i agenda.ItemRow) bool { return i.Title == task.ReviewTitle })
+	return slices.ContainsFunc(r.editor.Meeting.View.Items, func(i agenda.ItemRow) bool { return i.Title == task.TaskReviewItemTitle })
 }
 
 func (r *taskReview) model() any {
@@ -101,11 +101,11 @@ func (r *taskReview) addToAgenda() {
 func (r *taskReview) showResultAndRecordUndo(item meeting.ItemID, exists bool) {
 	ed := r.editor
 	if exists {
-		ed.Meeting.ShowUndoNotice(i18n.T("desk.did_replace", task.ReviewTitle))
+		ed.Meeting.ShowUndoNotice(i18n.T("desk.did_replace", task.TaskReviewItemTitle))
 		return
 	}
 	ed.Meeting.SelectedItemID = item
-	s := meetingedit.UndoStep{Description: i18n.T("desk.did_add", task.ReviewTitle)}
+	s := meetingedit.UndoStep{Description: i18n.T("desk.did_add", task.TaskReviewItemTitle)}
 	if ed.Meeting.View.Phase == meeting.Draft {
 		before := meeting.ItemID("")
 		if len(ed.Meeting.View.Items) > 0 {

@@ -28,7 +28,7 @@ func TestAddTaskReviewToAgenda(t *testing.T) {
 		b.PressButton(label) // the list is still being fetched
 		b.AssertCalls("review tasks in m")
 		b.Fake.PendingCallbacks[0](nil)
-		if b.UI.Meeting.SelectedItemID != "review" || !b.ShowsText(i18n.T("desk.did_add", task.ReviewTitle)) {
+		if b.UI.Meeting.SelectedItemID != "review" || !b.ShowsText(i18n.T("desk.did_add", task.TaskReviewItemTitle)) {
 			t.Errorf("%s is selected, or the undo notice is missing", b.UI.Meeting.SelectedItemID)
 		}
 		b.PressButton(i18n.T("common.undo"))
@@ -36,7 +36,7 @@ func TestAddTaskReviewToAgenda(t *testing.T) {
 		b.PressButton(i18n.T("desk.review_again"))
 		b.AssertCalls("review tasks in m", "remove review", `restore review before "i1"`, "review tasks in m")
 		b.Fake.PendingCallbacks[1](nil)
-		if !b.ShowsText(i18n.T("desk.did_replace", task.ReviewTitle)) {
+		if !b.ShowsText(i18n.T("desk.did_replace", task.TaskReviewItemTitle)) {
 			t.Error("no notice about the updated list")
 		}
 	})

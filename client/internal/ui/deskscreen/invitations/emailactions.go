@@ -94,7 +94,7 @@ func (inv *Pages) openPerson(id meeting.PersonID) {
 // deliveryDetails returns the error or the send time of an invitation e-mail, or "" if there is nothing to add.
 func deliveryDetails(invitee protocol.Invitee) string {
 	switch {
-	case invitee.State == protocol.EmailRefused && (isMailServerError(invitee.Code) || invitee.Code == protocol.MailLater):
+	case invitee.State == protocol.EmailRefused && (isMailServerError(invitee.Code) || invitee.Code == protocol.MailTryAgainLater):
 		return i18n.T("letters.late") // it was retried until it was too late
 	case invitee.Code != "" && i18n.Has("letters.why."+invitee.Code):
 		return i18n.T("letters.why." + invitee.Code)
@@ -103,7 +103,7 @@ func deliveryDetails(invitee protocol.Invitee) string {
 	case invitee.Outdated:
 		return i18n.T("letters.old")
 	case invitee.State == protocol.EmailSent:
-		at := invitee.At.In(workday.Zone)
+		at := invitee.At.In(workday.VietnamTimeZone)
 		return i18n.T("letters.at", i18n.FormatTimeOfDay(at), i18n.FormatShortDate(at))
 	}
 	return ""
@@ -111,7 +111,7 @@ func deliveryDetails(invitee protocol.Invitee) string {
 
 // isMailServerError reports whether code indicates a problem with the office's own mail server.
 func isMailServerError(code string) bool {
-	return slices.Contains([]string{protocol.MailNoServer, protocol.MailSignIn, protocol.MailSender, protocol.MailCertificate}, code)
+	return slices.Contains([]string{protocol.MailNoServer, protocol.MailSignInFailed, protocol.MailSenderRejected, protocol.MailCertificateUntrusted}, code)
 }
 
 // editContact fetches a person's current contact details and then opens the form for them. The list itself may show

@@ -85,7 +85,7 @@ func (m *Session) Participant(id meeting.PersonID) (admin.ParticipantRow, bool) 
 func (m *Session) PresenterOrAudienceCandidates(onlyGuests bool) []device.PersonRow {
 	var out []device.PersonRow
 	for _, p := range m.View.People {
-		if p.Has(meeting.Projector) || onlyGuests && !p.Has(meeting.Guest) {
+		if p.HasRole(meeting.Projector) || onlyGuests && !p.HasRole(meeting.Guest) {
 			continue
 		}
 		out = append(out, device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit})

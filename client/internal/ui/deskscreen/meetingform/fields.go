@@ -41,8 +41,8 @@ func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFi
 		endTime:   f.AddInput(i18n.T("desk.to"), i18n.T("desk.time_hint"), form.FormatTimeOfDay(m.Ends), false, 20),
 	}
 	x.lastDay = f.AddInput(i18n.T("desk.last_day"), i18n.T("desk.last_day_hint"), lastDayText(m), false, 20)
-	f.AddSuggestions(x.kind, mf.services.RoomAdmin.People().Entries(roster.ListMeetings))
-	f.AddSuggestions(x.place, mf.services.RoomAdmin.People().Entries(roster.ListPlaces))
+	f.AddSuggestions(x.kind, mf.services.RoomAdmin.People().Entries(roster.ListOfMeetingKinds))
+	f.AddSuggestions(x.place, mf.services.RoomAdmin.People().Entries(roster.ListOfPlaces))
 	f.MakeDateInput(x.firstDay)
 	f.MakeDateInput(x.lastDay)
 	x.startTime.Validate, x.endTime.Validate = form.ValidateTimeOfDay, form.ValidateTimeOfDay

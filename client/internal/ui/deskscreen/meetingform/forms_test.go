@@ -144,10 +144,10 @@ func TestSuggestions(t *testing.T) {
 // Fields suggest only the room's entries. An empty list gives no suggestions.
 func TestFieldsSuggestRoomLists(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		if !slices.Equal(b.Fake.Roster.Entries(roster.ListMeetings), lists.Meetings()) {
+		if !slices.Equal(b.Fake.Roster.Entries(roster.ListOfMeetingKinds), lists.Meetings()) {
 			t.Error("a room without own lists does not use the built-in entries")
 		}
-		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListMeetings: {"Họp giao ban Đảng ủy"}, roster.ListPlaces: {}}
+		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfMeetingKinds: {"Họp giao ban Đảng ủy"}, roster.ListOfPlaces: {}}
 		b.UI.forms.OpenNewMeetingForm()
 		b.TextFieldAt(1).Focusable().FocusGained()
 		b.TextFieldAt(1).SetText("họp")

@@ -126,7 +126,7 @@ func (pp *Pages) OpenParticipantList() {
 }
 
 func participantIcon(p admin.ParticipantRow) icons.Name {
-	if p.Has(meeting.Projector) {
+	if p.HasRole(meeting.Projector) {
 		return icons.Monitor
 	}
 	return icons.User
@@ -148,7 +148,7 @@ func (pp *Pages) participantDetails(p admin.ParticipantRow) string {
 func roleChips(p admin.ParticipantRow) []*widget.Chip {
 	var chips []*widget.Chip
 	for i, f := range assignableRoles {
-		if p.Has(f) {
+		if p.HasRole(f) {
 			kind := widget.ChipNeutral
 			if f == meeting.Chair || f == meeting.Secretary {
 				kind = widget.ChipAccent

@@ -19,7 +19,7 @@ import (
 
 func sameParticipant(a, b meeting.Participant) bool {
 	return a.Member == b.Member && a.Chairman == b.Chairman && a.StandInFor == b.StandInFor &&
-		!slices.ContainsFunc(assignableRoles, func(f meeting.Role) bool { return a.Has(f) != b.Has(f) })
+		!slices.ContainsFunc(assignableRoles, func(f meeting.Role) bool { return a.HasRole(f) != b.HasRole(f) })
 }
 
 // mergeParticipant merges each role separately, because two secretaries may give one person different roles at the
@@ -30,8 +30,8 @@ func mergeParticipant(current, from, to meeting.Participant, ifUnchanged bool) m
 	form.MergeField(&current.StandInFor, from.StandInFor, to.StandInFor, ifUnchanged)
 	current.Roles = slices.Clone(current.Roles)
 	for _, f := range assignableRoles {
-		on := current.Has(f)
-		if form.MergeField(&on, from.Has(f), to.Has(f), ifUnchanged); on == current.Has(f) {
+		on := current.HasRole(f)
+		if form.MergeField(&on, from.HasRole(f), to.HasRole(f), ifUnchanged); on == current.HasRole(f) {
 			continue
 		}
 		if on {
@@ -112,7 +112,7 @@ func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p admin.ParticipantRow
 // setFormValues sets the fields from p.
 func (x *participantFields) setFormValues(p meeting.Participant) {
 	for i, fn := range assignableRoles {
-		x.roles.Set(i, p.Has(fn))
+		x.roles.Set(i, p.HasRole(fn))
 	}
 	x.isMemberOption.Set(0, p.Member)
 	x.isMemberOption.Set(1, p.Chairman)

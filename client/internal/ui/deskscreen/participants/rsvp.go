@@ -203,7 +203,7 @@ func (pp *Pages) openReplyForm(row admin.AnswerRow, r meeting.RSVPReply) {
 		position = f.AddInput(i18n.T("answer.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
 		objects = append(objects, name.Field, position.Field)
 	}
-	reason := f.AddInput(i18n.T("answer.reason_if_any"), "", row.Answer.Reason, false, meeting.MaxRSVPReason)
+	reason := f.AddInput(i18n.T("answer.reason_if_any"), "", row.Answer.Reason, false, meeting.MaxRSVPReasonLen)
 	f.AddSuggestions(reason, []string{i18n.T("answer.away"), i18n.T("answer.other_meeting"), i18n.T("answer.ill"), i18n.T("answer.private")})
 	f.Save = func() error {
 		a := meeting.GiveRSVP{Reply: r, Reason: reason.Value()}

@@ -17,7 +17,7 @@ import (
 // Entries are added, renamed, reordered and removed, and the list is reset. Each step is undone separately.
 func TestEditSuggestionList(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B", "Hội trường"}}
+		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfPlaces: {"Phòng A", "Phòng B", "Hội trường"}}
 		steps := 0
 		took := func() {
 			t.Helper()
@@ -73,8 +73,8 @@ func TestEditSuggestionList(t *testing.T) {
 // Alt and the arrow keys move an entry.
 func TestMoveEntryWithKeyboard(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B", "Hội trường"}}
-		b.UI.openSuggestionList(roster.ListPlaces)
+		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfPlaces: {"Phòng A", "Phòng B", "Hội trường"}}
+		b.UI.openSuggestionList(roster.ListOfPlaces)
 		list := desktest.FindAll[*sortable.List](b.Canvas)[0]
 		desktest.RowCard(list, "Phòng A").TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyDown, Modifier: fyne.KeyModifierAlt})
 		b.AssertCalls("list places Phòng B|Phòng A|Hội trường")
@@ -88,13 +88,13 @@ func TestMoveEntryWithKeyboard(t *testing.T) {
 // Another user's changes to the list are preserved, and duplicate entries are rejected.
 func TestConcurrentListEdits(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng A", "Phòng B"}}
-		b.UI.openSuggestionList(roster.ListPlaces)
+		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfPlaces: {"Phòng A", "Phòng B"}}
+		b.UI.openSuggestionList(roster.ListOfPlaces)
 		b.TapCard("Phòng B")
 		b.TextFieldAt(0).SetText("Phòng A")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
 		b.AssertCalls()
-		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListPlaces: {"Phòng 0", "Phòng A", "Phòng B"}}
+		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfPlaces: {"Phòng 0", "Phòng A", "Phòng B"}}
 		b.Host.Refresh()
 		b.TextFieldAt(0).SetText("Phòng BB")
 		desktest.AdvanceTime(2 * form.AutosaveDelay)
@@ -114,7 +114,7 @@ func TestConcurrentListEdits(t *testing.T) {
 // After a refusal the form stays open with its input.
 func TestRefusedListChangeKeepsFormOpen(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		b.UI.openSuggestionList(roster.ListUnits)
+		b.UI.openSuggestionList(roster.ListOfUnits)
 		b.PressButton(i18n.T("lists.add"))
 		b.TextFieldAt(0).SetText("Sở Công Thương")
 		b.PressButton(i18n.T("common.add"))
@@ -128,8 +128,8 @@ func TestRefusedListChangeKeepsFormOpen(t *testing.T) {
 // showReorderedList shows a list after an entry was moved.
 func showReorderedList(b harness) {
 	r := b.Fake
-	b.UI.openSuggestionList(roster.ListPlaces)
-	entries := b.Fake.Roster.Entries(roster.ListPlaces)
-	b.UI.moveEntry(roster.ListPlaces, entries[2], entries[0], b.UI.history.showRefusal)
+	b.UI.openSuggestionList(roster.ListOfPlaces)
+	entries := b.Fake.Roster.Entries(roster.ListOfPlaces)
+	b.UI.moveEntry(roster.ListOfPlaces, entries[2], entries[0], b.UI.history.showRefusal)
 	r.PendingCallbacks[len(r.PendingCallbacks)-1](nil)
 }

@@ -79,7 +79,7 @@ func (l *lostDevicePage) buildDeviceCard(name string, d protocol.SignedInDevice)
 	if title == "" {
 		title = i18n.T("lost.unnamed")
 	}
-	since := d.Since.In(workday.Zone)
+	since := d.Since.In(workday.VietnamTimeZone)
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: title, Subtitle: i18n.T("lost.since", i18n.FormatTimeOfDay(since), i18n.FormatDate(since))}
 	switch {
 	case d.Current:

@@ -159,8 +159,8 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 		return ""
 	}
 	people := rp.roster().People
-	f.AddSuggestions(x.position, deskui.FieldValuesByFrequency(people, deskui.PositionOf, rp.roster().Entries(roster.ListPositions)))
-	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(people, deskui.UnitOf, rp.roster().Entries(roster.ListUnits)))
+	f.AddSuggestions(x.position, deskui.FieldValuesByFrequency(people, deskui.PositionOf, rp.roster().Entries(roster.ListOfPositions)))
+	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(people, deskui.UnitOf, rp.roster().Entries(roster.ListOfUnits)))
 	x.accountKind = form.NewOptionGroup(false, []string{i18n.T("desk.kind_person"), i18n.T("role.projector")}, map[bool]int{true: 1}[p.IsProjector])
 	x.adminRight = form.NewOptionGroup(true, []string{i18n.T("desk.room_secretary")}, map[bool]int{true: 0, false: -1}[p.IsAdmin])
 	x.rightsSection = widget.Column(theme.Gap, x.adminRight.Object(i18n.T("desk.rights")), widget.NewText(i18n.T("desk.room_secretary_help"), widget.StyleSecondary))

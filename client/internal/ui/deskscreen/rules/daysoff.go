@@ -95,7 +95,7 @@ func (rp *Pages) editDaysOff(y admin.YearRow) {
 // correctly.
 func countWorkingDays(year int, schedule workday.Schedule) (count int) {
 	c := workday.Calendar{year: schedule}
-	for t := time.Date(year, time.January, 1, 12, 0, 0, 0, workday.Zone); t.Year() == year; t = t.AddDate(0, 0, 1) {
+	for t := time.Date(year, time.January, 1, 12, 0, 0, 0, workday.VietnamTimeZone); t.Year() == year; t = t.AddDate(0, 0, 1) {
 		if c.Is(t) {
 			count++
 		}

@@ -94,7 +94,7 @@ func translatePhrase(p poll.Phrase) string { return p.Render(i18n.T) }
 // defaultRule returns the initial values of a new voting rule. They come from a law that is no longer in force, so the
 // user must check them against the committee's regulations.
 func defaultRule() roster.Rule {
-	return roster.Rule{Base: roster.OfMembers, Need: roster.Share{Num: 1, Den: 2, More: true}, Tie: roster.TieChairman, Quorum: roster.Share{Num: 2, Den: 3}}
+	return roster.Rule{Base: roster.OfMembers, Need: roster.Share{Num: 1, Den: 2, More: true}, Tie: roster.TieChairmanDecides, Quorum: roster.Share{Num: 2, Den: 3}}
 }
 
 func (rp *Pages) findRule(id roster.RuleID) (admin.RuleRow, bool) {
@@ -140,12 +140,12 @@ func (rp *Pages) openRule(id roster.RuleID) {
 var (
 	commonVoteFractions = []roster.Share{{Num: 1, Den: 2, More: true}, {Num: 2, Den: 3}, {Num: 3, Den: 4}}
 	voteCountingBases   = []string{roster.OfMembers, roster.OfPresent, roster.OfCast}
-	tieRules            = []string{roster.TieChairman, roster.TieLost, roster.TieOpen}
+	tieRules            = []string{roster.TieChairmanDecides, roster.TieFails, roster.TieUndecided}
 	zeroFraction        = roster.Share{}
 )
 
 func tieRuleTranslationKey(tie string) string {
-	if tie == roster.TieOpen {
+	if tie == roster.TieUndecided {
 		return "open"
 	}
 	return tie

@@ -18,7 +18,7 @@ func (s *Screen) buildHealth() []fyne.CanvasObject {
 	for _, c := range s.health.value.Checks {
 		by[c.State] = append(by[c.State], c)
 	}
-	bad, warnings := by[protocol.CheckBad], by[protocol.CheckWarning]
+	bad, warnings := by[protocol.HealthCheckBad], by[protocol.HealthCheckWarning]
 	var out []fyne.CanvasObject
 	switch {
 	case len(bad) > 0:
@@ -34,7 +34,7 @@ func (s *Screen) buildHealth() []fyne.CanvasObject {
 	for _, c := range warnings {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.Join("\n", c.Summary, c.Advice), "", nil))
 	}
-	good, unknown := by[protocol.CheckGood], by[protocol.CheckUnknown]
+	good, unknown := by[protocol.HealthCheckGood], by[protocol.HealthCheckUnknown]
 	if len(good)+len(unknown) == 0 {
 		return out
 	}

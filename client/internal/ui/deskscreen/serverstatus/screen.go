@@ -209,7 +209,7 @@ func (s *Screen) logCard() []fyne.CanvasObject {
 
 // formatDateTime formats a time and date in the room's time zone.
 func formatDateTime(t time.Time) string {
-	t = t.In(workday.Zone)
+	t = t.In(workday.VietnamTimeZone)
 	return i18n.FormatTimeOfDay(t) + ", " + i18n.FormatDate(t)
 }
 

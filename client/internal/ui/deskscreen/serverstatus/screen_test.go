@@ -38,12 +38,12 @@ func fakeWithProblems() *desktest.Fake {
 		return protocol.HealthCheck{ID: says, State: state, Summary: says, Advice: do}
 	}
 	r.Health = protocol.HealthReport{Checked: at, Version: r.RoomDevices.Program, Checks: []protocol.HealthCheck{
-		check(protocol.CheckGood, "Máy chủ đang phục vụ ở cổng 8443.", ""),
-		check(protocol.CheckUnknown, "Không biết điểm phát Wi-Fi có tách các thiết bị khỏi nhau không.", "Thử vào phòng họp bằng một thiết bị khác."),
-		check(protocol.CheckWarning, "Ổ đĩa dữ liệu chỉ còn trống 812 MB.", "Dọn bớt tệp hoặc thay ổ đĩa lớn hơn."),
-		check(protocol.CheckBad, "Không tạo được bản sao lưu từ 16/12/2026: ổ đĩa sao lưu không có ở đó.", "Cắm lại ổ đĩa sao lưu."),
-		check(protocol.CheckGood, "Đồng hồ của máy chủ chạy đúng.", ""),
-		check(protocol.CheckGood, "Chứng chỉ còn hạn đến 02/12/2028.", ""),
+		check(protocol.HealthCheckGood, "Máy chủ đang phục vụ ở cổng 8443.", ""),
+		check(protocol.HealthCheckUnknown, "Không biết điểm phát Wi-Fi có tách các thiết bị khỏi nhau không.", "Thử vào phòng họp bằng một thiết bị khác."),
+		check(protocol.HealthCheckWarning, "Ổ đĩa dữ liệu chỉ còn trống 812 MB.", "Dọn bớt tệp hoặc thay ổ đĩa lớn hơn."),
+		check(protocol.HealthCheckBad, "Không tạo được bản sao lưu từ 16/12/2026: ổ đĩa sao lưu không có ở đó.", "Cắm lại ổ đĩa sao lưu."),
+		check(protocol.HealthCheckGood, "Đồng hồ của máy chủ chạy đúng.", ""),
+		check(protocol.HealthCheckGood, "Chứng chỉ còn hạn đến 02/12/2028.", ""),
 	}}
 	return r
 }
@@ -52,7 +52,7 @@ func fakeWithProblems() *desktest.Fake {
 func healthyFake() *desktest.Fake {
 	r := fakeWithProblems()
 	r.Health.Checks = slices.DeleteFunc(r.Health.Checks, func(c protocol.HealthCheck) bool {
-		return c.State == protocol.CheckBad || c.State == protocol.CheckWarning
+		return c.State == protocol.HealthCheckBad || c.State == protocol.HealthCheckWarning
 	})
 	r.RoomDevices.Devices = []protocol.DeviceState{r.RoomDevices.Devices[0], r.RoomDevices.Devices[2]}
 	r.ServerLogResult.Lines = nil

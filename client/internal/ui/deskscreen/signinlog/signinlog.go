@@ -67,7 +67,7 @@ func Open(h *pane.Host, service Service) {
 func (l *signInLogPage) query() admin.SignInQuery {
 	q := admin.SignInQuery{Person: string(l.personFilter), Refused: l.refusedOnly.Selected[0], Before: l.nextPageCursor}
 	if days := selectablePeriodsInDays[l.periodOptions.SelectedIndex()]; days > 0 {
-		q.From = l.host.Now().In(workday.Zone).AddDate(0, 0, 1-days).Format(time.DateOnly)
+		q.From = l.host.Now().In(workday.VietnamTimeZone).AddDate(0, 0, 1-days).Format(time.DateOnly)
 	}
 	return q
 }
@@ -165,7 +165,7 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 	if r.Name == "" {
 		data.Title = i18n.T("sign_ins.nobody")
 	}
-	at := r.At.In(workday.Zone)
+	at := r.At.In(workday.VietnamTimeZone)
 	when := at.Format("15:04:05") + ", " + i18n.FormatDate(at)
 	where := r.Device.Name
 	if r.From != "" {
@@ -200,7 +200,7 @@ func signInRow(r protocol.SignInRecord) widget.CardData {
 	if r.Times > 1 && r.What != protocol.SignInRefused {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("sign_ins.repeated", i18n.FormatNumber(r.Times)), widget.ChipNotice))
 	}
-	if r.What == protocol.GuessingSeen && r.Name == "" {
+	if r.What == protocol.PINGuessingDetected && r.Name == "" {
 		data.Title, where = i18n.T("sign_ins.did.guessing"), ""
 	}
 	data.Subtitle = i18n.Join("\n", when, where)

@@ -138,7 +138,7 @@ func TestTileResolutionMatchesScreen(t *testing.T) {
 			t.Fatalf("tiles of %d for %d pixels", got, plan.pageWidth)
 		}
 		if float64(plan.pageWidth)/float64(l.w) <= protocol.TileDensity && finest < protocol.TileWidthFinest && got < plan.pageWidth*100/106 &&
-			float64(finest*2)*float64(l.h)/float64(l.w) <= protocol.MaxTiledSide {
+			float64(finest*2)*float64(l.h)/float64(l.w) <= protocol.MaxTiledSidePixels {
 			t.Fatalf("a page of %v x %v has tiles up to %d and is %d wide", l.w, l.h, finest, plan.pageWidth)
 		}
 	})

@@ -27,8 +27,8 @@ import (
 // newTestConverter creates a Converter that runs the real LibreOffice.
 func newTestConverter(t testing.TB) *Converter {
 	t.Helper()
-	prereq.FullTier(t, "LibreOffice")
-	prereq.Programs(t, "soffice", "pdftotext")
+	prereq.SkipInQuickTier(t, "LibreOffice")
+	prereq.RequirePrograms(t, "soffice", "pdftotext")
 	c, err := Open(filepath.Join(t.TempDir(), "Phòng họp & 1"), &fakeImageConverter{}, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	if err != nil {
 		t.Fatal(err)
@@ -200,7 +200,7 @@ func TestWordFieldsKeepStoredText(t *testing.T) {
 
 func TestEmptyDateFieldShowsSaveDate(t *testing.T) {
 	c := newTestConverter(t)
-	prereq.Programs(t, "faketime")
+	prereq.RequirePrograms(t, "faketime")
 	text, _ := convertToText(t, c, writeDocx(t, paragraph(`<w:fldSimple w:instr=" DATE \@ &quot;dd/MM/yyyy&quot; "/>`)))
 	assertText(t, text, []string{"09/05/2026"}) // 18:30 UTC is the next day in Vietnam
 }

@@ -69,7 +69,7 @@ var sampleSaveTime = time.Date(2026, 5, 8, 18, 30, 0, 0, vietnamZone)
 
 func TestFilesFromDifferentProducers(t *testing.T) {
 	c := newTestConverter(t)
-	prereq.Programs(t, "faketime")
+	prereq.RequirePrograms(t, "faketime")
 	samples := slices.Concat(wordSamples(t), excelSamples(t), powerPointSamples(t))
 	if len(samples) < 20 {
 		t.Errorf("%d files", len(samples))

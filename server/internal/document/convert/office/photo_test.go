@@ -60,7 +60,7 @@ func TestPhotosNeedNoOffice(t *testing.T) {
 var portraitHEIC []byte
 
 func TestHEICIsRotatedExactlyOnce(t *testing.T) {
-	prereq.Programs(t, cmp.Or(findHEICDecoder(), "heif-convert"))
+	prereq.RequirePrograms(t, cmp.Or(findHEICDecoder(), "heif-convert"))
 	a := &fakeImageConverter{}
 	c, err := Open(filepath.Join(t.TempDir(), "office"), a, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	if err != nil {

@@ -57,7 +57,7 @@ func (s *Sheet) keyLines() []string {
 }
 
 // Text returns the sheet as plain text, with the QR code drawn in the given style.
-func (s *Sheet) Text(style discovery.Style) (string, error) {
+func (s *Sheet) Text(style discovery.QRStyle) (string, error) {
 	code, err := discovery.TerminalQR(s.Key, style)
 	if err != nil {
 		return "", fmt.Errorf("draw the QR code: %w", err)

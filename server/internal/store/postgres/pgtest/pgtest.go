@@ -59,8 +59,8 @@ func findBinDir() string {
 
 func requirePostgreSQL(t testing.TB) {
 	t.Helper()
-	prereq.FullTier(t, "PostgreSQL")
-	prereq.Programs(t, filepath.Join(findBinDir(), "initdb"))
+	prereq.SkipInQuickTier(t, "PostgreSQL")
+	prereq.RequirePrograms(t, filepath.Join(findBinDir(), "initdb"))
 }
 
 // Start starts a dedicated server with extra settings such as "fsync=on". It may skip the test: see package prereq.
