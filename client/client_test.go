@@ -102,7 +102,7 @@ type fakeSignInFlow struct {
 
 func (d *fakeSignInFlow) Stage() device.Stage       { return d.stage }
 func (d *fakeSignInFlow) SignIn() device.SignInView { return d.view }
-func (d *fakeSignInFlow) EnterAddress(text string) error {
+func (d *fakeSignInFlow) JoinRoomAtAddress(text string) error {
 	d.calls = append(d.calls, "enter "+text)
 	return nil
 }
@@ -115,7 +115,7 @@ func (d *fakeSignInFlow) SignInAs(p meeting.PersonID, pin string, _ bool) {
 }
 
 func TestAutoSignInRunsOnce(t *testing.T) {
-	d := &fakeSignInFlow{stage: device.StageRooms}
+	d := &fakeSignInFlow{stage: device.StageRoomList}
 	auto := newAutoSignIn(settings{Server: "room", As: "lê thu hà", PIN: "135790"})
 	auto.step(d)
 	auto.step(d)
@@ -125,7 +125,7 @@ func TestAutoSignInRunsOnce(t *testing.T) {
 	auto.step(d)
 	d.view.ErrorCode = "wrong_pin"
 	auto.step(d)
-	d.stage = device.StageRooms // a manual leave must not trigger another sign-in
+	d.stage = device.StageRoomList // a manual leave must not trigger another sign-in
 	auto.step(d)
 	if want := []string{"enter room", "confirm", "sign in p2 135790"}; !slices.Equal(d.calls, want) {
 		t.Errorf("%q, want %q", d.calls, want)
@@ -149,7 +149,7 @@ func TestFindPersonRejectsAmbiguousName(t *testing.T) {
 }
 
 func TestAutoSignInNeedsServer(t *testing.T) {
-	d := &fakeSignInFlow{stage: device.StageRooms}
+	d := &fakeSignInFlow{stage: device.StageRoomList}
 	newAutoSignIn(settings{}).step(d)
 	if d.calls != nil {
 		t.Errorf("%q", d.calls)

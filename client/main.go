@@ -73,7 +73,7 @@ func run(settings settings) {
 		mainthread.ClaimCurrentGoroutine() // never released, so that late callbacks do not run after shutdown
 	}
 	widget.ListenToBrowserPointers()
-	ctrl := controller.New(device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), Resumed: isResumed(), SharedDevice: settings.sharedDevice,
+	ctrl := controller.New(device.Options{CacheDir: settings.Data, ClientVersion: programName(), DeviceName: deviceName(), HomeURL: settings.homeURL(), IsResumedTab: isResumed(), SharedDevice: settings.sharedDevice,
 		OpenRoomPage: roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) })})
 	defer ctrl.Device.Close()
 
@@ -103,7 +103,7 @@ func run(settings settings) {
 	a.Lifecycle().SetOnExitedForeground(func() { inBackground.Store(true) })
 	a.Lifecycle().SetOnEnteredForeground(func() {
 		inBackground.Store(false)
-		go ctrl.Device.Wake() // browser callbacks must not block
+		go ctrl.Device.CheckConnection() // browser callbacks must not block
 	})
 	a.Lifecycle().SetOnStarted(func() {
 		keepAwake()

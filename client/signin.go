@@ -13,7 +13,7 @@ import (
 // signInFlow is the part of the controller that automatic sign-in uses.
 type signInFlow interface {
 	Stage() device.Stage
-	EnterAddress(text string) error
+	JoinRoomAtAddress(text string) error
 	SignIn() device.SignInView
 	ConfirmKeyCode()
 	SignInAs(person meeting.PersonID, pin string, shared bool)
@@ -44,10 +44,10 @@ func (a *autoSignIn) step(flow signInFlow) {
 		return
 	}
 	switch flow.Stage() {
-	case device.StageRooms:
+	case device.StageRoomList:
 		if !a.addressEntered {
 			a.addressEntered = true
-			_ = flow.EnterAddress(a.server) // an invalid address leaves the user on the room list
+			_ = flow.JoinRoomAtAddress(a.server) // an invalid address leaves the user on the room list
 		}
 	case device.StageSignIn:
 		a.addressEntered = true

@@ -8,82 +8,82 @@ import (
 	"github.com/google/uuid"
 )
 
-// action is a user's command together with its target stream.
-type action struct {
-	stream    string
-	document  string // the annotated document; empty for other commands
-	isPrivate bool   // targets the user's private annotations
-	body      json.RawMessage
+// userAction is a user's command together with its target stream.
+type userAction struct {
+	streamName string
+	documentID string // the annotated document; empty for other commands
+	isPrivate  bool   // targets the user's private annotations
+	body       json.RawMessage
 }
 
-// simUser generates the random actions of one person. No two people change the same value, so the ledger can predict
-// the final state.
-type simUser struct {
+// simulatedUser generates the random actions of one person. No two people change the same value, so the ledger can
+// predict the final state.
+type simulatedUser struct {
 	room      *testRoom
 	user      person
 	random    *rand.Rand
 	strokeIDs []string // shared strokes that this user may erase
 }
 
-func (u *simUser) nextAction() action {
+func (u *simulatedUser) nextAction() userAction {
 	switch u.user {
 	case u.room.secretary():
-		return u.newAction("meeting/"+meetingID, "item.set_audience", jsonObject{"id": restrictedItem, "restricted": u.randomBool()})
+		return u.newAction("meeting/"+meetingID, "item.set_audience", jsonObject{"id": restrictedItemID, "restricted": u.randomBool()})
 	case u.room.chair():
 		if u.randomBool() {
-			return u.inkAction("layer.clear", clearedDocument, false, jsonObject{"page": 1 + u.random.IntN(2)})
+			return u.inkAction("layer.clear", clearedDocumentID, false, jsonObject{"page": 1 + u.random.IntN(2)})
 		}
-		return u.strokeAction(clearedDocument, false)
+		return u.strokeAction(clearedDocumentID, false)
 	case u.room.presenter():
 		if u.random.IntN(4) > 0 {
-			return u.newAction("item/"+meetingID+"/"+runningItem, "page.show", jsonObject{"item": runningItem, "document": sharedDocument, "version": 1, "page": u.randomPage()})
+			return u.newAction("item/"+meetingID+"/"+runningItemID, "page.show", jsonObject{"item": runningItemID, "document": sharedDocumentID, "version": 1, "page": u.randomPage()})
 		}
 	}
 	switch n := u.random.IntN(20); {
 	case n < 7:
-		return u.voteAction(runningItem)
+		return u.voteAction(runningItemID)
 	case n < 9:
-		return u.voteAction(advanceVoteItem)
+		return u.voteAction(advanceVoteItemID)
 	case n < 11:
 		return u.newAction("meeting/"+meetingID, "answer.give", []jsonObject{{"reply": "coming"}, {"reply": "absent", "reason": "Đi công tác"}}[u.random.IntN(2)])
 	case n < 13:
-		return u.inkAction("page.mark", sharedDocument, true, jsonObject{"version": 1, "page": u.randomPage(), "on": u.randomBool()})
+		return u.inkAction("page.mark", sharedDocumentID, true, jsonObject{"version": 1, "page": u.randomPage(), "on": u.randomBool()})
 	case n < 15 && len(u.strokeIDs) > 0:
 		id := u.strokeIDs[u.random.IntN(len(u.strokeIDs))]
-		return u.inkAction("strokes.erase", sharedDocument, false, jsonObject{"ids": []string{id}})
+		return u.inkAction("strokes.erase", sharedDocumentID, false, jsonObject{"ids": []string{id}})
 	}
-	return u.strokeAction(sharedDocument, u.random.IntN(4) == 0)
+	return u.strokeAction(sharedDocumentID, u.random.IntN(4) == 0)
 }
 
-func (u *simUser) randomBool() bool { return u.random.IntN(2) == 0 }
-func (u *simUser) randomPage() int  { return 1 + u.random.IntN(pageCount) }
+func (u *simulatedUser) randomBool() bool { return u.random.IntN(2) == 0 }
+func (u *simulatedUser) randomPage() int  { return 1 + u.random.IntN(pageCount) }
 
-func (u *simUser) newAction(stream, kind string, data jsonObject) action {
+func (u *simulatedUser) newAction(stream, kind string, data jsonObject) userAction {
 	body, err := json.Marshal(jsonObject{"kind": kind, "data": data})
 	if err != nil {
 		panic(err) // only strings and numbers: cannot fail
 	}
-	return action{stream: stream, body: body}
+	return userAction{streamName: stream, body: body}
 }
 
-func (u *simUser) voteAction(item string) action {
+func (u *simulatedUser) voteAction(item string) userAction {
 	return u.newAction("item/"+meetingID+"/"+item, "vote.cast", jsonObject{"item": item, "vote": "v-1", "ballot": jsonObject{"marks": []int{u.random.IntN(2)}}})
 }
 
-func (u *simUser) inkAction(kind, document string, private bool, data jsonObject) action {
-	data["item"], data["document"] = runningItem, document
-	stream := fmt.Sprintf("ink/%s/%s/%s", meetingID, runningItem, document)
+func (u *simulatedUser) inkAction(kind, document string, private bool, data jsonObject) userAction {
+	data["item"], data["document"] = runningItemID, document
+	stream := fmt.Sprintf("ink/%s/%s/%s", meetingID, runningItemID, document)
 	if private {
 		stream = "person/" + meetingID
 	}
 	a := u.newAction(stream, kind, data)
-	a.document, a.isPrivate = document, private
+	a.documentID, a.isPrivate = document, private
 	return a
 }
 
-func (u *simUser) strokeAction(document string, private bool) action {
+func (u *simulatedUser) strokeAction(document string, private bool) userAction {
 	id := uuid.NewString()
-	if !private && document == sharedDocument {
+	if !private && document == sharedDocumentID {
 		u.strokeIDs = append(u.strokeIDs, id)
 	}
 	return u.inkAction("stroke.add", document, private, jsonObject{"stroke": jsonObject{

@@ -18,11 +18,11 @@ import (
 // allStreams returns the names of all streams of the test meeting.
 func allStreams() []string {
 	out := []string{"meeting/" + meetingID, "absence/" + meetingID, "person/" + meetingID}
-	for _, item := range []string{runningItem, restrictedItem, advanceVoteItem, secretVoteItem} {
+	for _, item := range []string{runningItemID, restrictedItemID, advanceVoteItemID, secretVoteItemID} {
 		out = append(out, "item/"+meetingID+"/"+item)
 	}
-	for _, d := range []string{sharedDocument, clearedDocument} {
-		out = append(out, fmt.Sprintf("ink/%s/%s/%s", meetingID, runningItem, d))
+	for _, d := range []string{sharedDocumentID, clearedDocumentID} {
+		out = append(out, fmt.Sprintf("ink/%s/%s/%s", meetingID, runningItemID, d))
 	}
 	return out
 }
@@ -58,8 +58,8 @@ func (tr *testRoom) fetchSnapshots(p person) (map[string][]byte, error) {
 	return out, nil
 }
 
-// fetchState merges the snapshots that all people may read.
-func (tr *testRoom) fetchState() (*ledger.State, error) {
+// fetchServerState merges the snapshots that all people may read.
+func (tr *testRoom) fetchServerState() (*ledger.State, error) {
 	s := ledger.NewState()
 	for _, p := range tr.people {
 		all, err := tr.fetchSnapshots(p)
@@ -67,7 +67,7 @@ func (tr *testRoom) fetchState() (*ledger.State, error) {
 			return nil, err
 		}
 		for _, data := range all {
-			if err := s.Read(p.id, data); err != nil {
+			if err := s.AddSnapshot(p.id, data); err != nil {
 				return nil, err
 			}
 		}
@@ -84,7 +84,7 @@ func (d *device) diffWithServer() ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		held, err := d.snapshots()
+		held, err := d.snapshotsByStream()
 		if err != nil {
 			return nil, err
 		}
@@ -111,10 +111,10 @@ func (d *device) diffWithServer() ([]string, error) {
 	}
 }
 
-// resendSettled resends the client's commands that have a final answer, and returns their number. The ledger checks
-// that the answers do not change.
-func (tr *testRoom) resendSettled(p person, clientID string, backupTime time.Time) (int, error) {
-	all := tr.ledger.SettledCommands(clientID, backupTime)
+// resendAnsweredCommands resends the client's commands that have a final answer, and returns their number. The ledger
+// checks that the answers do not change.
+func (tr *testRoom) resendAnsweredCommands(p person, clientID string, backupTime time.Time) (int, error) {
+	all := tr.ledger.CommandIDsWithFinalAnswer(clientID, backupTime)
 	if len(all) == 0 {
 		return 0, nil
 	}
@@ -126,7 +126,7 @@ func (tr *testRoom) resendSettled(p person, clientID string, backupTime time.Tim
 	written := make(chan error, 1)
 	go func() {
 		for _, id := range all {
-			if err := ws.WriteMessage(websocket.TextMessage, tr.ledger.Message(id)); err != nil {
+			if err := ws.WriteMessage(websocket.TextMessage, tr.ledger.CommandMessage(id)); err != nil {
 				written <- err
 				return
 			}

@@ -20,14 +20,14 @@ type cluster struct {
 	port     int // the room's port, the same on every server
 	servers  []*server
 
-	mu         sync.Mutex
-	running    []bool // by server: running and not paused
-	nextServer int
+	mu                   sync.Mutex
+	runningByServerIndex []bool // by server: running and not paused
+	nextServerIndex      int
 }
 
 // newCluster starts a database and count servers.
 func newCluster(ctx context.Context, program, dir string, count int) (c *cluster, err error) {
-	c = &cluster{dir: dir, running: make([]bool, count)}
+	c = &cluster{dir: dir, runningByServerIndex: make([]bool, count)}
 	var skewClocks bool
 	if program == "" {
 		if program, _, err = buildServer(ctx, dir); err != nil {
@@ -48,15 +48,15 @@ func newCluster(ctx context.Context, program, dir string, count int) (c *cluster
 func (c *cluster) setUp(ctx context.Context, program string, skewClocks bool) error {
 	var clusterPort int
 	var err error
-	if c.port, err = freePort(ctx, len(c.running)); err == nil {
-		clusterPort, err = freePort(ctx, len(c.running))
+	if c.port, err = findFreePort(ctx, len(c.runningByServerIndex)); err == nil {
+		clusterPort, err = findFreePort(ctx, len(c.runningByServerIndex))
 	}
 	files := filepath.Join(c.dir, "documents")
 	if err = errors.Join(err, os.Mkdir(files, 0o700)); err != nil {
 		return err
 	}
 	env := []string{"PHONGHOP_DATABASE=" + c.database.url(), "PHONGHOP_FILES=" + files}
-	for i := range c.running {
+	for i := range c.runningByServerIndex {
 		host, name := loopbackAddress(i), fmt.Sprint("server", i+1)
 		s := &server{binaryPath: program, dir: c.dir, name: name, dataDir: filepath.Join(c.dir, name), address: net.JoinHostPort(host, strconv.Itoa(c.port)), env: env}
 		s.args = []string{"--cluster", net.JoinHostPort(host, strconv.Itoa(clusterPort)), "--listen", net.JoinHostPort(host, "0")}
@@ -65,7 +65,7 @@ func (c *cluster) setUp(ctx context.Context, program string, skewClocks bool) er
 		}
 		c.servers = append(c.servers, s)
 	}
-	if err := c.servers[0].run("add-room", "xa_1", "--port", strconv.Itoa(c.port), "--name", loopbackAddress(0)); err != nil {
+	if err := c.servers[0].runSubcommand("add-room", "xa_1", "--port", strconv.Itoa(c.port), "--name", loopbackAddress(0)); err != nil {
 		return err
 	}
 	for i := range c.servers {
@@ -85,8 +85,8 @@ func (c *cluster) addresses() (hostPorts []string) {
 
 func loopbackAddress(serverIndex int) string { return fmt.Sprintf("127.0.0.%d", serverIndex+1) }
 
-// freePort returns a port that is free on the addresses of all servers.
-func freePort(ctx context.Context, serverCount int) (int, error) {
+// findFreePort returns a port that is free on the addresses of all servers.
+func findFreePort(ctx context.Context, serverCount int) (int, error) {
 	var lc net.ListenConfig
 	for range 100 {
 		port, free := 0, true
@@ -115,7 +115,7 @@ func (c *cluster) start(serverIndex int) error {
 	d := net.Dialer{Timeout: time.Second}
 	for range 1200 {
 		if conn, err := d.DialContext(context.Background(), "tcp", s.address); err == nil {
-			c.markUp(serverIndex, true)
+			c.setServerRunning(serverIndex, true)
 			return conn.Close()
 		}
 		if err := s.checkExited(); err != nil {
@@ -126,23 +126,23 @@ func (c *cluster) start(serverIndex int) error {
 	return fmt.Errorf("%s does not accept connections:\n%s", s.name, s.logTail())
 }
 
-func (c *cluster) markUp(serverIndex int, up bool) {
+func (c *cluster) setServerRunning(serverIndex int, up bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.running[serverIndex] = up
+	c.runningByServerIndex[serverIndex] = up
 }
 
-func (c *cluster) isUp(serverIndex int) bool {
+func (c *cluster) isServerRunning(serverIndex int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.running[serverIndex]
+	return c.runningByServerIndex[serverIndex]
 }
 
-// upCount returns the number of running servers.
-func (c *cluster) upCount() (n int) {
+// runningServerCount returns the number of running servers.
+func (c *cluster) runningServerCount() (n int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for _, up := range c.running {
+	for _, up := range c.runningByServerIndex {
 		if up {
 			n++
 		}
@@ -154,12 +154,12 @@ func (c *cluster) upCount() (n int) {
 func (c *cluster) nextAddress() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for range c.running {
-		if c.nextServer = (c.nextServer + 1) % len(c.running); c.running[c.nextServer] {
+	for range c.runningByServerIndex {
+		if c.nextServerIndex = (c.nextServerIndex + 1) % len(c.runningByServerIndex); c.runningByServerIndex[c.nextServerIndex] {
 			break
 		}
 	}
-	return c.servers[c.nextServer].address
+	return c.servers[c.nextServerIndex].address
 }
 
 // checkExited implements backend.
@@ -180,9 +180,9 @@ func (c *cluster) logTail() (out string) {
 	return out
 }
 
-// owner returns the index of the server that owns the room according to the registry (-1 if unknown), and the term,
-// which counts changes of owner.
-func (c *cluster) owner(ctx context.Context) (serverIndex int, term string) {
+// queryRoomOwner asks the room registry which server owns the room. It returns the server's index (-1 if unknown) and
+// the term, a number that grows with each change of owner.
+func (c *cluster) queryRoomOwner(ctx context.Context) (serverIndex int, term string) {
 	output, err := c.database.query(ctx, "city", "SELECT term || ' ' || owner FROM phonghop.room")
 	if err != nil {
 		return -1, ""
@@ -226,7 +226,7 @@ func (cfg config) runCluster(ctx context.Context, dir string) (passed bool, err 
 	if err := h.setUp(ctx, cfg.clientCount); err != nil {
 		return false, err
 	}
-	s := &clusterFaults{faultSchedule: newFaultSchedule(h, cfg.newRandom(0)), cluster: c}
+	s := &clusterFaultInjector{faultSchedule: newFaultSchedule(h, cfg.newRandom(0)), cluster: c}
 	r := &testRun{config: cfg, room: h, schedule: &s.faultSchedule}
 	if err := r.runWithFaults(ctx, s.inject); err != nil {
 		return false, err

@@ -16,43 +16,43 @@ import (
 
 // device is the real client without its UI. It is restarted at random and keeps its cache across restarts.
 type device struct {
-	simUser
+	simulatedUser
 	clientID      string
 	store         *cache.Store
 	session       *session.Session
 	neverRestarts bool // never restarts, so that it also receives a very late answer
 }
 
-func newDevice(user simUser) *device {
-	d := &device{simUser: user, clientID: "device-" + user.user.id, store: cache.NewMemory(8 << 20)}
+func newDevice(user simulatedUser) *device {
+	d := &device{simulatedUser: user, clientID: "device-" + user.user.id, store: cache.NewMemory(8 << 20)}
 	d.start()
 	return d
 }
 
 func (d *device) start() {
-	server := session.NewServer(d.room.proxy.url(), d.room.pin)
+	server := session.NewServer(d.room.proxy.url(), d.room.serverKeyPin)
 	server.SetToken(d.user.token)
 	d.session = session.Start(session.Options{
-		Server: server, Me: roster.Person{ID: roster.PersonID(d.user.id)}, Area: d.store.Area(d.user.id), DeviceID: d.clientID, ClientVersion: "faults",
+		Server: server, Me: roster.Person{ID: roster.PersonID(d.user.id)}, UserCache: d.store.Area(d.user.id), DeviceID: d.clientID, ClientVersion: "faults",
 		Dial: func(ctx context.Context) (session.Socket, error) {
 			s, err := server.Dial(ctx)
 			if err != nil {
 				return nil, err
 			}
-			d.room.openSockets.Add(1)
+			d.room.openSocketCount.Add(1)
 			return &recordingSocket{Socket: s, device: d}, nil
 		},
 	})
 	d.session.SubscribeMeetings(meetingID)
-	d.session.SubscribeLayer(meetingID, d.viewedLayer())
+	d.session.SubscribeLayer(meetingID, d.openAnnotationLayer())
 }
 
-// viewedLayer returns the annotation layer that the person has open.
-func (d *device) viewedLayer() meeting.LayerID {
+// openAnnotationLayer returns the annotation layer that the person has open.
+func (d *device) openAnnotationLayer() meeting.LayerID {
 	if d.user == d.room.chair() {
-		return meeting.LayerID{Item: runningItem, Document: clearedDocument}
+		return meeting.LayerID{Item: runningItemID, Document: clearedDocumentID}
 	}
-	return meeting.LayerID{Item: runningItem, Document: sharedDocument}
+	return meeting.LayerID{Item: runningItemID, Document: sharedDocumentID}
 }
 
 func (d *device) close() { d.session.Close() }
@@ -81,7 +81,7 @@ func (s *recordingSocket) Close() {
 	s.Socket.Close()
 }
 
-func (s *recordingSocket) markClosed() { s.once.Do(func() { s.device.room.openSockets.Add(-1) }) }
+func (s *recordingSocket) markClosed() { s.once.Do(func() { s.device.room.openSocketCount.Add(-1) }) }
 
 // Write implements session.Socket.
 func (s *recordingSocket) Write(data []byte) error {
@@ -107,18 +107,18 @@ func (d *device) generateLoad(ctx context.Context, nextPause func() time.Duratio
 		}
 		// The client may reject a command that is invalid in its local state, so errors are ignored.
 		switch {
-		case a.document != "":
-			_ = d.session.SubmitInk(meetingID, meeting.LayerID{Item: runningItem, Document: meeting.DocumentID(a.document)}, a.isPrivate, c)
-		case strings.HasPrefix(a.stream, "item/"):
-			_ = d.session.Submit(meetingID, meeting.ItemID(a.stream[strings.LastIndexByte(a.stream, '/')+1:]), c)
+		case a.documentID != "":
+			_ = d.session.SubmitInk(meetingID, meeting.LayerID{Item: runningItemID, Document: meeting.DocumentID(a.documentID)}, a.isPrivate, c)
+		case strings.HasPrefix(a.streamName, "item/"):
+			_ = d.session.Submit(meetingID, meeting.ItemID(a.streamName[strings.LastIndexByte(a.streamName, '/')+1:]), c)
 		default:
 			_ = d.session.Submit(meetingID, "", c)
 		}
 	}
 }
 
-func (d *device) drain(deadline time.Time) string {
-	d.session.Wake()
+func (d *device) waitUntilAllAnswered(deadline time.Time) string {
+	d.session.CheckConnection()
 	for {
 		v := d.session.View()
 		if len(v.Outbox) == 0 && v.ConnState == session.Live {
@@ -134,8 +134,8 @@ func (d *device) drain(deadline time.Time) string {
 	}
 }
 
-// snapshots returns the device's replica of each stream as JSON.
-func (d *device) snapshots() (map[string]json.RawMessage, error) {
+// snapshotsByStream returns the device's replica of each stream as JSON.
+func (d *device) snapshotsByStream() (map[string]json.RawMessage, error) {
 	v := d.session.View()
 	m := v.Meetings[meetingID]
 	out := map[string]json.RawMessage{}

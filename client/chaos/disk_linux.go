@@ -22,8 +22,8 @@ func newDisk(dir string, s *server) disk {
 // tmpfsDisk is a small in-memory file system.
 type tmpfsDisk struct{ dir, fillerPath string }
 
-// fill uses up all free space.
-func (d *tmpfsDisk) fill() error {
+// fillFreeSpace uses up all free space.
+func (d *tmpfsDisk) fillFreeSpace() error {
 	f, err := os.Create(d.fillerPath)
 	if err != nil {
 		return err
@@ -37,7 +37,7 @@ func (d *tmpfsDisk) fill() error {
 	return f.Close()
 }
 
-func (d *tmpfsDisk) free() error {
+func (d *tmpfsDisk) restoreFreeSpace() error {
 	if err := os.Remove(d.fillerPath); !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
@@ -53,20 +53,20 @@ func (d *tmpfsDisk) String() string { return "simulated with a small tmpfs" }
 
 // fileSizeLimit simulates a full disk with RLIMIT_FSIZE.
 type fileSizeLimit struct {
-	server   *server
-	original unix.Rlimit
+	server        *server
+	originalLimit unix.Rlimit
 }
 
-func (l *fileSizeLimit) fill() error {
-	if err := unix.Prlimit(l.server.process.Pid, unix.RLIMIT_FSIZE, nil, &l.original); err != nil {
+func (l *fileSizeLimit) fillFreeSpace() error {
+	if err := unix.Prlimit(l.server.process.Pid, unix.RLIMIT_FSIZE, nil, &l.originalLimit); err != nil {
 		return err
 	}
-	none := unix.Rlimit{Cur: 0, Max: l.original.Max}
+	none := unix.Rlimit{Cur: 0, Max: l.originalLimit.Max}
 	return unix.Prlimit(l.server.process.Pid, unix.RLIMIT_FSIZE, &none, nil)
 }
 
-func (l *fileSizeLimit) free() error {
-	return unix.Prlimit(l.server.process.Pid, unix.RLIMIT_FSIZE, &l.original, nil)
+func (l *fileSizeLimit) restoreFreeSpace() error {
+	return unix.Prlimit(l.server.process.Pid, unix.RLIMIT_FSIZE, &l.originalLimit, nil)
 }
 
 func (l *fileSizeLimit) close() error { return nil }

@@ -18,22 +18,22 @@ import (
 
 // failoverCase is one failover scenario. Its inject function causes the fault and returns once devices can write again.
 type failoverCase struct {
-	name, description string
-	hostCount         int
-	roomOnPrimary     bool // the room's owner runs on the host of the primary database
-	inject            func(*failoverRun, context.Context) error
+	name, description     string
+	hostCount             int
+	roomRunsOnPrimaryHost bool // the room's owner runs on the host of the primary database
+	injectFault           func(*failoverRun, context.Context) error
 }
 
 var failoverCases = []failoverCase{
 	{"kill", "all processes of the primary's host are killed", 3, true, (*failoverRun).killPrimary},
-	{"silent", "the primary's host loses power; the room is served by another host", 3, false, (*failoverRun).losePrimary},
-	{"partition", "the primary's host is cut off, with devices on both sides", 3, true, (*failoverRun).partition},
+	{"silent", "the primary's host loses power; the room is served by another host", 3, false, (*failoverRun).powerOffPrimary},
+	{"partition", "the primary's host is cut off, with devices on both sides", 3, true, (*failoverRun).injectNetworkPartition},
 	{"blocked", "replication is blocked for 45 s, then the primary is lost", 3, false, (*failoverRun).blockReplication},
 	{"stale", "a standby misses writes, and returns just as the primary is lost", 3, false, (*failoverRun).injectStaleStandby},
 	{"slow", "the primary's link is slow, then the primary is lost", 3, true, (*failoverRun).injectSlowLink},
 	{"upload", "a document is uploaded and attached, then the primary is killed at once", 3, true, (*failoverRun).uploadThenKill},
 	{"vote", "secret ballots are cast before, during and after a failover", 3, true, (*failoverRun).failOverDuringSecretVote},
-	{"two-standby", "two hosts: the standby is lost, and comes back", 2, true, (*failoverRun).loseOnlyStandby},
+	{"two-standby", "two hosts: the standby is lost, and comes back", 2, true, (*failoverRun).injectLossOfOnlyStandby},
 	{"two-primary", "two hosts: the primary is lost, the standby promoted, the old primary comes back", 2, true, (*failoverRun).promoteManually},
 }
 
@@ -58,23 +58,23 @@ func (t *failoverRun) powerOff(ctx context.Context, h *testHost) error {
 	return h.powerOff(ctx)
 }
 
-func (t *failoverRun) losePrimary(ctx context.Context) error {
+func (t *failoverRun) powerOffPrimary(ctx context.Context) error {
 	if err := t.powerOff(ctx, t.primary); err != nil {
 		return err
 	}
 	return t.awaitFailover(ctx)
 }
 
-// forbidAcks reports a violation for each write sent after since that was acknowledged to the client or by the host's
-// database. An empty client or host matches any.
-func (t *failoverRun) forbidAcks(since time.Time, client, host, reason string) {
+// reportAcksAsViolations reports a violation for each write that was sent after since and was acknowledged. It checks
+// only the writes of the given client and of the given host's database. An empty client or host matches any.
+func (t *failoverRun) reportAcksAsViolations(since time.Time, client, host, reason string) {
 	now := time.Now()
-	for _, a := range append(acksBetween(t.room.ledger.Acks(), since, now, client), acksBetween(t.probe.acks(), since, now, host)...) {
+	for _, a := range append(acksBetween(t.room.ledger.Acks(), since, now, client), acksBetween(t.probe.copyConfirmedCommits(), since, now, host)...) {
 		t.fail(splitBrain, "%s of %s was acknowledged although %s", a.Command, a.Client, reason)
 	}
 }
 
-func (t *failoverRun) partition(ctx context.Context) error {
+func (t *failoverRun) injectNetworkPartition(ctx context.Context) error {
 	if err := t.primary.isolate(ctx); err != nil {
 		return err
 	}
@@ -84,12 +84,12 @@ func (t *failoverRun) partition(ctx context.Context) error {
 		return err
 	}
 	// The device connected to the isolated host may have stopped sending, so try a new connection as well.
-	isolated := t.roomVia(t.primary.server, nil)
-	isolated.http = oneShotClient(t.room.pin, 3*time.Second)
+	isolated := t.roomConnectedThrough(t.primary.server, nil)
+	isolated.http = newClientWithoutKeepAlive(t.room.serverKeyPin, 3*time.Second)
 	if isolated.sendCommand(isolated.secretary(), "item.add", jsonObject{"id": "i-" + rand.Text(), "type": "vote", "brief": jsonObject{"title": "Thử"}}) == nil {
 		t.fail(splitBrain, "%s accepted a command while it was cut off", t.primary.name)
 	}
-	t.forbidAcks(since, t.pinnedDevices[t.primary].clientID, t.primary.name, "its host was cut off")
+	t.reportAcksAsViolations(since, t.deviceByOnlyReachableHost[t.primary].clientID, t.primary.name, "its host was cut off")
 	return nil
 }
 
@@ -107,7 +107,7 @@ func (t *failoverRun) blockReplication(ctx context.Context) error {
 	since := time.Now()
 	t.logEvent("replication is blocked")
 	time.Sleep(45 * time.Second)
-	t.forbidAcks(since, "", "", "no standby could have received it")
+	t.reportAcksAsViolations(since, "", "", "no standby could have received it")
 	if out, err := standbys[0].runHAScript(ctx, "three-hosts.sh", "promote"); err == nil || !strings.Contains(out, "is a running primary") {
 		return fmt.Errorf("three-hosts.sh promote was not refused while the primary runs: %s", out)
 	}
@@ -115,7 +115,7 @@ func (t *failoverRun) blockReplication(ctx context.Context) error {
 		return err
 	}
 	err = waitFor(ctx, "the leader's lease to expire", func() bool {
-		roles := t.roles(ctx)
+		roles := t.hostsByPatroniRole(ctx)
 		return len(roles) > 0 && roles["leader"] == nil
 	})
 	if err != nil {
@@ -129,7 +129,7 @@ func (t *failoverRun) blockReplication(ctx context.Context) error {
 }
 
 func (t *failoverRun) injectStaleStandby(ctx context.Context) error {
-	roles := t.roles(ctx)
+	roles := t.hostsByPatroniRole(ctx)
 	stale, current := roles["sync_standby"], roles["replica"]
 	if stale == nil || current == nil {
 		return fmt.Errorf("expected two standbys, found the roles %v", roles)
@@ -137,7 +137,7 @@ func (t *failoverRun) injectStaleStandby(ctx context.Context) error {
 	if err := t.powerOff(ctx, stale); err != nil {
 		return err
 	}
-	if err := waitFor(ctx, "a new synchronous standby", func() bool { return t.roles(ctx)["sync_standby"] == current }); err != nil {
+	if err := waitFor(ctx, "a new synchronous standby", func() bool { return t.hostsByPatroniRole(ctx)["sync_standby"] == current }); err != nil {
 		return err
 	}
 	if err := t.awaitWrites(ctx, t.primary); err != nil {
@@ -164,7 +164,7 @@ func (t *failoverRun) injectSlowLink(ctx context.Context) error {
 	if err := t.awaitWrites(ctx, t.primary); err != nil {
 		return err
 	}
-	return t.losePrimary(ctx)
+	return t.powerOffPrimary(ctx)
 }
 
 func (t *failoverRun) uploadThenKill(ctx context.Context) error {
@@ -173,7 +173,7 @@ func (t *failoverRun) uploadThenKill(ctx context.Context) error {
 	if err := typeset.New(typeset.Options{Title: id}).Write(&content); err != nil {
 		return err
 	}
-	// A long comment and a second trailer make the file several chunks long.
+	// Append a long PDF comment and a second PDF trailer, so that the upload needs several chunks.
 	trailer := bytes.Clone(content.Bytes()[bytes.LastIndex(content.Bytes(), []byte("\nstartxref")):])
 	for content.WriteString("%"); content.Len() < 3<<20; {
 		content.WriteString(rand.Text())
@@ -181,16 +181,16 @@ func (t *failoverRun) uploadThenKill(ctx context.Context) error {
 	content.Write(trailer)
 	var file struct{ Hash string }
 	secretary := t.room.secretary()
-	uploader := t.roomVia(t.deployment, nil)
-	uploader.http = oneShotClient(t.room.pin, 3*time.Minute) // a server compiles pdfium for its first document
-	if err := uploader.call(secretary.token, "POST", "/v1/documents?name=b.pdf", content.Bytes(), &file); err != nil {
+	uploader := t.roomConnectedThrough(t.deployment, nil)
+	uploader.http = newClientWithoutKeepAlive(t.room.serverKeyPin, 3*time.Minute) // a server compiles pdfium for its first document
+	if err := uploader.sendHTTPRequest(secretary.token, "POST", "/v1/documents?name=b.pdf", content.Bytes(), &file); err != nil {
 		return err
 	}
-	if err := t.room.sendCommand(secretary, "document.attach", jsonObject{"item": runningItem, "document": id, "title": id, "hash": file.Hash, "name": "b.pdf"}); err != nil {
+	if err := t.room.sendCommand(secretary, "document.attach", jsonObject{"item": runningItemID, "document": id, "title": id, "hash": file.Hash, "name": "b.pdf"}); err != nil {
 		return err
 	}
 	t.finalCheck = func(ctx context.Context) error {
-		got, err := t.download(ctx, "/v1/meetings/"+meetingID+"/items/"+runningItem+"/documents/"+file.Hash)
+		got, err := t.download(ctx, "/v1/meetings/"+meetingID+"/items/"+runningItemID+"/documents/"+file.Hash)
 		if !bytes.Equal(got, content.Bytes()) {
 			t.fail(ledger.Lost, "the document of %d bytes came back as %d bytes: %.200q", content.Len(), len(got), got)
 		}
@@ -216,22 +216,22 @@ func (t *failoverRun) download(ctx context.Context, path string) ([]byte, error)
 	return io.ReadAll(resp.Body)
 }
 
-// failOverDuringSecretVote checks that the room's new owner has the secret vote's key while the old owner is still
-// off.
+// failOverDuringSecretVote checks that the server that takes over the room has the secret vote's key, while the
+// previous server is still off.
 func (t *failoverRun) failOverDuringSecretVote(ctx context.Context) error {
 	key, err := t.room.secretVoteKey()
 	if err != nil {
 		return err
 	}
-	vote := &secretVote{room: t.room, acceptedByOption: make([]int, 2)}
+	vote := &secretVote{room: t.room, acceptedBallotsByOption: make([]int, 2)}
 	voters := t.room.people[1:] // the secretary is not a member
 	cast := func(voter int) error {
 		seed := make([]byte, ballot.SeedSize)
 		_, _ = rand.Read(seed) // never fails
-		if err := vote.cast(ctx, voters[voter], key, seed, voter%2); err != nil {
+		if err := vote.castBallot(ctx, voters[voter], key, seed, voter%2); err != nil {
 			return fmt.Errorf("the secret ballot of %s: %w", voters[voter].id, err)
 		}
-		vote.acceptedByOption[voter%2]++
+		vote.acceptedBallotsByOption[voter%2]++
 		return nil
 	}
 	if err := errors.Join(cast(0), cast(1)); err != nil {
@@ -251,7 +251,7 @@ func (t *failoverRun) failOverDuringSecretVote(ctx context.Context) error {
 	return nil
 }
 
-func (t *failoverRun) loseOnlyStandby(ctx context.Context) error {
+func (t *failoverRun) injectLossOfOnlyStandby(ctx context.Context) error {
 	standby := t.otherHosts(t.primary)[0]
 	if err := t.powerOff(ctx, standby); err != nil {
 		return err
@@ -261,7 +261,7 @@ func (t *failoverRun) loseOnlyStandby(ctx context.Context) error {
 	if err := t.expectStatus(ctx, t.primary, "NO STANDBY"); err != nil {
 		return err
 	}
-	t.forbidAcks(since, "", "", "the only standby was off")
+	t.reportAcksAsViolations(since, "", "", "the only standby was off")
 	t.logEvent("two-hosts.sh alone")
 	if err := runSteps(ctx, scriptStep{t.primary, "alone", ""}); err != nil {
 		return err

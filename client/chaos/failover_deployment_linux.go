@@ -21,10 +21,10 @@ import (
 // deployment is a set of hosts on which the scripts of packaging/ha are installed as described in
 // docs/admin/high-availability.md.
 type deployment struct {
-	serverBinary string
-	hosts        []*testHost
-	patroni      *http.Client // with the hosts' certificate; nil with two hosts
-	nextHost     atomic.Int64
+	serverBinary  string
+	hosts         []*testHost
+	patroniClient *http.Client // with the hosts' certificate; nil with two hosts
+	nextHostIndex atomic.Int64
 }
 
 func newDeployment(ctx context.Context, program, logDir string, hostCount int) (*deployment, error) {
@@ -79,7 +79,7 @@ func (d *deployment) install(ctx context.Context) error {
 	if _, err := primary.database.query(ctx, "postgres", probeSchema); err != nil {
 		return fmt.Errorf("create the probe's table: %w", err)
 	}
-	if err := first.server.run("add-room", "xa_1", "--port", roomPort, "--name", first.address); err != nil {
+	if err := first.server.runSubcommand("add-room", "xa_1", "--port", roomPort, "--name", first.address); err != nil {
 		return err
 	}
 	for _, h := range d.hosts {
@@ -110,14 +110,15 @@ func (d *deployment) installPatroni(ctx context.Context) error {
 		config := &tls.Config{RootCAs: roots, Certificates: certificates, MinVersion: tls.VersionTLS12}
 		return &http.Client{Timeout: 20 * time.Second, Transport: &http.Transport{TLSClientConfig: config, DisableKeepAlives: true}}
 	}
-	d.patroni = client(certificate)
+	d.patroniClient = client(certificate)
 	if err := d.awaitReplication(ctx); err != nil {
 		return err
 	}
 	for _, path := range []string{":2379/version", ":2380/version", ":8008/patroni"} {
 		url := "https://" + d.hosts[0].address + path
-		// etcd's peer port also requires one of the hosts' addresses, which the test does not have.
-		if err := getJSON(ctx, d.patroni, url, new(any)); err != nil && !strings.HasPrefix(path, ":2380") {
+		// etcd's peer port also requires the client to have the address of one of the hosts. The test process has no
+		// such address.
+		if err := getJSON(ctx, d.patroniClient, url, new(any)); err != nil && !strings.HasPrefix(path, ":2380") {
 			return err
 		}
 		if getJSON(ctx, client(), url, new(any)) == nil {
@@ -145,20 +146,20 @@ func getJSON(ctx context.Context, c *http.Client, url string, out any) error {
 	return json.NewDecoder(resp.Body).Decode(out)
 }
 
-// roles returns Patroni's view: hosts by role ("leader", "sync_standby", "replica"). It is
-// empty if Patroni does not answer.
-func (d *deployment) roles(ctx context.Context) map[string]*testHost {
+// hostsByPatroniRole returns Patroni's view: hosts by role ("leader", "sync_standby", "replica"). It is empty if
+// Patroni does not answer.
+func (d *deployment) hostsByPatroniRole(ctx context.Context) map[string]*testHost {
 	var cluster struct{ Members []struct{ Host, Role string } }
 	roles := map[string]*testHost{}
-	if getJSON(ctx, d.patroni, "https://"+d.nextReachableHost().address+":8008/cluster", &cluster) == nil {
+	if getJSON(ctx, d.patroniClient, "https://"+d.nextReachableHost().address+":8008/cluster", &cluster) == nil {
 		for _, m := range cluster.Members {
-			roles[m.Role] = d.hostAt(m.Host)
+			roles[m.Role] = d.hostByAddress(m.Host)
 		}
 	}
 	return roles
 }
 
-func (d *deployment) hostAt(address string) *testHost {
+func (d *deployment) hostByAddress(address string) *testHost {
 	if i := slices.IndexFunc(d.hosts, func(h *testHost) bool { return h.address == address }); i >= 0 {
 		return d.hosts[i]
 	}
@@ -173,7 +174,7 @@ func (d *deployment) otherHosts(except *testHost) []*testHost {
 // nextReachableHost returns the reachable hosts in turn.
 func (d *deployment) nextReachableHost() (h *testHost) {
 	for range d.hosts {
-		if h = d.hosts[int(d.nextHost.Add(1))%len(d.hosts)]; h.reachable.Load() {
+		if h = d.hosts[int(d.nextHostIndex.Add(1))%len(d.hosts)]; h.reachable.Load() {
 			break
 		}
 	}
@@ -214,17 +215,17 @@ func (d *deployment) findPrimary(ctx context.Context) (primary *testHost, err er
 	return primary, err
 }
 
-// awaitReplication waits until all standbys stream, and one of them could be promoted.
+// awaitReplication waits until all standby databases receive streaming replication, and one of them can be promoted.
 func (d *deployment) awaitReplication(ctx context.Context) error {
 	query := fmt.Sprintf("SELECT count(*) = %d AND bool_or(sync_state = 'sync') FROM pg_stat_replication WHERE state = 'streaming'", len(d.hosts)-1)
 	return waitFor(ctx, "all standbys to stream", func() bool {
-		return d.nextReachableHost().queryBool(ctx, query) && (d.patroni == nil || len(d.roles(ctx)) == 3)
+		return d.nextReachableHost().queryBool(ctx, query) && (d.patroniClient == nil || len(d.hostsByPatroniRole(ctx)) == 3)
 	})
 }
 
 // awaitServers waits until the room answers through every host.
 func (d *deployment) awaitServers(ctx context.Context) error {
-	client := oneShotClient(keypin.New(keypin.Fingerprint{}), 10*time.Second)
+	client := newClientWithoutKeepAlive(keypin.New(keypin.Fingerprint{}), 10*time.Second)
 	for _, h := range d.hosts {
 		err := waitFor(ctx, "the room at "+h.name, func() bool {
 			return d.checkExited() != nil || getJSON(ctx, client, "https://"+h.server.address+"/healthz", new(any)) == nil
@@ -236,7 +237,7 @@ func (d *deployment) awaitServers(ctx context.Context) error {
 	return nil
 }
 
-// powerOn repairs a host's network and, if it is off, boots it with the services that start by themselves.
+// powerOn repairs a host's network. If the host is off, powerOn boots it and starts the services that run at boot.
 func (d *deployment) powerOn(ctx context.Context, h *testHost) error {
 	if err := h.restoreNetwork(ctx); err != nil || h.init != nil {
 		return err
@@ -244,7 +245,7 @@ func (d *deployment) powerOn(ctx context.Context, h *testHost) error {
 	if err := h.boot(ctx, d.serverBinary); err != nil {
 		return err
 	}
-	if d.patroni != nil {
+	if d.patroniClient != nil {
 		if err := h.startPatroni(ctx); err != nil {
 			return err
 		}
@@ -265,13 +266,13 @@ func (d *deployment) undoFaults(ctx context.Context) error {
 	return d.awaitServers(ctx)
 }
 
-// moveRoom moves the room to the server on the primary's host, or away from it if onPrimary is false, by pausing the
-// servers that must not own the room.
+// moveRoom makes the server on the primary database's host own the room; if onPrimary is false, another server must own
+// it. It does so by pausing the servers that must not own the room.
 func (d *deployment) moveRoom(ctx context.Context, primary *testHost, onPrimary bool) error {
 	placed := func() bool {
 		owner, err := primary.database.query(ctx, "phonghop", "SELECT owner FROM phonghop.room")
 		address, _, _ := strings.Cut(owner, ":")
-		return err == nil && d.hostAt(address) != nil && (address == primary.address) == onPrimary
+		return err == nil && d.hostByAddress(address) != nil && (address == primary.address) == onPrimary
 	}
 	if placed() {
 		return nil
@@ -291,7 +292,7 @@ func (d *deployment) moveRoom(ctx context.Context, primary *testHost, onPrimary 
 	return errors.Join(err, d.awaitServers(ctx))
 }
 
-// scriptStep is a command of two-hosts.sh. If refusal is set, the command must fail with that text.
+// scriptStep is one command of two-hosts.sh. If wantError is set, the command must fail with that text.
 type scriptStep struct {
 	host               *testHost
 	command, wantError string

@@ -16,9 +16,9 @@ import (
 )
 
 const (
-	devicesAddress = "10.77.0.100" // the test process's address on the bridge that joins the hosts
-	roomPort       = "9001"
-	hostsFolder    = "/run/hosts" // the hosts' disks, in the sandbox's own /run
+	testProcessIP = "10.77.0.100" // the test process's address on the bridge that joins the hosts
+	roomPort      = "9001"
+	hostsFolder   = "/run/hosts" // the hosts' disks, in the sandbox's own /run
 )
 
 // runCommand runs a program until it exits. The error includes the program's output.
@@ -42,7 +42,7 @@ func runShell(ctx context.Context, script string, args ...string) error {
 
 // prepareSandbox creates the network, which has no route to anywhere else.
 func prepareSandbox(ctx context.Context, logDir string) error {
-	// The logs may be under /run, which is about to be hidden.
+	// The log folder may be under /run, and the sandbox is about to mount an empty file system there.
 	if strings.HasPrefix(logDir, "/run/") {
 		return errors.New("set TMPDIR to a folder outside /run")
 	}
@@ -54,7 +54,7 @@ func prepareSandbox(ctx context.Context, logDir string) error {
 		ip link set lo up
 		ip link add name lan address 02:00:00:00:00:64 type bridge
 		ip address add "$1/24" dev lan
-		ip link set lan up`, devicesAddress, hostsFolder)
+		ip link set lan up`, testProcessIP, hostsFolder)
 }
 
 // testHost is a simulated machine. It has its own network, processes, /etc and data folders,
@@ -66,8 +66,8 @@ type testHost struct {
 	server          *server
 	reachable       atomic.Bool // the host is running and not isolated
 
-	init   *exec.Cmd // nil while the host is off
-	repair func(context.Context) error
+	init          *exec.Cmd // nil while the host is off
+	removeLatency func(context.Context) error
 }
 
 func newTestHost(ctx context.Context, name, address, logDir string) (*testHost, error) {
@@ -96,7 +96,7 @@ func newTestHost(ctx context.Context, name, address, logDir string) (*testHost, 
 	if err != nil {
 		return nil, err
 	}
-	return h, h.database.runAs("postgres")
+	return h, h.database.setSystemUser("postgres")
 }
 
 // boot starts the host without any service.
@@ -132,8 +132,8 @@ func (h *testHost) boot(ctx context.Context, program string) error {
 	return os.WriteFile(h.server.binaryPath, []byte(wrapper), 0o700) //nolint:gosec // a script
 }
 
-// wrapCommand returns the command line that runs a program on the host.
-func (h *testHost) wrapCommand(args ...string) []string {
+// commandLineOnHost returns the command line that runs a program on the host.
+func (h *testHost) commandLineOnHost(args ...string) []string {
 	return append([]string{"nsenter", "-t", strconv.Itoa(h.init.Process.Pid), "-n", "-m", "-p", "-i", "env", "-i", "LANG=C.UTF-8", "PATH=/usr/sbin:/usr/bin:/sbin:/bin"}, args...)
 }
 
@@ -143,18 +143,18 @@ func (h *testHost) runHAScript(ctx context.Context, script string, args ...strin
 	if err != nil {
 		return "", err
 	}
-	return runCommand(ctx, h.wrapCommand(append([]string{path}, args...)...)...)
+	return runCommand(ctx, h.commandLineOnHost(append([]string{path}, args...)...)...)
 }
 
 // startPatroni does what Debian's etcd.service and patroni.service do.
 func (h *testHost) startPatroni(ctx context.Context) error {
 	const script = `(set -a; . /etc/default/etcd; exec setpriv --reuid etcd --regid etcd --init-groups etcd) >>"$1-etcd.log" 2>&1 &
 		HOME=/var/lib/postgresql setpriv --reuid postgres --regid postgres --init-groups patroni /etc/patroni/config.yml >>"$1-patroni.log" 2>&1 &`
-	_, err := runCommand(ctx, h.wrapCommand("sh", "-ec", script, "sh", filepath.Join(h.logDir, h.name))...)
+	_, err := runCommand(ctx, h.commandLineOnHost("sh", "-ec", script, "sh", filepath.Join(h.logDir, h.name))...)
 	return err
 }
 
-// kill ends all processes at once. The host's kernel still answers: connections are reset.
+// kill ends all processes of the host at once. The host's network stays up, so its peers see connection resets.
 func (h *testHost) kill() {
 	h.reachable.Store(false)
 	if h.init != nil {
@@ -175,7 +175,7 @@ func (h *testHost) powerOff(ctx context.Context) error {
 // isolate cuts the host off from the other hosts. Devices still reach it.
 func (h *testHost) isolate(ctx context.Context) error {
 	h.reachable.Store(false)
-	return h.setFirewallRules(ctx, "iif eth0 ip saddr != "+devicesAddress+" drop", "oif eth0 ip daddr != "+devicesAddress+" drop")
+	return h.setFirewallRules(ctx, "iif eth0 ip saddr != "+testProcessIP+" drop", "oif eth0 ip daddr != "+testProcessIP+" drop")
 }
 
 // setFirewallRules replaces the host's nftables rules for incoming and outgoing packets.
@@ -211,7 +211,7 @@ func (h *testHost) addLatency(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	h.repair = func(ctx context.Context) error {
+	h.removeLatency = func(ctx context.Context) error {
 		return runShell(ctx, `ip link set dev "$1" master lan
 			kill -9 "$(cat "$2/hub.pid")" "-$(cat "$2/wire.pid")"
 			for link in near far slow; do ip link delete dev $link; done`, h.name, folder)
@@ -227,11 +227,11 @@ func (h *testHost) addLatency(ctx context.Context) error {
 	return errors.Join(err, conn.Close())
 }
 
-// restoreNetwork undoes filter, isolate and addLatency.
+// restoreNetwork undoes setFirewallRules, isolate and addLatency.
 func (h *testHost) restoreNetwork(ctx context.Context) error {
 	err := h.setFirewallRules(ctx, "", "")
-	if h.repair != nil {
-		err, h.repair = errors.Join(err, h.repair(ctx)), nil
+	if h.removeLatency != nil {
+		err, h.removeLatency = errors.Join(err, h.removeLatency(ctx)), nil
 	}
 	h.reachable.Store(h.init != nil)
 	return err

@@ -102,7 +102,7 @@ func (cfg config) runFailoverCases(ctx context.Context, logDir string) error {
 	for _, size := range []int{3, 2} {
 		some := slices.DeleteFunc(slices.Clone(cases), func(c failoverCase) bool { return c.hostCount != size })
 		if len(some) > 0 {
-			more, failed := cfg.runRecipe(ctx, logDir, size, some)
+			more, failed := cfg.runCasesOnNewDeployment(ctx, logDir, size, some)
 			results, err = append(results, more...), errors.Join(err, failed)
 		}
 	}
@@ -112,8 +112,9 @@ func (cfg config) runFailoverCases(ctx context.Context, logDir string) error {
 	return err
 }
 
-// runRecipe installs the recipe for a number of hosts, and runs cases on it one after the other.
-func (cfg config) runRecipe(ctx context.Context, logDir string, hostCount int, cases []failoverCase) (results []caseResult, err error) {
+// runCasesOnNewDeployment installs the high-availability setup on hostCount hosts, and runs the cases on that setup
+// one after the other.
+func (cfg config) runCasesOnNewDeployment(ctx context.Context, logDir string, hostCount int, cases []failoverCase) (results []caseResult, err error) {
 	logProgress("installing the recipe for %d hosts", hostCount)
 	d, err := newDeployment(ctx, cfg.serverBinary, logDir, hostCount)
 	if err != nil {
@@ -134,7 +135,7 @@ func (cfg config) runRecipe(ctx context.Context, logDir string, hostCount int, c
 		if err != nil {
 			return results, fmt.Errorf("case %s: %w", c.name, err)
 		}
-		for _, s := range result.reports[:min(len(result.reports), maxReports)] {
+		for _, s := range result.reports[:min(len(result.reports), maxPrintedViolations)] {
 			fmt.Println(s)
 		}
 		logProgress("%s", result)
@@ -143,7 +144,7 @@ func (cfg config) runRecipe(ctx context.Context, logDir string, hostCount int, c
 	return results, nil
 }
 
-// logProgress prints a line with the time of day, by which the hosts' logs can be searched.
+// logProgress prints a line with the time of day, so that the reader can find the same moment in the hosts' logs.
 func logProgress(format string, args ...any) {
 	fmt.Println(time.Now().Format(time.TimeOnly), fmt.Sprintf(format, args...))
 }
@@ -154,12 +155,12 @@ const failoverUserCount = 6
 // failoverRun is the state of one running failover case.
 type failoverRun struct {
 	*deployment
-	room          *testRoom
-	probe         *commitProbe
-	primary       *testHost // the primary database host when the case began
-	pinnedDevices map[*testHost]*device
-	violations    violationSummary
-	finalCheck    func(context.Context) error // the case's own check, run after all faults are undone
+	room                      *testRoom
+	probe                     *commitProbe
+	primary                   *testHost // the primary database host when the case began
+	deviceByOnlyReachableHost map[*testHost]*device
+	violations                violationSummary
+	finalCheck                func(context.Context) error // the case's own check, run after all faults are undone
 }
 
 // run injects a case's fault while devices write, undoes the fault, waits, and then audits the results.
@@ -168,7 +169,7 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 	if t.primary, err = t.findPrimary(ctx); err != nil {
 		return caseResult{}, err
 	}
-	if err := t.moveRoom(ctx, t.primary, c.roomOnPrimary); err != nil {
+	if err := t.moveRoom(ctx, t.primary, c.roomRunsOnPrimaryHost); err != nil {
 		return caseResult{}, err
 	}
 	r, closeNetworks, err := t.connectDevices(p, baseRoom)
@@ -176,7 +177,7 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 	if err != nil {
 		return caseResult{}, err
 	}
-	t.violations.counts, t.probe = map[ledger.Kind]int{}, &commitProbe{}
+	t.violations.countByKind, t.probe = map[ledger.Kind]int{}, &commitProbe{}
 	var began, ended time.Time
 	err = r.runClients(ctx, func(ctx context.Context) error {
 		defer t.startMonitors(ctx, p)()
@@ -184,10 +185,10 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 			return err
 		}
 		began = time.Now()
-		if err := c.inject(t, ctx); err != nil {
+		if err := c.injectFault(t, ctx); err != nil {
 			return err
 		}
-		err := t.healAndWait(ctx)
+		err := t.undoFaultsAndWait(ctx)
 		ended = time.Now()
 		return err
 	})
@@ -198,13 +199,13 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 		err = t.audit(ctx, r)
 	}
 	if err != nil {
-		return caseResult{}, errors.Join(err, errors.New(strings.Join(t.violations.reports[:min(len(t.violations.reports), maxReports)], "\n")))
+		return caseResult{}, errors.Join(err, errors.New(strings.Join(t.violations.reports[:min(len(t.violations.reports), maxPrintedViolations)], "\n")))
 	}
 	acks := t.room.ledger.Acks()
-	result := caseResult{name: c.name, violationSummary: t.violations, ackCount: len(acks), databaseOutage: longestPause(t.probe.acks(), began, ended)}
-	// Only the product's own client counts, so that its delay in reconnecting is included.
+	result := caseResult{name: c.name, violationSummary: t.violations, ackCount: len(acks), databaseOutage: longestGapBetweenAcks(t.probe.copyConfirmedCommits(), began, ended)}
+	// Measure the outage only with the real client, so that the result includes the client's reconnect delay.
 	acks = slices.DeleteFunc(acks, func(a ledger.Ack) bool { return !strings.HasPrefix(a.Client, "device-") })
-	result.deviceOutage = longestPause(acks, began, ended)
+	result.deviceOutage = longestGapBetweenAcks(acks, began, ended)
 	return result, nil
 }
 
@@ -227,14 +228,14 @@ func (t *failoverRun) connectDevices(p config, baseRoom *testRoom) (r *testRun, 
 		}
 		networks = append(networks, n)
 	}
-	t.room = &testRoom{backend: t.deployment, proxy: networks[len(all)], ledger: ledger.New(), pin: baseRoom.pin, people: baseRoom.people, http: oneShotClient(baseRoom.pin, 30*time.Second)}
+	t.room = &testRoom{backend: t.deployment, proxy: networks[len(all)], ledger: ledger.New(), serverKeyPin: baseRoom.serverKeyPin, people: baseRoom.people, http: newClientWithoutKeepAlive(baseRoom.serverKeyPin, 30*time.Second)}
 	t.room.ledger.ExpectRestarts()
-	r = &testRun{config: p, room: t.room, maxPause: time.Second}
-	t.pinnedDevices = map[*testHost]*device{}
+	r = &testRun{config: p, room: t.room, maxPauseBetweenCommands: time.Second}
+	t.deviceByOnlyReachableHost = map[*testHost]*device{}
 	for i, who := range baseRoom.people {
-		player := simUser{room: t.room, user: who, random: p.newRandom(i + 1)}
+		player := simulatedUser{room: t.room, user: who, random: p.newRandom(i + 1)}
 		if i < len(t.hosts) {
-			player.room = t.roomVia(t.deployment, networks[i])
+			player.room = t.roomConnectedThrough(t.deployment, networks[i])
 		}
 		if i == len(baseRoom.people)-1 {
 			s := newRawClient(player)
@@ -245,19 +246,20 @@ func (t *failoverRun) connectDevices(p config, baseRoom *testRoom) (r *testRun, 
 		d.neverRestarts = true
 		r.devices, r.clients = append(r.devices, d), append(r.clients, d)
 		if i < len(t.hosts) {
-			t.pinnedDevices[t.hosts[i]] = d
+			t.deviceByOnlyReachableHost[t.hosts[i]] = d
 		}
 	}
 	return r, closeNetworks, nil
 }
 
-// roomVia returns a testRoom with the same ledger that connects through the given servers and proxy.
-func (t *failoverRun) roomVia(servers backend, via *proxy) *testRoom {
-	return &testRoom{backend: servers, proxy: via, ledger: t.room.ledger, pin: t.room.pin, people: t.room.people, http: t.room.http}
+// roomConnectedThrough returns a testRoom with the same ledger that connects through the given servers and proxy.
+func (t *failoverRun) roomConnectedThrough(servers backend, via *proxy) *testRoom {
+	return &testRoom{backend: servers, proxy: via, ledger: t.room.ledger, serverKeyPin: t.room.serverKeyPin, people: t.room.people, http: t.room.http}
 }
 
-// oneShotClient returns an HTTP client without keep-alive, because connections to a failed host would hang.
-func oneShotClient(key *keypin.Pin, timeout time.Duration) *http.Client {
+// newClientWithoutKeepAlive returns an HTTP client without keep-alive, because connections to a failed host would
+// hang.
+func newClientWithoutKeepAlive(key *keypin.Pin, timeout time.Duration) *http.Client {
 	return &http.Client{Timeout: timeout, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(key), DisableKeepAlives: true}}
 }
 
@@ -274,11 +276,11 @@ func (t *failoverRun) startMonitors(ctx context.Context, p config) (stop func())
 
 func (t *failoverRun) logEvent(format string, args ...any) {
 	logProgress("  "+format, args...)
-	t.room.ledger.Note(format, args...)
+	t.room.ledger.AddTimelineNote(format, args...)
 }
 
 func (t *failoverRun) fail(kind ledger.Kind, format string, args ...any) {
-	t.violations.counts[kind]++
+	t.violations.countByKind[kind]++
 	t.violations.reports = append(t.violations.reports, string(kind)+": "+fmt.Sprintf(format, args...))
 }
 
@@ -286,7 +288,9 @@ func (t *failoverRun) fail(kind ledger.Kind, format string, args ...any) {
 func (t *failoverRun) awaitWrites(ctx context.Context, primary *testHost) error {
 	const enough = 10
 	since := time.Now()
-	err := waitFor(ctx, "a commit on "+primary.name, func() bool { return len(acksBetween(t.probe.acks(), since, time.Now(), primary.name)) > 0 })
+	err := waitFor(ctx, "a commit on "+primary.name, func() bool {
+		return len(acksBetween(t.probe.copyConfirmedCommits(), since, time.Now(), primary.name)) > 0
+	})
 	if err != nil {
 		return err
 	}
@@ -296,9 +300,9 @@ func (t *failoverRun) awaitWrites(ctx context.Context, primary *testHost) error 
 	})
 }
 
-// healAndWait undoes every fault. Devices then go on writing for a few cycles of Patroni,
-// because a returning old primary can also cause violations.
-func (t *failoverRun) healAndWait(ctx context.Context) error {
+// undoFaultsAndWait undoes every fault. Devices then go on writing for a few cycles of Patroni, because a returning
+// old primary can also cause violations.
+func (t *failoverRun) undoFaultsAndWait(ctx context.Context) error {
 	t.logEvent("healing")
 	if err := t.undoFaults(ctx); err != nil {
 		return err
@@ -313,7 +317,7 @@ func (t *failoverRun) healAndWait(ctx context.Context) error {
 
 // audit compares devices, ledger and probe with what the servers and the database hold now.
 func (t *failoverRun) audit(ctx context.Context, r *testRun) error {
-	for _, s := range append(ledger.FindSplitBrain(t.room.ledger.Acks()), ledger.FindSplitBrain(t.probe.acks())...) {
+	for _, s := range append(ledger.FindSplitBrain(t.room.ledger.Acks()), ledger.FindSplitBrain(t.probe.copyConfirmedCommits())...) {
 		t.fail(splitBrain, "%s", s)
 	}
 	primary, err := t.findPrimary(ctx)
@@ -330,21 +334,21 @@ func (t *failoverRun) audit(ctx context.Context, r *testRun) error {
 	if err := r.compareReplicas(&t.violations); err != nil {
 		return err
 	}
-	// The state is read first: repeating a lost command would execute it again and hide the loss.
+	// Audit the state before resending commands. Resending a lost command would execute it again and hide the loss.
 	if err := r.audit(&t.violations); err != nil {
 		return err
 	}
-	if _, err := r.resendSettled(time.Time{}); err != nil {
+	if _, err := r.resendAnsweredCommands(time.Time{}); err != nil {
 		return err
 	}
 	for _, f := range t.room.ledger.ViolationsSinceAudit() {
-		t.violations.counts[f.Kind]++
-		t.violations.reports = append(t.violations.reports, t.room.ledger.Explain(f))
+		t.violations.countByKind[f.Kind]++
+		t.violations.reports = append(t.violations.reports, t.room.ledger.FormatViolation(f))
 	}
 	return nil
 }
 
-// splitBrain is the violation of a node acknowledging a write when it is not allowed to.
+// splitBrain is the violation in which a node acknowledges a write that it is not allowed to accept.
 const splitBrain ledger.Kind = "split brain"
 
 // acksBetween returns the writes of a client (any if "") that were both sent and acknowledged in a period.
@@ -354,8 +358,8 @@ func acksBetween(acks []ledger.Ack, from, to time.Time, client string) []ledger.
 	})
 }
 
-// longestPause returns the longest time without an acknowledgement in a period. acks are sorted.
-func longestPause(acks []ledger.Ack, from, to time.Time) (longest time.Duration) {
+// longestGapBetweenAcks returns the longest time without an acknowledgement in a period. acks are sorted.
+func longestGapBetweenAcks(acks []ledger.Ack, from, to time.Time) (longest time.Duration) {
 	for _, a := range acks {
 		if a.ReceivedAt.After(from) && a.ReceivedAt.Before(to) {
 			longest, from = max(longest, a.ReceivedAt.Sub(from)), a.ReceivedAt
@@ -378,7 +382,7 @@ func (r caseResult) String() string {
 		note = " (target: at most 1.3)"
 	}
 	return fmt.Sprintf("%-13s acknowledged %4d, lost %d, duplicated %d, reordered %d, diverged %d, split brain %d; recovery %5.1f s, database %5.1f s, ratio %.2f%s",
-		r.name, r.ackCount, r.counts[ledger.Lost], r.counts[ledger.Duplicated], r.counts[ledger.Reordered], r.counts[ledger.Diverged], r.counts[splitBrain],
+		r.name, r.ackCount, r.countByKind[ledger.Lost], r.countByKind[ledger.Duplicated], r.countByKind[ledger.Reordered], r.countByKind[ledger.Diverged], r.countByKind[splitBrain],
 		r.deviceOutage.Seconds(), r.databaseOutage.Seconds(), ratio, note)
 }
 

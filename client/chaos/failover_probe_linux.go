@@ -15,8 +15,8 @@ import (
 	"phonghop/client/chaos/ledger"
 )
 
-// probeSchema defines probe(id), which inserts a row and returns the timeline in hexadecimal.
-// On a standby it returns an empty text.
+// probeSchema defines the SQL function probe(id), which inserts a row and returns the PostgreSQL timeline ID in
+// hexadecimal. On a standby the function returns an empty string.
 const probeSchema = `CREATE TABLE probe (id text PRIMARY KEY);
 	CREATE FUNCTION probe(id text) RETURNS text LANGUAGE plpgsql AS $$ BEGIN
 		IF pg_is_in_recovery() THEN RETURN ''; END IF;
@@ -29,8 +29,8 @@ const probeSchema = `CREATE TABLE probe (id text PRIMARY KEY);
 type commitProbe struct {
 	attempts atomic.Uint64
 
-	mu        sync.Mutex
-	confirmed []ledger.Ack
+	mu               sync.Mutex
+	confirmedCommits []ledger.Ack
 }
 
 const probeInterval = 250 * time.Millisecond
@@ -45,7 +45,7 @@ func (p *commitProbe) run(ctx context.Context, h *testHost) {
 // commitUntilDisconnected writes over one connection until it ends. A commit is never cancelled, because PostgreSQL
 // reports a cancelled wait for the standby as a success.
 func (p *commitProbe) commitUntilDisconnected(ctx context.Context, h *testHost) {
-	cmd := h.database.command(ctx, "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-h", h.database.dir, "-U", "postgres")
+	cmd := h.database.newCommand(ctx, "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-h", h.database.dir, "-U", "postgres")
 	in, err := cmd.StdinPipe()
 	if err != nil {
 		return
@@ -62,25 +62,26 @@ func (p *commitProbe) commitUntilDisconnected(ctx context.Context, h *testHost) 
 			return
 		}
 		if timeline, err := strconv.ParseUint(answers.Text(), 16, 32); err == nil {
-			// Positions grow unless an old timeline confirms a commit after a newer one has.
+			// The position combines the PostgreSQL timeline and the attempt number. It decreases only if an old primary
+			// confirms a commit after the new primary has confirmed one.
 			a.Positions = []ledger.Position{{Stream: "timeline<<32|attempt", Seq: timeline<<32 | attempt}}
 			p.mu.Lock()
 			a.ReceivedAt = time.Now()
-			p.confirmed = append(p.confirmed, a)
+			p.confirmedCommits = append(p.confirmedCommits, a)
 			p.mu.Unlock()
 		}
 	}
 }
 
-// acks returns the confirmed commits in order.
-func (p *commitProbe) acks() []ledger.Ack {
+// copyConfirmedCommits returns the confirmed commits in order.
+func (p *commitProbe) copyConfirmedCommits() []ledger.Ack {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return slices.Clone(p.confirmed)
+	return slices.Clone(p.confirmedCommits)
 }
 
 // missingCommits returns the confirmed commits that a host does not have.
 func (p *commitProbe) missingCommits(ctx context.Context, h *testHost) ([]ledger.Ack, error) {
 	rows, err := h.database.query(ctx, "postgres", "SELECT id FROM probe")
-	return slices.DeleteFunc(p.acks(), func(a ledger.Ack) bool { return strings.Contains(rows, a.Command) }), err
+	return slices.DeleteFunc(p.copyConfirmedCommits(), func(a ledger.Ack) bool { return strings.Contains(rows, a.Command) }), err
 }

@@ -33,7 +33,7 @@ func main() {
 	p.clientCount = max(p.clientCount, 4)
 	fmt.Printf("seed %d: %d clients, %d servers, faults for %s\n", p.seed, p.clientCount, p.serverCount, p.duration)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM) // so that cleanup runs
-	passed, err := p.execute(ctx)
+	passed, err := p.runChaosTest(ctx)
 	stop()
 	if err != nil {
 		fmt.Fprintf(os.Stderr, "seed %d: %v\n", p.seed, err)

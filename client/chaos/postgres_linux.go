@@ -51,7 +51,7 @@ func newPostgres(ctx context.Context) (*postgres, error) {
 		return nil, err
 	}
 	if os.Getuid() == 0 {
-		if err := p.runAs("postgres"); err != nil {
+		if err := p.setSystemUser("postgres"); err != nil {
 			return nil, errors.Join(err, os.RemoveAll(p.dir))
 		}
 	}
@@ -71,7 +71,7 @@ func newPostgres(ctx context.Context) (*postgres, error) {
 	return p, nil
 }
 
-func (p *postgres) runAs(userName string) error {
+func (p *postgres) setSystemUser(userName string) error {
 	u, err := user.Lookup(userName)
 	if err != nil {
 		return err
@@ -90,14 +90,14 @@ func (p *postgres) runAs(userName string) error {
 
 func (p *postgres) url() string { return "postgres:///city?user=phonghop&host=" + p.dir }
 
-func (p *postgres) command(ctx context.Context, name string, args ...string) *exec.Cmd {
+func (p *postgres) newCommand(ctx context.Context, name string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, filepath.Join(p.binDir, name), args...) //nolint:gosec // PostgreSQL's own programs
 	cmd.SysProcAttr, cmd.Dir = &syscall.SysProcAttr{Setpgid: true, Credential: p.credential}, p.dir
 	return cmd
 }
 
 func (p *postgres) run(ctx context.Context, name string, args ...string) error {
-	if out, err := p.command(ctx, name, args...).CombinedOutput(); err != nil {
+	if out, err := p.newCommand(ctx, name, args...).CombinedOutput(); err != nil {
 		return fmt.Errorf("%s: %w: %s", name, err, out)
 	}
 	return nil
@@ -107,7 +107,7 @@ func (p *postgres) run(ctx context.Context, name string, args ...string) error {
 func (p *postgres) query(ctx context.Context, database, statement string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
-	out, err := p.command(ctx, "psql", "-X", "-A", "-t", "-q", "-h", p.dir, "-U", "postgres", "-c", statement, database).Output()
+	out, err := p.newCommand(ctx, "psql", "-X", "-A", "-t", "-q", "-h", p.dir, "-U", "postgres", "-c", statement, database).Output()
 	return strings.TrimSpace(string(out)), err
 }
 
@@ -120,7 +120,7 @@ func (p *postgres) start(ctx context.Context) error {
 	}
 	defer func() { _ = output.Close() }()
 	for until := time.Now().Add(time.Minute); time.Now().Before(until); {
-		cmd := p.command(context.Background(), "postgres", "-D", filepath.Join(p.dir, "data"), "-k", p.dir,
+		cmd := p.newCommand(context.Background(), "postgres", "-D", filepath.Join(p.dir, "data"), "-k", p.dir,
 			"-c", "listen_addresses=", "-c", "max_connections=200", "-c", "fsync=off") // the test kills processes, never the machine
 		cmd.Stdout, cmd.Stderr = output, output
 		if err := cmd.Start(); err != nil {

@@ -12,9 +12,9 @@ import (
 
 // proxy is a TCP proxy between the devices and the servers that can reset a connection after any byte.
 type proxy struct {
-	listener   net.Listener
-	targets    []string // the servers' addresses
-	nextTarget int      // round-robin index into targets
+	listener        net.Listener
+	serverAddresses []string // the servers' addresses
+	nextServerIndex int      // round-robin index into serverAddresses
 
 	mu    sync.Mutex
 	conns []*proxyConn // in order of arrival
@@ -23,9 +23,9 @@ type proxy struct {
 
 // proxyConn is one proxied connection.
 type proxyConn struct {
-	ends      [2]*net.TCPConn // device side, server side
-	mu        sync.Mutex
-	bytesLeft [2]int // by end: bytes to forward before the reset; -1 means no limit
+	tcpConns        [2]*net.TCPConn // device side, server side
+	mu              sync.Mutex
+	bytesUntilReset [2]int // by end: bytes to forward before the reset; -1 means no limit
 }
 
 func newProxy(targets ...string) (*proxy, error) {
@@ -34,7 +34,7 @@ func newProxy(targets ...string) (*proxy, error) {
 	if err != nil {
 		return nil, err
 	}
-	n := &proxy{listener: l, targets: targets}
+	n := &proxy{listener: l, serverAddresses: targets}
 	n.wg.Go(n.accept)
 	return n, nil
 }
@@ -47,12 +47,12 @@ func (px *proxy) accept() {
 		if err != nil {
 			return
 		}
-		far, err := px.dialNext()
+		far, err := px.dialNextServer()
 		if err != nil {
 			_ = near.Close()
 			continue
 		}
-		l := &proxyConn{ends: [2]*net.TCPConn{near.(*net.TCPConn), far.(*net.TCPConn)}, bytesLeft: [2]int{-1, -1}} //nolint:forcetypeassert // both are TCP connections
+		l := &proxyConn{tcpConns: [2]*net.TCPConn{near.(*net.TCPConn), far.(*net.TCPConn)}, bytesUntilReset: [2]int{-1, -1}} //nolint:forcetypeassert // both are TCP connections
 		px.mu.Lock()
 		px.conns = append(px.conns, l)
 		px.mu.Unlock()
@@ -68,12 +68,12 @@ func (px *proxy) accept() {
 	}
 }
 
-// dialNext connects to the next server that is reachable.
-func (px *proxy) dialNext() (c net.Conn, err error) {
+// dialNextServer connects to the next server that is reachable.
+func (px *proxy) dialNextServer() (c net.Conn, err error) {
 	d := net.Dialer{Timeout: time.Second}
-	for range px.targets {
-		px.nextTarget = (px.nextTarget + 1) % len(px.targets)
-		if c, err = d.DialContext(context.Background(), "tcp", px.targets[px.nextTarget]); err == nil {
+	for range px.serverAddresses {
+		px.nextServerIndex = (px.nextServerIndex + 1) % len(px.serverAddresses)
+		if c, err = d.DialContext(context.Background(), "tcp", px.serverAddresses[px.nextServerIndex]); err == nil {
 			return c, nil
 		}
 	}
@@ -84,17 +84,17 @@ func (px *proxy) dialNext() (c net.Conn, err error) {
 func (pc *proxyConn) forward(sourceEnd int) {
 	buffer := make([]byte, 16<<10)
 	for {
-		n, err := pc.ends[sourceEnd].Read(buffer)
+		n, err := pc.tcpConns[sourceEnd].Read(buffer)
 		pc.mu.Lock()
-		cut := pc.bytesLeft[sourceEnd] >= 0 && n >= pc.bytesLeft[sourceEnd]
+		cut := pc.bytesUntilReset[sourceEnd] >= 0 && n >= pc.bytesUntilReset[sourceEnd]
 		if cut {
-			n = pc.bytesLeft[sourceEnd]
-		} else if pc.bytesLeft[sourceEnd] > 0 {
-			pc.bytesLeft[sourceEnd] -= n
+			n = pc.bytesUntilReset[sourceEnd]
+		} else if pc.bytesUntilReset[sourceEnd] > 0 {
+			pc.bytesUntilReset[sourceEnd] -= n
 		}
 		pc.mu.Unlock()
 		if n > 0 {
-			if _, err := pc.ends[1-sourceEnd].Write(buffer[:n]); err != nil {
+			if _, err := pc.tcpConns[1-sourceEnd].Write(buffer[:n]); err != nil {
 				break
 			}
 		}
@@ -103,7 +103,7 @@ func (pc *proxyConn) forward(sourceEnd int) {
 			return
 		}
 		if err == io.EOF { //nolint:errorlint // never wrapped
-			_ = pc.ends[1-sourceEnd].CloseWrite()
+			_ = pc.tcpConns[1-sourceEnd].CloseWrite()
 			return
 		}
 		if err != nil {
@@ -115,7 +115,7 @@ func (pc *proxyConn) forward(sourceEnd int) {
 
 // reset closes both ends with a TCP reset.
 func (pc *proxyConn) reset() {
-	for _, c := range pc.ends {
+	for _, c := range pc.tcpConns {
 		_ = c.SetLinger(0)
 		_ = c.Close()
 	}
@@ -129,7 +129,7 @@ func (px *proxy) scheduleResets(random *rand.Rand, probability float64) (count i
 	for _, l := range px.conns {
 		if random.Float64() < probability {
 			l.mu.Lock()
-			l.bytesLeft[random.IntN(2)] = random.IntN(600)
+			l.bytesUntilReset[random.IntN(2)] = random.IntN(600)
 			l.mu.Unlock()
 			count++
 		}

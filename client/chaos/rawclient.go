@@ -15,20 +15,20 @@ import (
 // rawClient is a client written only from the protocol specification. At random it ignores the answers, sends more
 // commands, drops the connection and resends everything pending [C9].
 type rawClient struct {
-	simUser
+	simulatedUser
 	clientID string
 
-	mu      sync.Mutex
-	pending []pendingCommand // unanswered commands, in the order sent
+	mu              sync.Mutex
+	pendingCommands []pendingCommand // unanswered commands, in the order sent
 }
 
 type pendingCommand struct {
 	id string
-	action
+	userAction
 }
 
-func newRawClient(user simUser) *rawClient {
-	return &rawClient{simUser: user, clientID: "raw-client-" + user.user.id}
+func newRawClient(user simulatedUser) *rawClient {
+	return &rawClient{simulatedUser: user, clientID: "raw-client-" + user.user.id}
 }
 
 func (rc *rawClient) generateLoad(ctx context.Context, nextPause func() time.Duration) {
@@ -44,10 +44,10 @@ func (rc *rawClient) generateLoad(ctx context.Context, nextPause func() time.Dur
 func (rc *rawClient) runConnection(ctx context.Context, ws *websocket.Conn, nextPause func() time.Duration) {
 	ended, welcome := make(chan struct{}), make(chan struct{})
 	ignoreAnswers := make(chan struct{})
-	rc.room.openSockets.Add(1)
+	rc.room.openSocketCount.Add(1)
 	go func() {
 		defer close(ended)
-		defer rc.room.openSockets.Add(-1)
+		defer rc.room.openSocketCount.Add(-1)
 		rc.readLoop(ws, welcome, ignoreAnswers)
 	}()
 	defer func() { _ = ws.Close(); <-ended }()
@@ -86,7 +86,7 @@ func (rc *rawClient) runConnection(ctx context.Context, ws *websocket.Conn, next
 // resendPending resends all pending commands in order.
 func (rc *rawClient) resendPending(ws *websocket.Conn) error {
 	rc.mu.Lock()
-	again := slices.Clone(rc.pending)
+	again := slices.Clone(rc.pendingCommands)
 	rc.mu.Unlock()
 	for _, w := range again {
 		if err := rc.send(ws, rc.encode(w)); err != nil {
@@ -96,20 +96,20 @@ func (rc *rawClient) resendPending(ws *websocket.Conn) error {
 	return nil
 }
 
-func (rc *rawClient) enqueue(a action) []byte {
+func (rc *rawClient) enqueue(a userAction) []byte {
 	w := pendingCommand{uuid.NewString(), a}
 	rc.mu.Lock()
-	rc.pending = append(rc.pending, w)
+	rc.pendingCommands = append(rc.pendingCommands, w)
 	rc.mu.Unlock()
 	return rc.encode(w)
 }
 
 // encode returns the message for a command, with "after" set to the previous pending one [C6].
 func (rc *rawClient) encode(cmd pendingCommand) []byte {
-	m := jsonObject{"type": "command", "command": cmd.id, "stream": cmd.stream, "body": cmd.body}
-	private := func(o pendingCommand) bool { return strings.HasPrefix(o.stream, "person/") }
+	m := jsonObject{"type": "command", "command": cmd.id, "stream": cmd.streamName, "body": cmd.body}
+	private := func(o pendingCommand) bool { return strings.HasPrefix(o.streamName, "person/") }
 	rc.mu.Lock()
-	for _, o := range rc.pending {
+	for _, o := range rc.pendingCommands {
 		if o.id == cmd.id {
 			break
 		}
@@ -155,22 +155,22 @@ func (rc *rawClient) readLoop(ws *websocket.Conn, welcome, ignoreAnswers chan st
 		}
 		if m.Type == "done" || m.Type == "refused" && m.Code != "unavailable" && m.Code != "storage_full" {
 			rc.mu.Lock()
-			rc.pending = slices.DeleteFunc(rc.pending, func(w pendingCommand) bool { return w.id == m.Command })
+			rc.pendingCommands = slices.DeleteFunc(rc.pendingCommands, func(w pendingCommand) bool { return w.id == m.Command })
 			rc.mu.Unlock()
 		}
 	}
 }
 
-// drain resends the pending commands until none is left.
-func (rc *rawClient) drain(deadline time.Time) string {
+// waitUntilAllAnswered resends the pending commands until none is left.
+func (rc *rawClient) waitUntilAllAnswered(deadline time.Time) string {
 	never := func() time.Duration { return time.Hour }
 	for timeout := time.Second; ; timeout *= 2 { // a slow machine needs a longer timeout
-		if first := rc.oldestPending(); first == "" || time.Now().After(deadline) {
+		if first := rc.oldestPendingCommandID(); first == "" || time.Now().After(deadline) {
 			return first
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), timeout)
 		go func() {
-			for rc.oldestPending() != "" && ctx.Err() == nil {
+			for rc.oldestPendingCommandID() != "" && ctx.Err() == nil {
 				time.Sleep(10 * time.Millisecond)
 			}
 			cancel()
@@ -180,12 +180,12 @@ func (rc *rawClient) drain(deadline time.Time) string {
 	}
 }
 
-// oldestPending returns the ID of the oldest pending command, or "".
-func (rc *rawClient) oldestPending() string {
+// oldestPendingCommandID returns the ID of the oldest pending command, or "".
+func (rc *rawClient) oldestPendingCommandID() string {
 	rc.mu.Lock()
 	defer rc.mu.Unlock()
-	if len(rc.pending) == 0 {
+	if len(rc.pendingCommands) == 0 {
 		return ""
 	}
-	return rc.pending[0].id
+	return rc.pendingCommands[0].id
 }

@@ -21,13 +21,13 @@ import (
 
 // testRoom is the room under test, with its people. All simulated clients share it.
 type testRoom struct {
-	backend     backend
-	proxy       *proxy
-	ledger      *ledger.Ledger
-	pin         *keypin.Pin
-	http        *http.Client
-	people      []person
-	openSockets atomic.Int64 // sockets that may still deliver server messages
+	backend         backend
+	proxy           *proxy
+	ledger          *ledger.Ledger
+	serverKeyPin    *keypin.Pin
+	http            *http.Client
+	people          []person
+	openSocketCount atomic.Int64 // sockets that may still deliver server messages
 }
 
 // backend is the server, or the set of servers, that hosts the room.
@@ -37,10 +37,10 @@ type backend interface {
 	logTail() string     // returns the end of the servers' logs
 }
 
-// waitSocketsClosed waits, for at most a minute, until all messages of a killed server have been read. Later ones
-// would be attributed to its successor.
+// waitSocketsClosed waits, for at most a minute, until all messages of a killed server have been read. The ledger would
+// attribute messages that are read later to the restarted server.
 func (tr *testRoom) waitSocketsClosed() {
-	for until := time.Now().Add(time.Minute); tr.openSockets.Load() > 0 && time.Now().Before(until); {
+	for until := time.Now().Add(time.Minute); tr.openSocketCount.Load() > 0 && time.Now().Before(until); {
 		time.Sleep(10 * time.Millisecond)
 	}
 }
@@ -50,26 +50,26 @@ type person struct{ id, token string }
 
 // IDs and page count of the test meeting.
 const (
-	meetingID       = "m-1"
-	runningItem     = "i-1" // has a vote, annotations and page turns
-	restrictedItem  = "i-2" // switches between restricted and open
-	advanceVoteItem = "i-3" // is voted on before the sitting
-	secretVoteItem  = "i-4" // has a secret vote
-	sharedDocument  = "d-1" // annotated by all users
-	clearedDocument = "d-2" // annotated and cleared only by the chair
-	pageCount       = 5
+	meetingID         = "m-1"
+	runningItemID     = "i-1" // has a vote, annotations and page turns
+	restrictedItemID  = "i-2" // switches between restricted and open
+	advanceVoteItemID = "i-3" // is voted on before the sitting
+	secretVoteItemID  = "i-4" // has a secret vote
+	sharedDocumentID  = "d-1" // annotated by all users
+	clearedDocumentID = "d-2" // annotated and cleared only by the chair
+	pageCount         = 5
 )
 
 func newTestRoom(servers backend, px *proxy) *testRoom {
-	h := &testRoom{backend: servers, proxy: px, ledger: ledger.New(), pin: keypin.New(keypin.Fingerprint{})}
-	h.http = &http.Client{Timeout: 3 * time.Minute, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(h.pin), MaxIdleConnsPerHost: 2}}
+	h := &testRoom{backend: servers, proxy: px, ledger: ledger.New(), serverKeyPin: keypin.New(keypin.Fingerprint{})}
+	h.http = &http.Client{Timeout: 3 * time.Minute, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(h.serverKeyPin), MaxIdleConnsPerHost: 2}}
 	return h
 }
 
 type jsonObject = map[string]any
 
-// call sends one HTTP request. A []byte request is sent as a PDF, anything else as JSON.
-func (tr *testRoom) call(token, method, path string, request, response any) error {
+// sendHTTPRequest sends one HTTP request. A []byte request is sent as a PDF, anything else as JSON.
+func (tr *testRoom) sendHTTPRequest(token, method, path string, request, response any) error {
 	kind := "application/json"
 	body, isFile := request.([]byte)
 	if isFile {
@@ -110,7 +110,7 @@ func (tr *testRoom) call(token, method, path string, request, response any) erro
 func (tr *testRoom) waitHealthy() error {
 	var err error
 	for range 600 {
-		if err = tr.call("", "GET", "/healthz", nil, nil); err == nil {
+		if err = tr.sendHTTPRequest("", "GET", "/healthz", nil, nil); err == nil {
 			return nil
 		}
 		if ended := tr.backend.checkExited(); ended != nil {
@@ -139,7 +139,7 @@ func (tr *testRoom) createPeople(count int) error {
 			ID string `json:"id"`
 		} `json:"people"`
 	}
-	if err := tr.call("", "GET", "/v1/room", nil, &room); err != nil {
+	if err := tr.sendHTTPRequest("", "GET", "/v1/room", nil, &room); err != nil {
 		return err
 	}
 	first, err := tr.signIn(room.People[0].ID)
@@ -150,7 +150,7 @@ func (tr *testRoom) createPeople(count int) error {
 	for i := 1; i < count; i++ {
 		id := fmt.Sprintf("p-%d", i)
 		in := jsonObject{"person": jsonObject{"id": id, "kind": "person", "name": fmt.Sprint("Đại biểu ", i), "order": i}, "pin": testPIN}
-		if err := tr.call(first.token, "POST", "/v1/people", in, nil); err != nil {
+		if err := tr.sendHTTPRequest(first.token, "POST", "/v1/people", in, nil); err != nil {
 			return err
 		}
 		p, err := tr.signIn(id)
@@ -167,7 +167,7 @@ func (tr *testRoom) signIn(id string) (person, error) {
 		Token string `json:"token"`
 	}
 	in := jsonObject{"person": id, "pin": testPIN, "device": jsonObject{"id": "device-of-the-person-" + id}}
-	err := tr.call("", "POST", "/v1/sessions", in, &s)
+	err := tr.sendHTTPRequest("", "POST", "/v1/sessions", in, &s)
 	return person{id, s.Token}, err
 }
 
@@ -179,7 +179,7 @@ func (tr *testRoom) presenter() person { return tr.people[2] }
 // sendCommand sends a command over HTTP, without recording it in the ledger.
 func (tr *testRoom) sendCommand(sender person, kind string, data jsonObject) error {
 	in := jsonObject{"client": "test-setup", "command": fmt.Sprintf("c-%d", time.Now().UnixNano()), "body": jsonObject{"kind": kind, "data": data}}
-	return tr.call(sender.token, "POST", "/v1/meetings/"+meetingID+"/commands", in, nil)
+	return tr.sendHTTPRequest(sender.token, "POST", "/v1/meetings/"+meetingID+"/commands", in, nil)
 }
 
 // prepareMeeting creates and opens the meeting, so that everybody can vote and annotate.
@@ -191,7 +191,7 @@ func (tr *testRoom) prepareMeeting() error {
 	if err != nil {
 		return err
 	}
-	if err := tr.call(tr.secretary().token, "POST", "/v1/documents?name=a.pdf", content, &file); err != nil {
+	if err := tr.sendHTTPRequest(tr.secretary().token, "POST", "/v1/documents?name=a.pdf", content, &file); err != nil {
 		return err
 	}
 	type step struct {
@@ -207,11 +207,11 @@ func (tr *testRoom) prepareMeeting() error {
 		}
 		steps = append(steps, step{tr.secretary(), "participant.set", jsonObject{"participant": part}})
 	}
-	for _, id := range []string{runningItem, restrictedItem, advanceVoteItem, secretVoteItem} {
+	for _, id := range []string{runningItemID, restrictedItemID, advanceVoteItemID, secretVoteItemID} {
 		steps = append(steps, step{tr.secretary(), "item.add", jsonObject{"id": id, "type": "vote", "brief": jsonObject{"title": "Nội dung " + id}}})
 	}
-	for _, id := range []string{sharedDocument, clearedDocument} {
-		steps = append(steps, step{tr.secretary(), "document.attach", jsonObject{"item": runningItem, "document": id, "title": id, "hash": file.Hash, "name": "a.pdf"}})
+	for _, id := range []string{sharedDocumentID, clearedDocumentID} {
+		steps = append(steps, step{tr.secretary(), "document.attach", jsonObject{"item": runningItemID, "document": id, "title": id, "hash": file.Hash, "name": "a.pdf"}})
 	}
 	plan := func(ahead bool, mode string) jsonObject {
 		rule := jsonObject{"set": "own", "base": "members", "need": jsonObject{"num": 1, "den": 2, "more": true}}
@@ -220,17 +220,17 @@ func (tr *testRoom) prepareMeeting() error {
 			"poll": jsonObject{"method": "approve", "mode": mode, "changes": mode != "secret", "options": options, "rule": rule}}
 	}
 	steps = append(steps,
-		step{tr.secretary(), "vote.prepare", jsonObject{"item": runningItem, "vote": "v-1", "plan": plan(false, "live")}},
-		step{tr.secretary(), "vote.prepare", jsonObject{"item": advanceVoteItem, "vote": "v-1", "plan": plan(true, "live")}},
-		step{tr.secretary(), "vote.prepare", jsonObject{"item": secretVoteItem, "vote": "v-1", "plan": plan(true, "secret")}},
+		step{tr.secretary(), "vote.prepare", jsonObject{"item": runningItemID, "vote": "v-1", "plan": plan(false, "live")}},
+		step{tr.secretary(), "vote.prepare", jsonObject{"item": advanceVoteItemID, "vote": "v-1", "plan": plan(true, "live")}},
+		step{tr.secretary(), "vote.prepare", jsonObject{"item": secretVoteItemID, "vote": "v-1", "plan": plan(true, "secret")}},
 		step{tr.secretary(), "meeting.publish", nil},
-		step{tr.secretary(), "vote.open", jsonObject{"item": advanceVoteItem, "vote": "v-1"}},
-		step{tr.secretary(), "vote.open", jsonObject{"item": secretVoteItem, "vote": "v-1"}},
+		step{tr.secretary(), "vote.open", jsonObject{"item": advanceVoteItemID, "vote": "v-1"}},
+		step{tr.secretary(), "vote.open", jsonObject{"item": secretVoteItemID, "vote": "v-1"}},
 		step{tr.chair(), "sitting.open", jsonObject{}},
-		step{tr.chair(), "item.set_state", jsonObject{"item": runningItem, "to": "running"}},
-		step{tr.chair(), "presenter.give", jsonObject{"item": runningItem, "to": tr.presenter().id}},
-		step{tr.chair(), "ink.open", jsonObject{"item": runningItem}},
-		step{tr.chair(), "vote.open", jsonObject{"item": runningItem, "vote": "v-1"}},
+		step{tr.chair(), "item.set_state", jsonObject{"item": runningItemID, "to": "running"}},
+		step{tr.chair(), "presenter.give", jsonObject{"item": runningItemID, "to": tr.presenter().id}},
+		step{tr.chair(), "ink.open", jsonObject{"item": runningItemID}},
+		step{tr.chair(), "vote.open", jsonObject{"item": runningItemID, "vote": "v-1"}},
 	)
 	for _, s := range steps {
 		if err := tr.sendCommand(s.by, s.kind, s.data); err != nil {
@@ -253,7 +253,7 @@ func samplePDF() ([]byte, error) {
 
 // dial opens a WebSocket and sends hello. The first message to read is the welcome.
 func (tr *testRoom) dial(p person, client, url string, streams ...string) (*websocket.Conn, error) {
-	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(tr.pin), HandshakeTimeout: 3 * time.Second}
+	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(tr.serverKeyPin), HandshakeTimeout: 3 * time.Second}
 	ws, resp, err := d.Dial(strings.Replace(url, "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + p.token}})
 	if err != nil {
 		return nil, err

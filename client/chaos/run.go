@@ -29,12 +29,13 @@ type config struct {
 type client interface {
 	// generateLoad sends commands until ctx ends, and waits nextPause() before each.
 	generateLoad(ctx context.Context, nextPause func() time.Duration)
-	// drain waits until all commands are answered and returns "". At the deadline it returns what is still pending.
-	drain(deadline time.Time) string
+	// waitUntilAllAnswered waits until all commands are answered and returns "". At the deadline it returns what is
+	// still pending.
+	waitUntilAllAnswered(deadline time.Time) string
 }
 
-// execute runs the whole test and reports whether all guarantees held.
-func (cfg config) execute(ctx context.Context) (passed bool, err error) {
+// runChaosTest runs the whole test and reports whether all guarantees held.
+func (cfg config) runChaosTest(ctx context.Context) (passed bool, err error) {
 	dir, err := os.MkdirTemp("", "phonghop-faults-")
 	if err != nil {
 		return false, err
@@ -60,7 +61,7 @@ func (cfg config) execute(ctx context.Context) (passed bool, err error) {
 	if err := h.setUp(ctx, cfg.clientCount); err != nil {
 		return false, err
 	}
-	w := &serverFaults{faultSchedule: newFaultSchedule(h, cfg.newRandom(0)), server: s}
+	w := &serverFaultInjector{faultSchedule: newFaultSchedule(h, cfg.newRandom(0)), server: s}
 	r := &testRun{config: cfg, room: h, schedule: &w.faultSchedule, server: s}
 	if err := r.runWithFaults(ctx, w.inject); err != nil {
 		return false, err
@@ -83,13 +84,13 @@ type testRun struct {
 	devices    []*device
 	rawClients []*rawClient
 
-	maxPause time.Duration // maximum pause between a client's commands; 0 means 500 ms
+	maxPauseBetweenCommands time.Duration // maximum pause between a client's commands; 0 means 500 ms
 }
 
 // runWithFaults creates the clients and runs them while inject injects faults.
 func (r *testRun) runWithFaults(ctx context.Context, inject func(context.Context, time.Time) error) error {
 	for i, who := range r.room.people {
-		p := simUser{room: r.room, user: who, random: r.newRandom(i + 1)}
+		p := simulatedUser{room: r.room, user: who, random: r.newRandom(i + 1)}
 		if p.random.IntN(3) == 0 {
 			r.rawClients = append(r.rawClients, newRawClient(p))
 			r.clients = append(r.clients, r.rawClients[len(r.rawClients)-1])
@@ -106,7 +107,7 @@ func (r *testRun) runClients(ctx context.Context, during func(context.Context) e
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var all sync.WaitGroup
-	limit := cmp.Or(int(r.maxPause.Milliseconds()), 500)
+	limit := cmp.Or(int(r.maxPauseBetweenCommands.Milliseconds()), 500)
 	for i, c := range r.clients {
 		random := r.newRandom(-i - 1)
 		all.Go(func() {
@@ -119,11 +120,11 @@ func (r *testRun) runClients(ctx context.Context, during func(context.Context) e
 	if err != nil {
 		return err
 	}
-	r.room.ledger.Note("the clients stop sending new commands")
+	r.room.ledger.AddTimelineNote("the clients stop sending new commands")
 	until := time.Now().Add(3 * time.Minute) // generous, for a busy machine
 	for i, c := range r.clients {
-		if pending := c.drain(until); pending != "" {
-			return fmt.Errorf("%s, command %s: %s", r.room.people[i].id, pending, r.room.ledger.Explain(r.room.ledger.UnansweredViolation(pending)))
+		if pending := c.waitUntilAllAnswered(until); pending != "" {
+			return fmt.Errorf("%s, command %s: %s", r.room.people[i].id, pending, r.room.ledger.FormatViolation(r.room.ledger.UnansweredViolation(pending)))
 		}
 	}
 	return nil
@@ -131,28 +132,28 @@ func (r *testRun) runClients(ctx context.Context, during func(context.Context) e
 
 // violationSummary collects the violations found by all checks.
 type violationSummary struct {
-	counts  map[ledger.Kind]int
-	reports []string
+	countByKind map[ledger.Kind]int
+	reports     []string
 }
 
-// maxReports is the number of violations printed in full.
-const maxReports = 3
+// maxPrintedViolations is the number of violations printed in full.
+const maxPrintedViolations = 3
 
 // verify checks that the devices, the server and the ledger agree. If a backup was made, it repeats the checks after
 // restoring it.
 func (r *testRun) verify(ctx context.Context) (bool, error) {
-	v := &violationSummary{counts: map[ledger.Kind]int{}}
+	v := &violationSummary{countByKind: map[ledger.Kind]int{}}
 	if err := r.compareReplicas(v); err != nil {
 		return false, err
 	}
-	resent, err := r.resendSettled(time.Time{})
+	resent, err := r.resendAnsweredCommands(time.Time{})
 	if err != nil {
 		return false, err
 	}
 	if err := r.audit(v); err != nil {
 		return false, err
 	}
-	done, changing, refused := r.room.ledger.Counts()
+	done, changing, refused := r.room.ledger.CommandCounts()
 	if !r.schedule.backupTime.IsZero() {
 		if err := r.verifyRestore(ctx, v); err != nil {
 			return false, fmt.Errorf("verify the restored backup: %w", err)
@@ -160,8 +161,8 @@ func (r *testRun) verify(ctx context.Context) (bool, error) {
 	}
 	fmt.Printf("%s; %d commands were resent\n", r.schedule, resent)
 	fmt.Printf("acknowledged %d (%d changed state; another %d were refused), lost %d, duplicated %d, reordered %d, diverged replicas %d\n",
-		done, changing, refused, v.counts[ledger.Lost], v.counts[ledger.Duplicated], v.counts[ledger.Reordered], v.counts[ledger.Diverged])
-	for _, s := range v.reports[:min(len(v.reports), maxReports)] {
+		done, changing, refused, v.countByKind[ledger.Lost], v.countByKind[ledger.Duplicated], v.countByKind[ledger.Reordered], v.countByKind[ledger.Diverged])
+	for _, s := range v.reports[:min(len(v.reports), maxPrintedViolations)] {
 		fmt.Println(s)
 	}
 	return len(v.reports) == 0, nil
@@ -174,7 +175,7 @@ func (r *testRun) compareReplicas(v *violationSummary) error {
 		if err != nil {
 			return err
 		}
-		v.counts[ledger.Diverged] += len(diffs)
+		v.countByKind[ledger.Diverged] += len(diffs)
 		v.reports = append(v.reports, diffs...)
 	}
 	for _, d := range r.devices {
@@ -184,41 +185,42 @@ func (r *testRun) compareReplicas(v *violationSummary) error {
 }
 
 func (r *testRun) audit(v *violationSummary) error {
-	now, err := r.room.fetchState()
+	now, err := r.room.fetchServerState()
 	if err != nil {
 		return err
 	}
 	for _, f := range r.room.ledger.Audit(now) {
-		v.counts[f.Kind]++
-		v.reports = append(v.reports, r.room.ledger.Explain(f))
+		v.countByKind[f.Kind]++
+		v.reports = append(v.reports, r.room.ledger.FormatViolation(f))
 	}
 	return nil
 }
 
-// resendSettled resends all commands that have a final answer. A non-zero backupTime limits them to those in the
-// backup.
-func (r *testRun) resendSettled(backupTime time.Time) (count int, err error) {
-	each := func(p simUser, client string) {
-		n, failed := r.room.resendSettled(p.user, client, backupTime)
+// resendAnsweredCommands resends all commands that have a final answer. A non-zero backupTime limits them to those in
+// the backup.
+func (r *testRun) resendAnsweredCommands(backupTime time.Time) (count int, err error) {
+	each := func(p simulatedUser, client string) {
+		n, failed := r.room.resendAnsweredCommands(p.user, client, backupTime)
 		count, err = count+n, errors.Join(err, failed)
 	}
 	for _, s := range r.rawClients {
-		each(s.simUser, s.clientID)
+		each(s.simulatedUser, s.clientID)
 	}
 	for _, d := range r.devices {
-		each(d.simUser, d.clientID)
+		each(d.simulatedUser, d.clientID)
 	}
 	return count, err
 }
 
-// verifyRestore restores the backup and checks that commands answered before it began get the same answers. The
-// devices, which are ahead of the backup, must converge to the restored state and keep working.
+// verifyRestore restores the backup and resends the commands that were answered before the backup began. They must get
+// the same answers. The devices have newer data than the backup; they must converge to the restored state and keep
+// working.
 func (r *testRun) verifyRestore(ctx context.Context, v *violationSummary) error {
 	s := r.server
 	s.kill()
 	key := filepath.Join(s.dataDir, "backup-key", "recovery-key.txt")
 	s.dataDir += "-restored"
-	if err := s.run("restore", "--recovery-key", key, "--data", s.dataDir, s.backupPath()); err != nil {
+	if err := s.runSubcommand("restore", "--recovery-key", key, "--data", s.dataDir, s.backupPath()); err != nil {
 		return err
 	}
 	if err := s.start(); err != nil {
@@ -230,13 +232,13 @@ func (r *testRun) verifyRestore(ctx context.Context, v *violationSummary) error 
 	if err := r.signInAgain(); err != nil {
 		return err
 	}
-	r.room.ledger.Note("the backup is restored")
-	if _, err := r.resendSettled(r.schedule.backupTime); err != nil {
+	r.room.ledger.AddTimelineNote("the backup is restored")
+	if _, err := r.resendAnsweredCommands(r.schedule.backupTime); err != nil {
 		return err
 	}
 	for _, f := range r.room.ledger.ViolationsSinceAudit() {
-		v.counts[f.Kind]++
-		v.reports = append(v.reports, r.room.ledger.Explain(f))
+		v.countByKind[f.Kind]++
+		v.reports = append(v.reports, r.room.ledger.FormatViolation(f))
 	}
 	r.room.ledger = ledger.New() // sequence numbers are reused after a restore
 	for _, d := range r.devices {

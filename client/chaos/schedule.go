@@ -13,17 +13,17 @@ import (
 
 // faultSchedule decides which fault is injected when. The seed determines the sequence.
 type faultSchedule struct {
-	room   *testRoom
-	random *rand.Rand
-	counts map[string]int
-	faults []func() error // one round of faults; repeated entries occur more often
-	queue  []func() error
-	// backupTime is when the backup began. It contains everything answered before then.
+	room             *testRoom
+	random           *rand.Rand
+	countByFaultKind map[string]int
+	faultInjectors   []func() error // one round of faults; repeated entries occur more often
+	remainingInRound []func() error
+	// backupTime is when the backup began. The backup contains every command that was answered before this time.
 	backupTime time.Time
 }
 
 func newFaultSchedule(room *testRoom, random *rand.Rand) faultSchedule {
-	return faultSchedule{room: room, random: random, counts: map[string]int{}}
+	return faultSchedule{room: room, random: random, countByFaultKind: map[string]int{}}
 }
 
 // injectUntil injects faults until the deadline, and calls beforeEach before each fault.
@@ -47,25 +47,27 @@ func (sched *faultSchedule) injectUntil(ctx context.Context, deadline time.Time,
 // String lists how often each kind of fault was injected.
 func (sched *faultSchedule) String() string {
 	var out []string
-	for _, kind := range slices.Sorted(maps.Keys(sched.counts)) {
-		out = append(out, fmt.Sprintf("%s %d", kind, sched.counts[kind]))
+	for _, kind := range slices.Sorted(maps.Keys(sched.countByFaultKind)) {
+		out = append(out, fmt.Sprintf("%s %d", kind, sched.countByFaultKind[kind]))
 	}
 	return strings.Join(out, ", ")
 }
 
-func (sched *faultSchedule) record(kind, format string, args ...any) {
-	sched.counts[kind]++
-	sched.room.ledger.Note(format, args...)
+func (sched *faultSchedule) recordFault(kind, format string, args ...any) {
+	sched.countByFaultKind[kind]++
+	sched.room.ledger.AddTimelineNote(format, args...)
 }
 
 // injectNext injects the next fault. Each round contains every fault, in shuffled order.
 func (sched *faultSchedule) injectNext() error {
-	if len(sched.queue) == 0 {
-		sched.queue = slices.Clone(sched.faults)
-		sched.random.Shuffle(len(sched.queue), func(i, j int) { sched.queue[i], sched.queue[j] = sched.queue[j], sched.queue[i] })
+	if len(sched.remainingInRound) == 0 {
+		sched.remainingInRound = slices.Clone(sched.faultInjectors)
+		sched.random.Shuffle(len(sched.remainingInRound), func(i, j int) {
+			sched.remainingInRound[i], sched.remainingInRound[j] = sched.remainingInRound[j], sched.remainingInRound[i]
+		})
 	}
-	next := sched.queue[0]
-	sched.queue = sched.queue[1:]
+	next := sched.remainingInRound[0]
+	sched.remainingInRound = sched.remainingInRound[1:]
 	return next()
 }
 
@@ -75,12 +77,12 @@ func (sched *faultSchedule) skewClock(s *server) error {
 	if s.clock == nil {
 		return nil
 	}
-	sched.record("clock jumps", "the clock of %s is now off by %s", s.name, by)
+	sched.recordFault("clock jumps", "the clock of %s is now off by %s", s.name, by)
 	return s.clock.setOffset(by)
 }
 
 func (sched *faultSchedule) resetConnections() error {
-	sched.counts["connection resets"] += sched.room.proxy.scheduleResets(sched.random, 0.5)
-	sched.room.ledger.Note("connections are reset")
+	sched.countByFaultKind["connection resets"] += sched.room.proxy.scheduleResets(sched.random, 0.5)
+	sched.room.ledger.AddTimelineNote("connections are reset")
 	return nil
 }

@@ -22,16 +22,16 @@ type secretVote struct {
 	room *testRoom
 	wg   sync.WaitGroup
 
-	mu               sync.Mutex
-	acceptedByOption []int // ballots that the server accepted, by option
-	failure          error
+	mu                      sync.Mutex
+	acceptedBallotsByOption []int // ballots that the server accepted, by option
+	failure                 error
 }
 
-var secretVoteRef = session.VoteRef{Meeting: meetingID, Item: secretVoteItem, Vote: "v-1"}
+var secretVoteRef = session.VoteRef{Meeting: meetingID, Item: secretVoteItemID, Vote: "v-1"}
 
 // startSecretVote makes each member cast a ballot at a random time within the given duration.
 func (tr *testRoom) startSecretVote(ctx context.Context, period time.Duration, random *rand.Rand) (*secretVote, error) {
-	v := &secretVote{room: tr, acceptedByOption: make([]int, 2)}
+	v := &secretVote{room: tr, acceptedBallotsByOption: make([]int, 2)}
 	key, err := tr.secretVoteKey()
 	if err != nil {
 		return nil, err
@@ -43,14 +43,14 @@ func (tr *testRoom) startSecretVote(ctx context.Context, period time.Duration, r
 		}
 		v.wg.Go(func() {
 			time.Sleep(wait)
-			err := v.cast(ctx, p, key, seed, mark)
+			err := v.castBallot(ctx, p, key, seed, mark)
 			v.mu.Lock()
 			defer v.mu.Unlock()
 			if err != nil {
 				v.failure = errors.Join(v.failure, fmt.Errorf("the secret ballot of %s: %w", p.id, err))
 				return
 			}
-			v.acceptedByOption[mark]++
+			v.acceptedBallotsByOption[mark]++
 		})
 	}
 	return v, nil
@@ -64,20 +64,20 @@ func (tr *testRoom) secretVoteKey() ([]byte, error) {
 			Snapshot struct{ Votes []struct{ Key string } }
 		}
 	}
-	if err := tr.call(tr.chair().token, "GET", "/v1/meetings/"+meetingID, nil, &view); err != nil {
+	if err := tr.sendHTTPRequest(tr.chair().token, "GET", "/v1/meetings/"+meetingID, nil, &view); err != nil {
 		return nil, err
 	}
 	for _, s := range view.Streams {
-		if s.Stream == "item/"+meetingID+"/"+secretVoteItem {
+		if s.Stream == "item/"+meetingID+"/"+secretVoteItemID {
 			return base64.StdEncoding.DecodeString(s.Snapshot.Votes[0].Key)
 		}
 	}
 	return nil, errors.New("secret vote not found")
 }
 
-// cast casts one ballot and retries after errors.
-func (v *secretVote) cast(ctx context.Context, p person, key, seed []byte, option int) error {
-	server := session.NewServer(v.room.proxy.url(), v.room.pin)
+// castBallot casts one ballot and retries after errors.
+func (v *secretVote) castBallot(ctx context.Context, p person, key, seed []byte, option int) error {
+	server := session.NewServer(v.room.proxy.url(), v.room.serverKeyPin)
 	server.SetToken(p.token)
 	request, err := ballot.NewRequest(secretVoteRef.Name(), key, seed)
 	if err != nil {
@@ -85,7 +85,7 @@ func (v *secretVote) cast(ctx context.Context, p person, key, seed []byte, optio
 	}
 	var signature []byte
 	err = retry(ctx, func() (err error) {
-		signature, err = server.Credential(ctx, secretVoteRef, request.BlindedToken())
+		signature, err = server.RequestBallotCredential(ctx, secretVoteRef, request.BlindedToken())
 		return err
 	})
 	if err != nil {
@@ -96,7 +96,7 @@ func (v *secretVote) cast(ctx context.Context, p person, key, seed []byte, optio
 	}
 	token := request.Token()
 	b := protocol.SecretBallot{Vote: secretVoteRef.Name(), Token: hex.EncodeToString(token[:]), Signature: signature, Marks: []int{option}}
-	return retry(ctx, func() error { _, err := server.CastSecret(ctx, b); return err })
+	return retry(ctx, func() error { _, err := server.CastSecretBallot(ctx, b); return err })
 }
 
 // retry calls attempt until it succeeds, for as long as a database failover may take.
@@ -117,7 +117,7 @@ func (v *secretVote) closeAndVerify(ctx context.Context) error {
 	if v.failure != nil {
 		return v.failure
 	}
-	if err := v.room.sendCommand(v.room.chair(), "vote.close", jsonObject{"item": secretVoteItem, "vote": secretVoteRef.Vote}); err != nil {
+	if err := v.room.sendCommand(v.room.chair(), "vote.close", jsonObject{"item": secretVoteItemID, "vote": secretVoteRef.Vote}); err != nil {
 		return err
 	}
 	return retry(ctx, func() error {
@@ -125,13 +125,13 @@ func (v *secretVote) closeAndVerify(ctx context.Context) error {
 			State  meeting.VoteState
 			Result json.RawMessage
 		}
-		at := "/v1/meetings/" + meetingID + "/items/" + secretVoteItem + "/votes/" + string(secretVoteRef.Vote)
-		if err := v.room.call(v.room.chair().token, "GET", at, nil, &is); err != nil {
+		at := "/v1/meetings/" + meetingID + "/items/" + secretVoteItemID + "/votes/" + string(secretVoteRef.Vote)
+		if err := v.room.sendHTTPRequest(v.room.chair().token, "GET", at, nil, &is); err != nil {
 			return err
 		}
 		if is.State != meeting.Tallied {
 			return fmt.Errorf("the secret vote is %s, want tallied", is.State)
 		}
-		return v.room.ledger.CheckTally(v.acceptedByOption, is.Result)
+		return v.room.ledger.CheckTally(v.acceptedBallotsByOption, is.Result)
 	})
 }

@@ -60,8 +60,8 @@ func newServer(ctx context.Context, program, dir string) (*server, error) {
 
 // disk simulates a full disk under the room's data directory.
 type disk interface {
-	fill() error // makes further writes fail
-	free() error
+	fillFreeSpace() error // makes further writes fail
+	restoreFreeSpace() error
 	close() error
 }
 
@@ -165,8 +165,8 @@ func (s *server) logTail() string {
 	return string(text)
 }
 
-// run runs a subcommand of the server binary to completion.
-func (s *server) run(args ...string) error {
+// runSubcommand runs a subcommand of the server binary to completion.
+func (s *server) runSubcommand(args ...string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, s.binaryPath, args...) //nolint:gosec // the program under test

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// serverFaults injects faults into a single server.
-type serverFaults struct {
+// serverFaultInjector injects faults into a single server.
+type serverFaultInjector struct {
 	faultSchedule
 	server *server
 }
@@ -16,13 +16,13 @@ type serverFaults struct {
 func (s *server) backupPath() string { return filepath.Join(s.dir, "room.backup") }
 
 // inject injects faults until the deadline, makes a backup halfway, and leaves the server running.
-func (f *serverFaults) inject(ctx context.Context, deadline time.Time) error {
+func (f *serverFaultInjector) inject(ctx context.Context, deadline time.Time) error {
 	half := time.Now().Add(time.Until(deadline) / 2)
 	votes, err := f.room.startSecretVote(ctx, time.Until(half), f.random)
 	if err != nil {
 		return err
 	}
-	f.faults = []func() error{f.kill, f.kill, f.kill, f.freeze, f.skewRandomClock, f.fillDisk, f.resetConnections, f.resetConnections, f.resetConnections, f.resetConnections}
+	f.faultInjectors = []func() error{f.killServer, f.killServer, f.killServer, f.suspendServer, f.skewRandomClock, f.fillDisk, f.resetConnections, f.resetConnections, f.resetConnections, f.resetConnections}
 	return f.injectUntil(ctx, deadline, func() error {
 		if !f.backupTime.IsZero() || time.Now().Before(half) {
 			return nil
@@ -30,26 +30,26 @@ func (f *serverFaults) inject(ctx context.Context, deadline time.Time) error {
 		if err := votes.closeAndVerify(ctx); err != nil { // a backup must not contain an open secret vote
 			return err
 		}
-		f.record("backups", "a backup starts")
+		f.recordFault("backups", "a backup starts")
 		f.backupTime = time.Now()
-		return f.server.run("backup", "--data", f.server.dataDir, f.server.backupPath())
+		return f.server.runSubcommand("backup", "--data", f.server.dataDir, f.server.backupPath())
 	})
 }
 
-func (f *serverFaults) kill() error {
-	f.counts["kills"]++
+func (f *serverFaultInjector) killServer() error {
+	f.countByFaultKind["kills"]++
 	f.server.kill()
 	f.room.waitSocketsClosed()
-	f.room.ledger.RecordKill()
+	f.room.ledger.RecordServerKill()
 	if err := f.server.start(); err != nil {
 		return err
 	}
 	return f.room.waitHealthy()
 }
 
-func (f *serverFaults) freeze() error {
+func (f *serverFaultInjector) suspendServer() error {
 	duration := time.Duration(100+f.random.IntN(1500)) * time.Millisecond
-	f.record("pauses", "the server is paused for %s", duration)
+	f.recordFault("pauses", "the server is paused for %s", duration)
 	if err := setSuspended(f.server.process, true); err != nil {
 		return fmt.Errorf("pause the server: %w", err)
 	}
@@ -57,19 +57,19 @@ func (f *serverFaults) freeze() error {
 	return setSuspended(f.server.process, false)
 }
 
-func (f *serverFaults) skewRandomClock() error { return f.skewClock(f.server) }
+func (f *serverFaultInjector) skewRandomClock() error { return f.skewClock(f.server) }
 
-func (f *serverFaults) fillDisk() error {
+func (f *serverFaultInjector) fillDisk() error {
 	duration := time.Duration(100+f.random.IntN(700)) * time.Millisecond
 	disk := f.server.disk
 	if disk == nil {
 		return nil
 	}
-	f.record("full disks", "the disk is full")
-	if err := disk.fill(); err != nil {
+	f.recordFault("full disks", "the disk is full")
+	if err := disk.fillFreeSpace(); err != nil {
 		return fmt.Errorf("fill the disk: %w", err)
 	}
 	time.Sleep(duration)
-	f.room.ledger.Note("the disk has free space again")
-	return disk.free()
+	f.room.ledger.AddTimelineNote("the disk has free space again")
+	return disk.restoreFreeSpace()
 }

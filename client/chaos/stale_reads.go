@@ -16,7 +16,7 @@ import (
 // what any client had seen before the request.
 func (tr *testRoom) checkStaleReads(ctx context.Context, random *rand.Rand, address string) {
 	// Keep the connection open, so that a request is already waiting when a paused server resumes.
-	c := &http.Client{Timeout: 15 * time.Second, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(tr.pin)}}
+	c := &http.Client{Timeout: 15 * time.Second, Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(tr.serverKeyPin)}}
 	defer c.CloseIdleConnections()
 	for ctx.Err() == nil {
 		time.Sleep(time.Duration(random.IntN(3000)) * time.Millisecond)
@@ -35,7 +35,7 @@ func (tr *testRoom) checkStaleReads(ctx context.Context, random *rand.Rand, addr
 		_, _ = io.Copy(io.Discard, resp.Body) // drain, so that the connection is reused
 		_ = resp.Body.Close()
 		if err == nil && resp.StatusCode == http.StatusOK {
-			tr.ledger.CheckRead(address, known, view.Streams)
+			tr.ledger.CheckReadIsNotStale(address, known, view.Streams)
 		}
 	}
 }

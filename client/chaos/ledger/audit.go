@@ -17,7 +17,7 @@ func (l *Ledger) Audit(current *State) []Violation {
 	l.checkEvents()
 	l.checkEffects(current)
 	slices.SortStableFunc(l.violations, func(a, b Violation) int { return cmp.Compare(a.historyLength(), b.historyLength()) })
-	l.auditedCount = len(l.violations)
+	l.violationCountAtAudit = len(l.violations)
 	return l.violations
 }
 
@@ -50,7 +50,7 @@ func (f Violation) historyLength() int {
 	if f.command == nil {
 		return 0
 	}
-	return f.command.order - f.fromOrder
+	return f.command.sendIndex - f.historyStartIndex
 }
 
 // eventPosition locates an event that a command caused.
@@ -62,9 +62,9 @@ type eventPosition struct {
 // checkEvents checks that each known command was executed once and in its client's order.
 func (l *Ledger) checkEvents() {
 	places := map[*command][]eventPosition{}
-	for stream, all := range l.events {
+	for stream, all := range l.eventsByStreamAndSeq {
 		for seq, e := range all {
-			if w := l.commands[e.Command]; w != nil {
+			if w := l.commandsByID[e.Command]; w != nil {
 				places[w] = append(places[w], eventPosition{stream, seq})
 			}
 		}
@@ -80,7 +80,7 @@ func (l *Ledger) checkEvents() {
 			l.checkExactlyOnce(w, at)
 			for _, p := range at {
 				if before := latest[p.stream]; before != nil && before != w && p.seq < reached[p.stream] {
-					l.violations = append(l.violations, Violation{Reordered, "executed after " + w.id + ", which was sent later", before, before.order})
+					l.violations = append(l.violations, Violation{Reordered, "executed after " + w.id + ", which was sent later", before, before.sendIndex})
 				}
 				if p.seq > reached[p.stream] {
 					latest[p.stream], reached[p.stream] = w, p.seq
@@ -90,31 +90,32 @@ func (l *Ledger) checkEvents() {
 	}
 }
 
-// checkExactlyOnce checks that a command's events are exactly where its answer placed them.
+// checkExactlyOnce checks that a command's events have exactly the stream positions that the server's answer listed.
 func (l *Ledger) checkExactlyOnce(cmd *command, positions []eventPosition) {
 	add := func(kind Kind, format string, a ...any) {
-		l.violations = append(l.violations, Violation{kind, fmt.Sprintf(format, a...), cmd, cmd.order})
+		l.violations = append(l.violations, Violation{kind, fmt.Sprintf(format, a...), cmd, cmd.sendIndex})
 	}
 	if !cmd.answered {
 		return
 	}
-	if len(cmd.positions) == 0 {
+	if len(cmd.streamPositions) == 0 {
 		if len(positions) > 0 {
 			add(Reordered, "acknowledged as a no-op, but executed later at %s %d", positions[0].stream, positions[0].seq)
 		}
 		return
 	}
 	for i, p := range positions {
-		told := slices.IndexFunc(cmd.positions, func(o Position) bool { return qualifyStream(o.Stream, cmd.person) == p.stream })
-		// An answer lists only streams that its person may read, and few people may read the reasons for absence.
-		unexpected := told < 0 && !strings.HasPrefix(p.stream, "absence/") || told >= 0 && p.seq > cmd.positions[told].Seq
+		told := slices.IndexFunc(cmd.streamPositions, func(o Position) bool { return streamNameForPerson(o.Stream, cmd.person) == p.stream })
+		// An answer lists only the streams that the sender may read, and few people may read the stream with the
+		// reasons for absence.
+		unexpected := told < 0 && !strings.HasPrefix(p.stream, "absence/") || told >= 0 && p.seq > cmd.streamPositions[told].Seq
 		if unexpected || i > 0 && positions[i-1].stream == p.stream && positions[i-1].seq+1 != p.seq {
 			add(Duplicated, "also executed at %s %d", p.stream, p.seq)
 			return
 		}
 	}
-	for _, p := range cmd.positions {
-		if e, known := l.events[qualifyStream(p.Stream, cmd.person)][p.Seq]; known && e.Command != cmd.id {
+	for _, p := range cmd.streamPositions {
+		if e, known := l.eventsByStreamAndSeq[streamNameForPerson(p.Stream, cmd.person)][p.Seq]; known && e.Command != cmd.id {
 			add(Lost, "acknowledged at %s %d, but another event is there: %s", p.Stream, p.Seq, e.Body)
 			return
 		}
@@ -125,11 +126,11 @@ func (l *Ledger) checkExactlyOnce(cmd *command, positions []eventPosition) {
 func (l *Ledger) checkEffects(current *State) {
 	want := map[string]string{}
 	by := map[string]*command{}
-	all := make([]*command, 0, len(l.commands))
-	for _, w := range l.commands {
+	all := make([]*command, 0, len(l.commandsByID))
+	for _, w := range l.commandsByID {
 		all = append(all, w)
 	}
-	slices.SortFunc(all, func(a, b *command) int { return cmp.Compare(a.order, b.order) })
+	slices.SortFunc(all, func(a, b *command) int { return cmp.Compare(a.sendIndex, b.sendIndex) })
 	for _, w := range all {
 		if w.answered && w.answerCode == "" {
 			for key, value := range w.expectedEffect(want) {
@@ -138,14 +139,14 @@ func (l *Ledger) checkEffects(current *State) {
 		}
 	}
 	for key, value := range want {
-		is := current.values[key]
-		if is == value || l.alreadyReported(by[key]) || !current.has(key) {
+		is := current.valueByKey[key]
+		if is == value || l.alreadyReported(by[key]) || !current.hasStreamOfKey(key) {
 			continue
 		}
-		f := Violation{Lost, fmt.Sprintf("%s is %q, but the last command set it to %q", key, is, value), by[key], by[key].order}
+		f := Violation{Lost, fmt.Sprintf("%s is %q, but the last command set it to %q", key, is, value), by[key], by[key].sendIndex}
 		for _, w := range all {
-			if w.client == f.command.client && w.order < f.command.order && w.expectedEffect(want)[key] == is && is != "" {
-				f.fromOrder = w.order
+			if w.client == f.command.client && w.sendIndex < f.command.sendIndex && w.expectedEffect(want)[key] == is && is != "" {
+				f.historyStartIndex = w.sendIndex
 			}
 		}
 		l.violations = append(l.violations, f)
@@ -161,15 +162,16 @@ func (l *Ledger) alreadyReported(cmd *command) bool {
 func (l *Ledger) UnansweredViolation(commandID string) Violation {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	f := Violation{Kind: Lost, Description: "never answered", command: l.commands[commandID]}
+	f := Violation{Kind: Lost, Description: "never answered", command: l.commandsByID[commandID]}
 	if f.command != nil {
-		f.fromOrder = f.command.order
+		f.historyStartIndex = f.command.sendIndex
 	}
 	return f
 }
 
-// Explain formats a violation with its timeline: the client's nearby commands and the faults injected meanwhile.
-func (l *Ledger) Explain(v Violation) string {
+// FormatViolation formats a violation with its timeline: the client's nearby commands and the faults injected
+// meanwhile.
+func (l *Ledger) FormatViolation(v Violation) string {
 	const around = 3 // later commands to include
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -180,7 +182,7 @@ func (l *Ledger) Explain(v Violation) string {
 	all := l.commandsByClient[v.command.client]
 	i := slices.Index(all, v.command)
 	from := i
-	for from > 0 && all[from-1].order >= v.fromOrder {
+	for from > 0 && all[from-1].sendIndex >= v.historyStartIndex {
 		from--
 	}
 	var lines []timelineEntry

@@ -19,16 +19,16 @@ import (
 type Ledger struct {
 	start time.Time
 
-	mu               sync.Mutex
-	commands         map[string]*command
-	commandsByClient map[string][]*command // each client's commands, in the order sent
-	lastOrder        int
-	events           map[string]map[uint64]event // by stream and sequence number
-	newestSeq        map[string]uint64           // by stream: the highest sequence number that any client has seen
-	timeline         []timelineEntry
-	killTimes        []time.Duration
-	violations       []Violation
-	auditedCount     int // number of violations that Audit has returned
+	mu                    sync.Mutex
+	commandsByID          map[string]*command
+	commandsByClient      map[string][]*command // each client's commands, in the order sent
+	lastSendIndex         int
+	eventsByStreamAndSeq  map[string]map[uint64]event // by stream and sequence number
+	newestSeqByStream     map[string]uint64           // by stream: the highest sequence number that any client has seen
+	timeline              []timelineEntry
+	killTimes             []time.Duration
+	violations            []Violation
+	violationCountAtAudit int // number of violations that Audit has returned
 
 	restartsExpected bool // set by ExpectRestarts
 }
@@ -38,11 +38,11 @@ type command struct {
 	client, person, id string
 	stream, kind       string
 	body               json.RawMessage
-	order              int // position of this command among all commands sent
+	sendIndex          int // position of this command among all commands sent
 	answered           bool
 	answeredAt         time.Duration // when the answer first arrived
 	answerCode         string
-	positions          []Position
+	streamPositions    []Position
 	timeline           []timelineEntry // the sends and answers of this command
 }
 
@@ -65,33 +65,33 @@ const (
 
 // Violation is a broken guarantee.
 type Violation struct {
-	Kind        Kind
-	Description string
-	command     *command
-	fromOrder   int // order of the first command that Explain shows
+	Kind              Kind
+	Description       string
+	command           *command
+	historyStartIndex int // sendIndex of the first command that FormatViolation shows
 }
 
 // New returns an empty ledger.
 func New() *Ledger {
-	return &Ledger{start: time.Now(), commands: map[string]*command{}, commandsByClient: map[string][]*command{}, events: map[string]map[uint64]event{}, newestSeq: map[string]uint64{}}
+	return &Ledger{start: time.Now(), commandsByID: map[string]*command{}, commandsByClient: map[string][]*command{}, eventsByStreamAndSeq: map[string]map[uint64]event{}, newestSeqByStream: map[string]uint64{}}
 }
 
-// Note adds an entry that concerns the whole room to the timeline.
-func (l *Ledger) Note(format string, args ...any) {
+// AddTimelineNote adds an entry that concerns the whole room to the timeline.
+func (l *Ledger) AddTimelineNote(format string, args ...any) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.timeline = append(l.timeline, l.newEntry(format, args...))
+	l.timeline = append(l.timeline, l.newTimelineEntry(format, args...))
 }
 
-// RecordKill records that the server was killed. Call it after all of that server's messages were received.
-func (l *Ledger) RecordKill() {
-	l.Note("the server was killed")
+// RecordServerKill records that the server was killed. Call it after all of that server's messages were received.
+func (l *Ledger) RecordServerKill() {
+	l.AddTimelineNote("the server was killed")
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.killTimes = append(l.killTimes, time.Since(l.start))
 }
 
-func (l *Ledger) newEntry(format string, args ...any) timelineEntry {
+func (l *Ledger) newTimelineEntry(format string, args ...any) timelineEntry {
 	return timelineEntry{time.Since(l.start), fmt.Sprintf(format, args...)}
 }
 
@@ -103,17 +103,17 @@ func (l *Ledger) RecordSent(client, person string, data []byte) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	w := l.commands[m.Command]
+	w := l.commandsByID[m.Command]
 	if w == nil {
 		var body commandBody
 		_ = json.Unmarshal(m.Body, &body) // the server refuses a malformed body
-		w = &command{client: client, person: person, id: m.Command, stream: qualifyStream(m.Stream, person), kind: body.Kind, body: m.Body}
-		l.commands[m.Command] = w
-		l.lastOrder++
-		w.order = l.lastOrder
+		w = &command{client: client, person: person, id: m.Command, stream: streamNameForPerson(m.Stream, person), kind: body.Kind, body: m.Body}
+		l.commandsByID[m.Command] = w
+		l.lastSendIndex++
+		w.sendIndex = l.lastSendIndex
 		l.commandsByClient[client] = append(l.commandsByClient[client], w)
 	}
-	w.timeline = append(w.timeline, l.newEntry("sent"))
+	w.timeline = append(w.timeline, l.newTimelineEntry("sent"))
 }
 
 // RecordReceived records a message that reached a client's socket, even if the client ignored it.
@@ -131,17 +131,17 @@ func (l *Ledger) RecordReceived(person string, data []byte) {
 	case "done", "refused":
 		l.recordAnswer(m)
 	case "event":
-		l.recordEvent(qualifyStream(m.Stream, person), event{m.Seq, m.Command, m.Body})
+		l.recordEvent(streamNameForPerson(m.Stream, person), event{m.Seq, m.Command, m.Body})
 	case "stream", "events":
 		for _, e := range m.Events {
-			l.recordEvent(qualifyStream(m.Stream, person), e)
+			l.recordEvent(streamNameForPerson(m.Stream, person), e)
 		}
-		l.advance(qualifyStream(m.Stream, person), m.Seq)
+		l.updateNewestSeq(streamNameForPerson(m.Stream, person), m.Seq)
 	}
 }
 
 func (l *Ledger) recordAnswer(m message) {
-	w := l.commands[m.Command]
+	w := l.commandsByID[m.Command]
 	if w == nil {
 		return
 	}
@@ -151,27 +151,27 @@ func (l *Ledger) recordAnswer(m message) {
 	} else if len(m.Positions) > 0 {
 		summary = fmt.Sprintf("done at %s %d", m.Positions[0].Stream, m.Positions[0].Seq)
 	}
-	w.timeline = append(w.timeline, l.newEntry("%s", summary))
-	if w.answered && isFinal(w.answerCode) && l.isDurable(w, forever) {
-		if isFinal(m.Code) && (w.answerCode != m.Code || !slices.Equal(w.positions, m.Positions)) {
+	w.timeline = append(w.timeline, l.newTimelineEntry("%s", summary))
+	if w.answered && isFinalAnswerCode(w.answerCode) && l.isAnswerDurable(w, maxDuration) {
+		if isFinalAnswerCode(m.Code) && (w.answerCode != m.Code || !slices.Equal(w.streamPositions, m.Positions)) {
 			kind := Duplicated
 			if len(m.Positions) == 0 {
 				kind = Lost
 			}
-			l.violations = append(l.violations, Violation{Kind: kind, Description: "the command got two different answers", command: w, fromOrder: w.order})
+			l.violations = append(l.violations, Violation{Kind: kind, Description: "the command got two different answers", command: w, historyStartIndex: w.sendIndex})
 		}
 		return
 	}
-	w.answered, w.answeredAt, w.answerCode, w.positions = true, time.Since(l.start), m.Code, m.Positions
+	w.answered, w.answeredAt, w.answerCode, w.streamPositions = true, time.Since(l.start), m.Code, m.Positions
 }
 
 // recordEvent records an event and checks that all clients received the same one.
 func (l *Ledger) recordEvent(stream string, e event) {
-	l.advance(stream, e.Seq)
-	all := l.events[stream]
+	l.updateNewestSeq(stream, e.Seq)
+	all := l.eventsByStreamAndSeq[stream]
 	if all == nil {
 		all = map[uint64]event{}
-		l.events[stream] = all
+		l.eventsByStreamAndSeq[stream] = all
 	}
 	was, known := all[e.Seq]
 	if !known {
@@ -179,80 +179,81 @@ func (l *Ledger) recordEvent(stream string, e event) {
 		return
 	}
 	if was.Command != e.Command || !bytes.Equal(was.Body, e.Body) {
-		l.violations = append(l.violations, Violation{Kind: Diverged, Description: fmt.Sprintf("%s %d was delivered both as %s and as %s", stream, e.Seq, was.Body, e.Body), command: l.commands[e.Command]})
+		l.violations = append(l.violations, Violation{Kind: Diverged, Description: fmt.Sprintf("%s %d was delivered both as %s and as %s", stream, e.Seq, was.Body, e.Body), command: l.commandsByID[e.Command]})
 	}
 }
 
-func (l *Ledger) advance(stream string, seq uint64) {
-	l.newestSeq[stream] = max(l.newestSeq[stream], seq)
+func (l *Ledger) updateNewestSeq(stream string, seq uint64) {
+	l.newestSeqByStream[stream] = max(l.newestSeqByStream[stream], seq)
 }
 
 // NewestSeqs returns, by stream, the highest sequence number that any client has seen.
 func (l *Ledger) NewestSeqs() map[string]uint64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return maps.Clone(l.newestSeq)
+	return maps.Clone(l.newestSeqByStream)
 }
 
-// CheckRead records a violation if a server returned a position older than known, the result of Newest from before the
-// request.
-func (l *Ledger) CheckRead(server string, known map[string]uint64, returned []Position) {
+// CheckReadIsNotStale records a violation if a server returned a stream position older than the one in known. known is
+// the result of NewestSeqs from before the request.
+func (l *Ledger) CheckReadIsNotStale(server string, known map[string]uint64, returned []Position) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, p := range returned {
-		l.advance(p.Stream, p.Seq)
+		l.updateNewestSeq(p.Stream, p.Seq)
 		if p.Seq < known[p.Stream] {
-			l.timeline = append(l.timeline, l.newEntry("%s returns %s at %d, but %d was already delivered", server, p.Stream, p.Seq, known[p.Stream]))
+			l.timeline = append(l.timeline, l.newTimelineEntry("%s returns %s at %d, but %d was already delivered", server, p.Stream, p.Seq, known[p.Stream]))
 			l.violations = append(l.violations, Violation{Kind: Reordered, Description: fmt.Sprintf("stale read: %s returned %s at %d after a client had received %d", server, p.Stream, p.Seq, known[p.Stream])})
 		}
 	}
 }
 
-// forever is a time later than any event.
-const forever = time.Duration(math.MaxInt64)
+// maxDuration is a time later than any event.
+const maxDuration = time.Duration(math.MaxInt64)
 
-// SettledCommands returns, in order, the IDs of a client's commands whose answer can never change [C4]. A non-zero
-// backupTime limits them to the commands in a backup that began at that time.
-func (l *Ledger) SettledCommands(client string, backupTime time.Time) (commandIDs []string) {
+// CommandIDsWithFinalAnswer returns, in order, the IDs of a client's commands whose answer can never change [C4]. A
+// non-zero backupTime limits them to the commands in a backup that began at that time.
+func (l *Ledger) CommandIDsWithFinalAnswer(client string, backupTime time.Time) (commandIDs []string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	until := forever
+	until := maxDuration
 	if !backupTime.IsZero() {
 		until = backupTime.Sub(l.start)
 	}
 	for _, w := range l.commandsByClient[client] {
-		if w.answered && isFinal(w.answerCode) && w.answeredAt < until && l.isDurable(w, until) {
+		if w.answered && isFinalAnswerCode(w.answerCode) && w.answeredAt < until && l.isAnswerDurable(w, until) {
 			commandIDs = append(commandIDs, w.id)
 		}
 	}
 	return commandIDs
 }
 
-// isDurable reports whether an answer was on disk by the given time. An answer that changed nothing is saved only with
-// the next change, so the command is decided again if the server is killed before that.
-func (l *Ledger) isDurable(cmd *command, cutoff time.Duration) bool {
+// isAnswerDurable reports whether the server had saved the command's answer by the cutoff time. If a command changed
+// nothing, the server saves its answer only with the next change. A server that is killed before that change evaluates
+// the command again.
+func (l *Ledger) isAnswerDurable(cmd *command, cutoff time.Duration) bool {
 	if l.restartsExpected {
-		return len(cmd.positions) > 0
+		return len(cmd.streamPositions) > 0
 	}
 	for _, kill := range l.killTimes {
 		if kill > cmd.answeredAt {
 			cutoff = min(cutoff, kill)
 		}
 	}
-	if len(cmd.positions) > 0 || cutoff == forever {
+	if len(cmd.streamPositions) > 0 || cutoff == maxDuration {
 		return true
 	}
 	private := strings.HasPrefix(cmd.stream, "person/")
 	return slices.ContainsFunc(l.commandsByClient[cmd.client], func(o *command) bool {
-		return len(o.positions) > 0 && strings.HasPrefix(o.stream, "person/") == private && o.answeredAt > cmd.answeredAt && o.answeredAt < cutoff
+		return len(o.streamPositions) > 0 && strings.HasPrefix(o.stream, "person/") == private && o.answeredAt > cmd.answeredAt && o.answeredAt < cutoff
 	})
 }
 
-// Message returns the message of a command, for resending.
-func (l *Ledger) Message(commandID string) []byte {
+// CommandMessage returns the message of a command, for resending.
+func (l *Ledger) CommandMessage(commandID string) []byte {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	w := l.commands[commandID]
+	w := l.commandsByID[commandID]
 	stream, _, _ := strings.Cut(w.stream, " of ")
 	data, err := json.Marshal(map[string]any{"type": "command", "command": commandID, "stream": stream, "body": w.body})
 	if err != nil {
@@ -265,21 +266,21 @@ func (l *Ledger) Message(commandID string) []byte {
 func (l *Ledger) ViolationsSinceAudit() []Violation {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.violations[l.auditedCount:]
+	return l.violations[l.violationCountAtAudit:]
 }
 
-// Counts returns how many commands succeeded, how many of those changed something, and how many were refused.
-func (l *Ledger) Counts() (succeeded, changed, refused int) {
+// CommandCounts returns how many commands succeeded, how many of those changed something, and how many were refused.
+func (l *Ledger) CommandCounts() (succeeded, changed, refused int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for _, w := range l.commands {
+	for _, w := range l.commandsByID {
 		switch {
 		case !w.answered:
 		case w.answerCode != "":
 			refused++
 		default:
 			succeeded++
-			if len(w.positions) > 0 {
+			if len(w.streamPositions) > 0 {
 				changed++
 			}
 		}

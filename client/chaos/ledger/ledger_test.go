@@ -28,7 +28,7 @@ func sampleLedger(t *testing.T) *Ledger {
 func stateWithBallot(t *testing.T, option int) *State {
 	t.Helper()
 	s := NewState()
-	if err := s.Read("p", fmt.Appendf(nil, `{"type":"stream","stream":"item/m/i","seq":2,"snapshot":{"votes":[{"id":"v","choices":{"p":{"marks":[%d]}}}]}}`, option)); err != nil {
+	if err := s.AddSnapshot("p", fmt.Appendf(nil, `{"type":"stream","stream":"item/m/i","seq":2,"snapshot":{"votes":[{"id":"v","choices":{"p":{"marks":[%d]}}}]}}`, option)); err != nil {
 		t.Fatal(err)
 	}
 	return s
@@ -53,7 +53,7 @@ func TestAuditFindsEveryViolationKind(t *testing.T) {
 		l.RecordReceived("p", []byte(c.then))
 		var got []Kind
 		for _, f := range l.Audit(stateWithBallot(t, c.mark)) {
-			if l.Explain(f) == "" {
+			if l.FormatViolation(f) == "" {
 				t.Errorf("%s: a violation has no explanation", name)
 			}
 			if !slices.Contains(got, f.Kind) {
@@ -66,16 +66,17 @@ func TestAuditFindsEveryViolationKind(t *testing.T) {
 	}
 }
 
-// A command that changed nothing may be decided again after a kill, unless a later change was saved [C4].
+// After a kill, the server may give a new answer to a command that changed nothing, unless it had saved a later change
+// [C4].
 func TestNoOpAnswerMayChangeAfterKill(t *testing.T) {
 	l := New()
 	l.RecordSent("c", "p", fmt.Appendf(nil, voteCommand, "k0", 1))
 	l.RecordReceived("p", []byte(`{"type":"done","command":"k0"}`))
-	if got := l.SettledCommands("c", time.Time{}); len(got) != 1 {
+	if got := l.CommandIDsWithFinalAnswer("c", time.Time{}); len(got) != 1 {
 		t.Errorf("settled before the kill: %v, want the one command", got)
 	}
-	l.RecordKill()
-	if got := l.SettledCommands("c", time.Time{}); len(got) != 0 {
+	l.RecordServerKill()
+	if got := l.CommandIDsWithFinalAnswer("c", time.Time{}); len(got) != 0 {
 		t.Errorf("settled after the kill: %v, want none", got)
 	}
 	l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":1,"command":"k0","body":{"n":1}}`))
@@ -112,7 +113,7 @@ func TestCheckReadFindsStaleReads(t *testing.T) {
 		l.RecordReceived("p", []byte(`{"type":"events","stream":"item/m/i","events":[{"seq":6,"body":{}},{"seq":7,"body":{}}]}`))
 		known := l.NewestSeqs()
 		l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":9,"body":{}}`)) // arrives after the request
-		l.CheckRead("a server", known, []Position{{"item/m/i", seq}, {"meeting/m", 1}})
+		l.CheckReadIsNotStale("a server", known, []Position{{"item/m/i", seq}, {"meeting/m", 1}})
 		if got := l.Audit(NewState()); len(got) != want || want > 0 && got[0].Kind != Reordered {
 			t.Errorf("read at position %d: violations %+v, want %d", seq, got, want)
 		}

@@ -20,13 +20,13 @@ func (l *Ledger) Acks() []Ack {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	var acks []Ack
-	for _, w := range l.commands {
-		if !w.answered || w.answerCode != "" || len(w.positions) == 0 {
+	for _, w := range l.commandsByID {
+		if !w.answered || w.answerCode != "" || len(w.streamPositions) == 0 {
 			continue
 		}
 		a := Ack{Client: w.client, Command: w.id, SentAt: l.start.Add(w.timeline[0].elapsed), ReceivedAt: l.start.Add(w.answeredAt)}
-		for _, p := range w.positions {
-			a.Positions = append(a.Positions, Position{qualifyStream(p.Stream, w.person), p.Seq})
+		for _, p := range w.streamPositions {
+			a.Positions = append(a.Positions, Position{streamNameForPerson(p.Stream, w.person), p.Seq})
 		}
 		acks = append(acks, a)
 	}
@@ -34,9 +34,9 @@ func (l *Ledger) Acks() []Ack {
 	return acks
 }
 
-// FindSplitBrain describes each acknowledgement that cannot come from the same history as an earlier one: both have
-// the same position in a stream, or the command was sent after the other had been acknowledged and still has a lower
-// position. acks is a result of Acks.
+// FindSplitBrain describes each acknowledgement that conflicts with an earlier one. Two acknowledgements conflict if
+// they have the same position in a stream. They also conflict if a command that was sent after the first
+// acknowledgement got a lower position. acks is a result of Acks.
 func FindSplitBrain(acks []Ack) (descriptions []string) {
 	for i, a := range acks {
 		for _, earlier := range acks[:i] {
@@ -61,8 +61,8 @@ func findConflict(earlier, later Ack) (Position, bool) {
 	return Position{}, false
 }
 
-// ExpectRestarts declares that the server may be replaced at any moment, unobserved. An answer
-// that changed nothing is then never expected to be repeated, as after RecordKill.
+// ExpectRestarts tells the ledger that the server may restart at any moment without a call to RecordServerKill. The
+// ledger then accepts a different answer to a resent command that changed nothing.
 func (l *Ledger) ExpectRestarts() {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -42,7 +42,7 @@ func TestSplitBrain(t *testing.T) {
 func TestExpectRestartsExcusesOnlyAnswersWithoutChange(t *testing.T) {
 	l := sampleLedger(t)
 	l.ExpectRestarts()
-	if got := fmt.Sprint(l.SettledCommands("c", time.Time{})); got != "[k0 k2]" {
+	if got := fmt.Sprint(l.CommandIDsWithFinalAnswer("c", time.Time{})); got != "[k0 k2]" {
 		t.Errorf("the durable answers are %s, want [k0 k2]", got)
 	}
 }

@@ -9,17 +9,18 @@ import (
 // State is the content of a meeting's streams, read from their snapshots.
 type State struct {
 	streamsRead map[string]bool   // names of the streams that were read
-	values      map[string]string // keys are "stream|property"
-	seqs        map[string]uint64
+	valueByKey  map[string]string // keys are "stream|property"
+	seqByStream map[string]uint64
 }
 
 // NewState returns an empty state.
 func NewState() *State {
-	return &State{streamsRead: map[string]bool{}, values: map[string]string{}, seqs: map[string]uint64{}}
+	return &State{streamsRead: map[string]bool{}, valueByKey: map[string]string{}, seqByStream: map[string]uint64{}}
 }
 
-// has reports whether the stream of a key was read; not everybody may read every stream.
-func (s *State) has(key string) bool {
+// hasStreamOfKey reports whether the state includes the stream that key belongs to. Some people may not read every
+// stream.
+func (s *State) hasStreamOfKey(key string) bool {
 	stream, _, _ := strings.Cut(key, "|")
 	return s.streamsRead[stream]
 }
@@ -58,8 +59,8 @@ type snapshot struct {
 	} `json:"marks"`
 }
 
-// Read adds a stream message with a snapshot, as received by person.
-func (s *State) Read(person string, data []byte) error {
+// AddSnapshot adds the snapshot in a stream message to the state. person is the user who received the message.
+func (s *State) AddSnapshot(person string, data []byte) error {
 	var m message
 	if err := json.Unmarshal(data, &m); err != nil {
 		return err
@@ -68,9 +69,9 @@ func (s *State) Read(person string, data []byte) error {
 	if err := json.Unmarshal(m.Snapshot, &is); err != nil {
 		return fmt.Errorf("snapshot of %s: %w", m.Stream, err)
 	}
-	stream := qualifyStream(m.Stream, person)
-	s.streamsRead[stream], s.seqs[stream] = true, m.Seq
-	set := func(value, format string, a ...any) { s.values[stream+"|"+fmt.Sprintf(format, a...)] = value }
+	stream := streamNameForPerson(m.Stream, person)
+	s.streamsRead[stream], s.seqByStream[stream] = true, m.Seq
+	set := func(value, format string, a ...any) { s.valueByKey[stream+"|"+fmt.Sprintf(format, a...)] = value }
 	for who, a := range is.Answers {
 		set(a.Reply, "answer of %s", who)
 	}

@@ -58,12 +58,13 @@ type commandBody struct {
 	} `json:"data"`
 }
 
-// isFinal reports whether an answer code is permanent [C4]. After the two transient codes nothing has happened, and
-// the client resends the command before all later ones [C6].
-func isFinal(code string) bool { return code != "unavailable" && code != "storage_full" }
+// isFinalAnswerCode reports whether an answer code is permanent [C4]. The two transient codes mean that the server did
+// not execute the command; the client then resends it before all later commands [C6].
+func isFinalAnswerCode(code string) bool { return code != "unavailable" && code != "storage_full" }
 
-// qualifyStream appends the person to the name of a private stream, which on the wire is the same for everybody [W7].
-func qualifyStream(stream, person string) string {
+// streamNameForPerson appends the person's ID to the name of a private stream, because the protocol uses the same name
+// for every person's private stream [W7].
+func streamNameForPerson(stream, person string) string {
 	if strings.HasPrefix(stream, "person/") {
 		return stream + " of " + person
 	}

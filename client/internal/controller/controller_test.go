@@ -94,7 +94,7 @@ func (d *testDevice) gotNotice(code string) bool {
 // signIn signs a user in on a device that does not know the room yet.
 func (d *testDevice) signIn(r *servertest.Room, person meeting.PersonID, sharedDevice bool) {
 	d.t.Helper()
-	if err := d.Device.EnterAddress(r.URL); err != nil {
+	if err := d.Device.JoinRoomAtAddress(r.URL); err != nil {
 		d.t.Fatalf("EnterAddress: %s", err)
 	}
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
@@ -120,10 +120,10 @@ func samplePDF(title string, pages int) admin.File {
 
 // testMeeting identifies a running meeting with one item and one document.
 type testMeeting struct {
-	id   string
-	item meeting.ItemID
-	doc  meeting.DocumentID
-	hash string
+	id           string
+	item         meeting.ItemID
+	doc          meeting.DocumentID
+	documentHash string
 }
 
 // openTestMeeting has the secretary create and open a meeting with a document of the given length.
@@ -145,14 +145,14 @@ func openTestMeetingWith(d *testDevice, file admin.File) testMeeting {
 	}
 	d.MeetingAdmin.AttachFile(id, item, file)
 	d.waitFor("document", func() bool {
-		v := d.MeetingAdmin.MeetingEditor(id)
+		v := d.MeetingAdmin.MeetingEditorView(id)
 		if len(v.Uploads) > 0 && v.Uploads[0].Stage == admin.UploadFailed {
 			d.t.Fatalf("upload: %s", v.Uploads[0].ErrorCode)
 		}
 		return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 && v.Status.PendingCommands == 0
 	})
 	d.mustSucceed(d.Chair.Publish(id))
-	d.mustSucceed(d.Chair.AllowActing(id, servertest.Secretary, true))
+	d.mustSucceed(d.Chair.AllowActingForChair(id, servertest.Secretary, true))
 	d.mustSucceed(d.Chair.OpenSitting(id, ""))
 	d.mustSucceed(d.Chair.StartItem(id, item))
 	d.waitFor("running", func() bool { v := d.Agenda.Meeting(id); return v.CurrentItem == item && v.Status.PendingCommands == 0 })
@@ -168,10 +168,10 @@ func TestPrepareRunAndFollowMeeting(t *testing.T) {
 	reader.signIn(r, servertest.Delegate, false)
 	reader.waitFor("the way in", func() bool { return reader.Agenda.Meetings().AutoOpenID == m.id })
 	reader.Device.OpenMeeting(m.id)
-	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 2}}))
 	reader.waitFor("page 2", func() bool { return reader.Reader.View(m.id).Page == 2 })
-	if v := secretary.Reader.View(m.id); !v.CanTurnForAll || v.Page != 2 {
+	if v := secretary.Reader.View(m.id); !v.CanTurnPageForAll || v.Page != 2 {
 		t.Fatalf("the presenter does not see the presented page: %+v", v)
 	}
 	secretary.mustSucceed(secretary.Reader.TurnPage(m.id, 1))
@@ -182,14 +182,14 @@ func TestPrepareRunAndFollowMeeting(t *testing.T) {
 	secretary.waitFor("one follower", func() bool { return secretary.Reader.View(m.id).Followers.Following == 1 })
 
 	reader.mustSucceed(reader.Reader.ShowPage(m.id, 5))
-	if v := reader.Reader.View(m.id); v.Page != 5 || v.Following || !v.OffPresentedPage {
+	if v := reader.Reader.View(m.id); v.Page != 5 || v.IsFollowingPresenter || !v.OffPresentedPage {
 		t.Errorf("reading apart: %+v", v)
 	}
 	secretary.waitFor("the secretary's own device has what it sent", func() bool { return secretary.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
 	secretary.waitFor("one apart", func() bool { return secretary.Reader.View(m.id).Followers.NotFollowing == 1 })
-	secretary.mustSucceed(secretary.Chair.RecallFollowers(m.id))
-	reader.waitFor("back by recall", func() bool { v := reader.Reader.View(m.id); return v.Following && v.Page == 3 })
-	if err := reader.Chair.RecallFollowers(m.id); device.ErrorCode(err) != string(meeting.NotAllowed) {
+	secretary.mustSucceed(secretary.Chair.ReturnAllToPresenter(m.id))
+	reader.waitFor("back by recall", func() bool { v := reader.Reader.View(m.id); return v.IsFollowingPresenter && v.Page == 3 })
+	if err := reader.Chair.ReturnAllToPresenter(m.id); device.ErrorCode(err) != string(meeting.NotAllowed) {
 		t.Errorf("a delegate recalls everybody: %q", err)
 	}
 }
@@ -198,7 +198,7 @@ func TestKeyIsConfirmedOnlyOnFirstVisit(t *testing.T) {
 	r := servertest.New(t)
 	dir := t.TempDir()
 	d := startDevice(t, dir)
-	d.mustSucceed(d.Device.EnterAddress(r.URL))
+	d.mustSucceed(d.Device.JoinRoomAtAddress(r.URL))
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
 	v := d.Device.SignIn()
 	if !v.IsFirstVisit || v.KeyCode != r.Fingerprint.ShortCode() || v.RoomName != "Phòng họp số 1" || len(v.People) == 0 {
@@ -222,7 +222,7 @@ func TestKeyIsConfirmedOnlyOnFirstVisit(t *testing.T) {
 	again.waitFor("live", func() bool { return again.Agenda.Meetings().Status.ConnState == session.Live })
 	again.Device.SignOut()
 	again.waitFor("sign-in", func() bool { return again.Device.Stage() == device.StageSignIn })
-	if v := again.Device.SignIn(); v.IsFirstVisit || v.LastPerson != servertest.Delegate {
+	if v := again.Device.SignIn(); v.IsFirstVisit || v.LastSignedInPerson != servertest.Delegate {
 		t.Errorf("after signing out: %+v", v)
 	}
 }
@@ -230,17 +230,17 @@ func TestKeyIsConfirmedOnlyOnFirstVisit(t *testing.T) {
 func TestKeyMismatchIsRefused(t *testing.T) {
 	first, second := servertest.New(t), servertest.New(t)
 	d := startDevice(t, t.TempDir())
-	d.mustSucceed(d.Device.EnterAddress(first.URL + "/join?fp=" + second.Fingerprint.String()))
+	d.mustSucceed(d.Device.JoinRoomAtAddress(first.URL + "/join?fp=" + second.Fingerprint.String()))
 	d.waitFor("key_changed", func() bool { return d.Device.Rooms().ErrorCode == session.CodeKeyChanged })
-	if d.Device.Stage() != device.StageRooms {
+	if d.Device.Stage() != device.StageRoomList {
 		t.Errorf("stage %s", d.Device.Stage())
 	}
-	d.mustSucceed(d.Device.EnterAddress(first.URL + "/join?fp=" + first.Fingerprint.String()))
+	d.mustSucceed(d.Device.JoinRoomAtAddress(first.URL + "/join?fp=" + first.Fingerprint.String()))
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
 	if d.Device.SignIn().IsFirstVisit {
 		t.Error("a key from the room's QR code needs confirmation")
 	}
-	if err := d.Device.EnterAddress("http://?"); device.ErrorCode(err) != "address" {
+	if err := d.Device.JoinRoomAtAddress("http://?"); device.ErrorCode(err) != "address" {
 		t.Errorf("no address: %q", err)
 	}
 }
@@ -266,7 +266,7 @@ func TestReadingWorksOfflineAndAfterRestart(t *testing.T) {
 	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
 	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 3))
 	v := d.Reader.View(m.id)
-	doc, err := d.Reader.Document(m.id, m.item, v.Hash)
+	doc, err := d.Reader.Document(m.id, m.item, v.DocumentHash)
 	if doc == nil {
 		t.Fatalf("no document without the server: %q", err)
 	}
@@ -333,39 +333,40 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	}}
 	secretary.MeetingAdmin.AttachFile(id, item, held)
 	secretary.waitFor("half way", func() bool {
-		u := secretary.MeetingAdmin.MeetingEditor(id).Uploads
+		u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads
 		return len(u) == 1 && u[0].Stage == admin.UploadSending && u[0].SentBytes == 5
 	})
 	bad := secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "x.pdf", Size: 3, Open: func() (io.ReadCloser, error) {
 		return io.NopCloser(strings.NewReader("abc")), nil
 	}})
-	if u := secretary.MeetingAdmin.MeetingEditor(id).Uploads; len(u) != 2 || u[1].Stage != admin.UploadWaiting {
+	if u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads; len(u) != 2 || u[1].Stage != admin.UploadWaiting {
 		t.Errorf("the second one does not wait: %+v", u)
 	}
 	close(gate)
 	secretary.waitFor("attached, and the other refused", func() bool {
-		v := secretary.MeetingAdmin.MeetingEditor(id)
+		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == admin.UploadFailed
 	})
-	v := secretary.MeetingAdmin.MeetingEditor(id)
-	if got := v.Items[0].Documents[0]; got.Title != "Tờ trình" || got.Pages != 2 {
+	v := secretary.MeetingAdmin.MeetingEditorView(id)
+	if got := v.Items[0].Documents[0]; got.Title != "Tờ trình" || got.PageCount != 2 {
 		t.Errorf("document: %+v", got)
 	}
 	if v.Uploads[0].ErrorCode != "pdf_not_pdf" {
 		t.Errorf("code %q", v.Uploads[0].ErrorCode)
 	}
 	secretary.MeetingAdmin.CancelUpload(bad)
-	if u := secretary.MeetingAdmin.MeetingEditor(id).Uploads; len(u) != 0 {
+	if u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads; len(u) != 0 {
 		t.Errorf("still listed: %+v", u)
 	}
 	secretary.MeetingAdmin.AttachFile(id, item, admin.File{Name: "gone.pdf", Size: 9, Open: func() (io.ReadCloser, error) { return nil, errors.New("gone") }})
 	secretary.waitFor("a file that cannot be read", func() bool {
-		u := secretary.MeetingAdmin.MeetingEditor(id).Uploads
+		u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads
 		return len(u) == 1 && u[0].Stage == admin.UploadFailed && u[0].ErrorCode == session.CodeOther
 	})
 }
 
-// A document with missing glyphs is still attached, and the warning stays until the user dismisses it.
+// A document whose fonts lack some characters is still attached. The warning about it stays until the user dismisses
+// it.
 func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
@@ -379,11 +380,11 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 		return io.NopCloser(bytes.NewReader(body)), nil
 	}})
 	secretary.waitFor("attached, and told", func() bool {
-		v := secretary.MeetingAdmin.MeetingEditor(id)
+		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == admin.UploadDone && v.Uploads[0].MissingGlyphs
 	})
 	secretary.waitFor("who signed it", func() bool {
-		papers := secretary.MeetingAdmin.MeetingEditor(id).Items[0].Documents
+		papers := secretary.MeetingAdmin.MeetingEditorView(id).Items[0].Documents
 		if len(papers) == 0 {
 			return false
 		}
@@ -391,19 +392,19 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 		return len(all) == 1 && all[0].Name == servertest.SignerName && all[0].State == protocol.SignatureIntact
 	})
 	secretary.MeetingAdmin.CancelUpload(upload)
-	if v := secretary.MeetingAdmin.MeetingEditor(id); len(v.Uploads) != 0 || len(v.Items[0].Documents) != 1 {
+	if v := secretary.MeetingAdmin.MeetingEditorView(id); len(v.Uploads) != 0 || len(v.Items[0].Documents) != 1 {
 		t.Errorf("after it was read: %+v", v.Uploads)
 	}
 }
 
 // gatedReader blocks reads until gate is closed.
 type gatedReader struct {
-	gate   <-chan struct{}
-	source io.Reader
+	unblocked <-chan struct{}
+	source    io.Reader
 }
 
 func (g *gatedReader) Read(p []byte) (int, error) {
-	<-g.gate
+	<-g.unblocked
 	return g.source.Read(p)
 }
 

@@ -24,9 +24,9 @@ func TestCopyMeeting(t *testing.T) {
 	d.mustSucceed(err)
 	d.mustSucceed(d.Chair.WithdrawItem(m.id, gone, "chưa đủ hồ sơ"))
 	d.waitFor("agenda", func() bool {
-		return len(d.MeetingAdmin.MeetingEditor(m.id).Items) == 3 && d.MeetingAdmin.MeetingEditor(m.id).Status.PendingCommands == 0
+		return len(d.MeetingAdmin.MeetingEditorView(m.id).Items) == 3 && d.MeetingAdmin.MeetingEditorView(m.id).Status.PendingCommands == 0
 	})
-	if n, ok := d.MeetingAdmin.PreviewCopy(m.id); !ok || n != (admin.CopySummary{People: 4, Items: 2, Documents: 1}) {
+	if n, ok := d.MeetingAdmin.PreviewCopy(m.id); !ok || n != (admin.CopySummary{PersonCount: 4, ItemCount: 2, DocumentCount: 1}) {
 		t.Errorf("copyable: %+v %t", n, ok)
 	}
 	if _, ok := d.MeetingAdmin.PreviewCopy("nowhere"); ok {
@@ -37,10 +37,10 @@ func TestCopyMeeting(t *testing.T) {
 		id, err := d.MeetingAdmin.CopyMeeting(m.id, admin.MeetingForm{Title: "Phiên họp tháng 12", Starts: starts}, documents)
 		d.mustSucceed(err)
 		d.waitFor("the copy", func() bool {
-			v := d.MeetingAdmin.MeetingEditor(id)
+			v := d.MeetingAdmin.MeetingEditorView(id)
 			return v.Exists && v.Status.PendingCommands == 0 && len(v.Items) == 2
 		})
-		v := d.MeetingAdmin.MeetingEditor(id)
+		v := d.MeetingAdmin.MeetingEditorView(id)
 		want := map[bool]int{false: 0, true: 1}[documents]
 		if v.Title != "Phiên họp tháng 12" || !v.Starts.Equal(starts) || v.Phase != meeting.Draft || v.DocumentCount != want {
 			t.Errorf("copy: %q %v %s, %d documents, want %d", v.Title, v.Starts, v.Phase, v.DocumentCount, want)

@@ -16,17 +16,17 @@ import (
 // disconnectingReader drops all connections after a given number of bytes is read.
 type disconnectingReader struct {
 	io.Reader
-	bytesLeft  int
-	disconnect func()
+	bytesUntilDisconnect int
+	disconnect           func()
 }
 
 func (c *disconnectingReader) Read(p []byte) (int, error) {
-	if c.bytesLeft > 0 {
-		p = p[:min(len(p), c.bytesLeft)]
+	if c.bytesUntilDisconnect > 0 {
+		p = p[:min(len(p), c.bytesUntilDisconnect)]
 	}
 	n, err := c.Reader.Read(p)
-	if c.bytesLeft > 0 {
-		if c.bytesLeft -= n; c.bytesLeft <= 0 {
+	if c.bytesUntilDisconnect > 0 {
+		if c.bytesUntilDisconnect -= n; c.bytesUntilDisconnect <= 0 {
 			c.disconnect()
 		}
 	}
@@ -52,11 +52,11 @@ func TestInterruptedUploadResumes(t *testing.T) {
 		return io.NopCloser(&disconnectingReader{bytes.NewReader(body), left, r.DropConnections}), nil
 	}})
 	secretary.waitFor("attached", func() bool {
-		v := secretary.MeetingAdmin.MeetingEditor(id)
+		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.PendingCommands == 0
 	})
-	if d := secretary.MeetingAdmin.MeetingEditor(id).Items[0].Documents[0]; d.Pages != 30 || opened < 2 {
-		t.Errorf("%d pages after %d tries", d.Pages, opened)
+	if d := secretary.MeetingAdmin.MeetingEditorView(id).Items[0].Documents[0]; d.PageCount != 30 || opened < 2 {
+		t.Errorf("%d pages after %d tries", d.PageCount, opened)
 	}
 }
 
@@ -73,20 +73,21 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 	secretary.mustSucceed(err)
 	secretary.MeetingAdmin.AttachFile(id, child, samplePDF("Tờ trình", 2))
 	secretary.MeetingAdmin.AttachFile(id, child, samplePDF("Phụ lục", 3))
-	// Wait for confirmation: a new item's optimistic state is hidden while its stream loads.
+	// Wait until the server confirms the change: the client hides unconfirmed changes to a new item while the item's
+	// stream loads.
 	secretary.waitFor("attached", func() bool {
-		v := secretary.MeetingAdmin.MeetingEditor(id)
+		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return len(v.Items[1].Documents) == 2 && v.Status.PendingCommands == 0
 	})
-	doc := secretary.MeetingAdmin.MeetingEditor(id).Items[1].Documents[0]
+	doc := secretary.MeetingAdmin.MeetingEditorView(id).Items[1].Documents[0]
 	secretary.MeetingAdmin.ReplaceFile(id, child, doc.ID, samplePDF("Tờ trình sửa", 4))
-	secretary.waitFor("replaced", func() bool { return secretary.MeetingAdmin.MeetingEditor(id).Items[1].Documents[0].Version == 2 })
-	whole, _ := secretary.MeetingAdmin.DocumentOf(id, child, doc.ID)
+	secretary.waitFor("replaced", func() bool { return secretary.MeetingAdmin.MeetingEditorView(id).Items[1].Documents[0].Version == 2 })
+	whole, _ := secretary.MeetingAdmin.FindDocument(id, child, doc.ID)
 	secretary.mustSucceed(secretary.MeetingAdmin.RemoveDocument(id, child, doc.ID))
-	secretary.mustSucceed(secretary.MeetingAdmin.RestoreDocument(id, child, whole, secretary.MeetingAdmin.MeetingEditor(id).Items[1].Documents[0].ID))
+	secretary.mustSucceed(secretary.MeetingAdmin.RestoreDocument(id, child, whole, secretary.MeetingAdmin.MeetingEditorView(id).Items[1].Documents[0].ID))
 	secretary.mustSucceed(secretary.MeetingAdmin.RemoveItem(id, parent))
 	secretary.waitFor("removed", func() bool {
-		v := secretary.MeetingAdmin.MeetingEditor(id)
+		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return len(v.Items) == 0 && v.Status.PendingCommands == 0
 	})
 	secretary.mustSucceed(secretary.MeetingAdmin.RestoreItem(id, parent, "", ""))
@@ -95,9 +96,9 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 	other.Device.OpenMeeting(id)
 	for name, d := range map[string]*testDevice{"this one": secretary, "another": other} {
 		d.waitFor(name, func() bool {
-			v := d.MeetingAdmin.MeetingEditor(id)
+			v := d.MeetingAdmin.MeetingEditorView(id)
 			return len(v.Items) == 2 && v.Items[1].Number == "1.1" && v.Items[1].Title == "Nội dung con" && len(v.Items[1].Documents) == 2 &&
-				v.Items[1].Documents[0].Version == 2 && v.Items[1].Documents[0].Pages == 4 && v.Items[1].Documents[1].Title == "Phụ lục"
+				v.Items[1].Documents[0].Version == 2 && v.Items[1].Documents[0].PageCount == 4 && v.Items[1].Documents[1].Title == "Phụ lục"
 		})
 	}
 }
@@ -108,21 +109,21 @@ func TestRotatePagesCreatesVersion(t *testing.T) {
 	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
-	before, _ := secretary.MeetingAdmin.DocumentOf(m.id, m.item, m.doc)
+	before, _ := secretary.MeetingAdmin.FindDocument(m.id, m.item, m.doc)
 	errs := make(chan error, 1)
 	secretary.MeetingAdmin.RotatePages(m.id, m.item, m.doc, []int{2}, 90, func(err error) { errs <- err })
 	secretary.mustSucceed(<-errs)
 	reader.signIn(r, servertest.Delegate, false)
 	reader.Device.OpenMeeting(m.id)
 	newest := func() meeting.Version {
-		d, _ := reader.MeetingAdmin.DocumentOf(m.id, m.item, m.doc)
+		d, _ := reader.MeetingAdmin.FindDocument(m.id, m.item, m.doc)
 		return d.LatestVersion()
 	}
 	reader.waitFor("the turned one", func() bool {
 		v := newest()
 		return v.Number == 2 && v.Hash != before.LatestVersion().Hash && v.Name == before.LatestVersion().Name
 	})
-	secretary.mustSucceed(secretary.MeetingAdmin.UseVersion(m.id, m.item, m.doc, before.LatestVersion()))
+	secretary.mustSucceed(secretary.MeetingAdmin.SetLatestVersion(m.id, m.item, m.doc, before.LatestVersion()))
 	reader.waitFor("the old one again", func() bool { v := newest(); return v.Number == 3 && v.Hash == before.LatestVersion().Hash })
 	reader.MeetingAdmin.RotatePages(m.id, m.item, m.doc, nil, 90, func(err error) { errs <- err })
 	if err := <-errs; device.ErrorCode(err) != "not_allowed" {

@@ -11,14 +11,14 @@ import (
 	"phonghop/server/servertest"
 )
 
-func TestDiscardIsNotQueuedOffline(t *testing.T) { // [C36]
+func TestDiscardCommandIsNotQueuedOffline(t *testing.T) { // [C36]
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	id, err := secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 11"})
 	secretary.mustSucceed(err)
 	secretary.waitFor("the draft", func() bool {
-		v := secretary.MeetingAdmin.MeetingEditor(id)
+		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return v.CanDiscard && v.Status.PendingCommands == 0
 	})
 	r.Stop()
@@ -28,7 +28,7 @@ func TestDiscardIsNotQueuedOffline(t *testing.T) { // [C36]
 	if err := <-told; device.ErrorCode(err) != session.CodeNetwork {
 		t.Errorf("refused with %q", err)
 	}
-	if v := secretary.MeetingAdmin.MeetingEditor(id); v.Status.PendingCommands != 0 || !v.CanDiscard {
+	if v := secretary.MeetingAdmin.MeetingEditorView(id); v.Status.PendingCommands != 0 || !v.CanDiscard {
 		t.Errorf("%d commands are pending; can still be deleted: %t", v.Status.PendingCommands, v.CanDiscard)
 	}
 }

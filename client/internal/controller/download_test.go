@@ -47,9 +47,9 @@ func TestDownloadAll(t *testing.T) {
 			b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, annotations.InkTarget{Layer: meeting.LayerID{Item: b.meeting.item, Document: d.ID}, Page: page, Version: 1}, penStroke(t, 10, 10)))
 		}
 	}
-	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommands == 0 })
+	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
 	b.reader.Annotations.DownloadAll(b.meeting.id, to, func(t annotations.DownloadProgress) { told <- t })
-	if got := end(); got.Total != 2 || got.Saved() != 2 || got.ErrorCode != "" || len(to) != 2 {
+	if got := end(); got.Total != 2 || got.SavedCount() != 2 || got.ErrorCode != "" || len(to) != 2 {
 		t.Fatalf("%+v, files %v", got, to)
 	}
 	for name, f := range to {

@@ -28,7 +28,7 @@ func TestClientsFailOverToStandby(t *testing.T) {
 	room.Start()
 	live := func(d *testDevice) {
 		d.waitFor("live at "+room.URL, func() bool {
-			return d.Device.SessionView().ConnState == session.Live && d.Device.SessionView().ListLoaded
+			return d.Device.SessionView().ConnState == session.Live && d.Device.SessionView().MeetingListLoaded
 		})
 	}
 	stays, off := startDevice(t, t.TempDir()), t.TempDir()

@@ -18,13 +18,13 @@ func TestOfflineFloorRequestArrivesOnce(t *testing.T) {
 	m := openTestMeeting(secretary, 2)
 	delegate.signIn(r, servertest.Delegate, false)
 	delegate.Device.OpenMeeting(m.id)
-	delegate.waitFor("an item to speak on", func() bool { return delegate.Speakers.Floor(m.id).CanRequestFloor })
+	delegate.waitFor("an item to speak on", func() bool { return delegate.Speakers.Floor(m.id).CanRequestToSpeak })
 	r.Stop()
 	delegate.waitFor("offline", func() bool { return delegate.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
-	delegate.mustSucceed(delegate.Speakers.RequestFloor(m.id, "", floor.NewPoint))
+	delegate.mustSucceed(delegate.Speakers.RequestToSpeak(m.id, "", floor.NewPoint))
 	delegate.waitFor("his place, without the server", func() bool {
 		v := delegate.Speakers.Floor(m.id)
-		return v.QueuePosition == 1 && !v.CanRequestFloor && v.CanWithdraw && v.QueueLength == 1
+		return v.QueuePosition == 1 && !v.CanRequestToSpeak && v.CanWithdrawRequest && v.QueueLength == 1
 	})
 	r.Start()
 	secretary.waitFor("the wish", func() bool { return secretary.Speakers.Floor(m.id).QueueLength == 1 })
@@ -35,11 +35,11 @@ func TestOfflineFloorRequestArrivesOnce(t *testing.T) {
 	if v := delegate.Speakers.Floor(m.id); v.QueuePosition != 0 || !v.Speaker.HasTimeLimit || v.Speaker.Remaining > 5*time.Minute || v.Speaker.Remaining < 4*time.Minute {
 		t.Errorf("with the floor: %+v", v)
 	}
-	secretary.mustSucceed(secretary.Speakers.ExtendFloor(m.id, 2*time.Minute))
+	secretary.mustSucceed(secretary.Speakers.ExtendSpeakingTime(m.id, 2*time.Minute))
 	delegate.waitFor("more time", func() bool { return delegate.Speakers.Floor(m.id).Speaker.Remaining > 5*time.Minute })
-	delegate.mustSucceed(delegate.Speakers.EndFloor(m.id, ""))
+	delegate.mustSucceed(delegate.Speakers.EndSpeech(m.id, ""))
 	secretary.waitFor("the end of the speech", func() bool { return secretary.Speakers.Floor(m.id).Speaker.ID == "" })
-	delegate.mustSucceed(delegate.Speakers.RequestFloor(m.id, "", floor.Reply))
+	delegate.mustSucceed(delegate.Speakers.RequestToSpeak(m.id, "", floor.Reply))
 	secretary.waitFor("who spoke once", func() bool {
 		v := secretary.Speakers.Floor(m.id)
 		return len(v.Queue) == 1 && v.Queue[0].Times == 1 && v.Queue[0].Kind == floor.Reply
@@ -56,7 +56,7 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	m := openTestMeeting(secretary, 2)
 	delegate.signIn(r, servertest.Delegate, false)
 	delegate.Device.OpenMeeting(m.id)
-	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).CanRequestFloor })
+	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).CanRequestToSpeak })
 	if delegate.Speakers.Questions(m.id).CanAsk {
 		t.Error("questions are enabled by default")
 	}
@@ -67,7 +67,7 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	delegate.mustSucceed(delegate.Speakers.AskQuestion(m.id, to, "Bao giờ hoàn thành?"))
 	secretary.waitFor("the question", func() bool { return len(secretary.Speakers.Questions(m.id).Rows) == 1 })
 	q := secretary.Speakers.Questions(m.id).Rows[0]
-	secretary.mustSucceed(secretary.Speakers.CallQuestion(m.id, q.ID))
+	secretary.mustSucceed(secretary.Speakers.StartAnsweringQuestion(m.id, q.ID))
 	delegate.waitFor("the answer", func() bool {
 		rows := delegate.Speakers.Questions(m.id).Rows
 		return len(rows) == 1 && rows[0].BeingAnswered && delegate.Speakers.Floor(m.id).Speaker.ID == to

@@ -12,32 +12,33 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// While followers are held, a delegate can go back but not ahead of the presenter. There is no limit offline.
-func TestHeldFollowersCannotPassPresenter(t *testing.T) {
+// While the presenter forbids reading ahead, a delegate can open earlier pages but not later ones. An offline device
+// has no such limit.
+func TestFollowersCannotReadAheadWhenLimited(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 30)
-	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("the presented page", func() bool { return d.Reader.View(m.id).Page == 5 })
 	d.mustSucceed(d.Reader.ShowPage(m.id, 20))
-	if v := secretary.Reader.View(m.id); !v.CanHoldFollowers || v.FollowersHeld {
+	if v := secretary.Reader.View(m.id); !v.CanForbidReadingAhead || v.ReadingAheadForbidden {
 		t.Fatalf("the chair sees %+v", v)
 	}
-	if d.Reader.View(m.id).CanHoldFollowers {
+	if d.Reader.View(m.id).CanForbidReadingAhead {
 		t.Error("a delegate may hold the followers")
 	}
-	secretary.mustSucceed(secretary.Chair.HoldFollowers(m.id, true))
+	secretary.mustSucceed(secretary.Chair.ForbidReadingAhead(m.id, true))
 	d.waitFor("back at the presented page", func() bool {
 		v := d.Reader.View(m.id)
-		return v.FollowersHeld && v.MaxPage == 5 && v.Page == 5 && v.Following && !v.OffPresentedPage
+		return v.ReadingAheadForbidden && v.LastAllowedPage == 5 && v.Page == 5 && v.IsFollowingPresenter && !v.OffPresentedPage
 	})
-	if v := secretary.Reader.View(m.id); v.MaxPage != 0 {
-		t.Errorf("the presenter is held at %d", v.MaxPage)
+	if v := secretary.Reader.View(m.id); v.LastAllowedPage != 0 {
+		t.Errorf("the presenter is held at %d", v.LastAllowedPage)
 	}
 	for _, code := range []string{device.ErrorCode(d.Reader.TurnPage(m.id, 1)), device.ErrorCode(d.Reader.ShowPage(m.id, 30))} {
 		if code != "together" || d.Reader.View(m.id).Page != 5 {
@@ -52,8 +53,8 @@ func TestHeldFollowersCannotPassPresenter(t *testing.T) {
 	d.mustSucceed(d.Reader.ShowPage(m.id, 2))
 	secretary.mustSucceed(secretary.Reader.ShowPage(m.id, 9))
 	secretary.mustSucceed(secretary.Reader.ShowPage(m.id, 7))
-	d.waitFor("as far as the presenter was", func() bool { return d.Reader.View(m.id).MaxPage == 9 })
-	if v := d.Reader.View(m.id); v.Page != 2 || v.Following {
+	d.waitFor("as far as the presenter was", func() bool { return d.Reader.View(m.id).LastAllowedPage == 9 })
+	if v := d.Reader.View(m.id); v.Page != 2 || v.IsFollowingPresenter {
 		t.Errorf("the reader who was behind is on page %d", v.Page)
 	}
 	d.mustSucceed(d.Reader.ShowPage(m.id, 9))
@@ -61,13 +62,13 @@ func TestHeldFollowersCannotPassPresenter(t *testing.T) {
 	r.Stop()
 	d.waitFor("offline", func() bool { return d.Reader.View(m.id).Status.ConnState == session.Offline })
 	d.mustSucceed(d.Reader.ShowPage(m.id, 25))
-	if v := d.Reader.View(m.id); v.Page != 25 || v.MaxPage != 0 {
-		t.Errorf("without the server at %d, held at %d", v.Page, v.MaxPage)
+	if v := d.Reader.View(m.id); v.Page != 25 || v.LastAllowedPage != 0 {
+		t.Errorf("without the server at %d, held at %d", v.Page, v.LastAllowedPage)
 	}
 	r.Start()
-	d.waitFor("held again", func() bool { v := d.Reader.View(m.id); return v.MaxPage == 9 && v.Page == 9 })
+	d.waitFor("held again", func() bool { v := d.Reader.View(m.id); return v.LastAllowedPage == 9 && v.Page == 9 })
 	secretary.waitFor("back", func() bool { return secretary.Reader.View(m.id).Status.ConnState == session.Live })
-	secretary.mustSucceed(secretary.Chair.HoldFollowers(m.id, false))
-	d.waitFor("free", func() bool { v := d.Reader.View(m.id); return !v.FollowersHeld && v.MaxPage == 0 })
+	secretary.mustSucceed(secretary.Chair.ForbidReadingAhead(m.id, false))
+	d.waitFor("free", func() bool { v := d.Reader.View(m.id); return !v.ReadingAheadForbidden && v.LastAllowedPage == 0 })
 	d.mustSucceed(d.Reader.ShowPage(m.id, 25))
 }

@@ -15,7 +15,7 @@ import (
 // startWebDevice starts a device like the web client, with one fixed room.
 func startWebDevice(t *testing.T, dir, homeURL string, resumed bool) *testDevice {
 	t.Helper()
-	return startDeviceWith(t, device.Options{CacheDir: dir, HomeURL: homeURL, Resumed: resumed}, nil)
+	return startDeviceWith(t, device.Options{CacheDir: dir, HomeURL: homeURL, IsResumedTab: resumed}, nil)
 }
 
 func (d *testDevice) signInToHomeRoom(sharedDevice bool) {
@@ -43,16 +43,16 @@ func TestSharedWebDeviceResumesOnlySameTab(t *testing.T) {
 	room, dir := servertest.New(t), t.TempDir()
 	d := startWebDevice(t, dir, room.URL, false)
 	d.signInToHomeRoom(true)
-	d.waitFor("something is kept", func() bool { return len(d.Device.CurrentLogin().Area.Records("")) > 0 })
+	d.waitFor("something is kept", func() bool { return len(d.Device.CurrentLogin().UserCache.RecordNames("")) > 0 })
 	// The page closes without signing out.
 	next := startWebDevice(t, dir, room.URL, true)
-	if next.Device.Stage() != device.StageSignedIn || len(next.Device.CurrentLogin().Area.Records("")) == 0 {
+	if next.Device.Stage() != device.StageSignedIn || len(next.Device.CurrentLogin().UserCache.RecordNames("")) == 0 {
 		t.Fatalf("the same tab: %s, or nothing is cached", next.Device.Stage())
 	}
-	area := next.Device.CurrentLogin().Area
+	area := next.Device.CurrentLogin().UserCache
 	other := startWebDevice(t, dir, room.URL, false)
-	area.Refresh()
-	if left := area.Records(""); other.Device.Stage() == device.StageSignedIn || len(left) != 0 {
+	area.ReloadRecords()
+	if left := area.RecordNames(""); other.Device.Stage() == device.StageSignedIn || len(left) != 0 {
 		t.Errorf("another tab: %s, %v", other.Device.Stage(), left)
 	}
 }
@@ -93,17 +93,17 @@ func TestSignOutInOtherTabKeepsOnlyUnsentData(t *testing.T) {
 	one.signInToHomeRoom(false)
 	two := startWebDevice(t, dir, room.URL, false)
 	two.waitFor("live", func() bool { return two.Agenda.Meetings().Status.ConnState == session.Live })
-	area := two.Device.CurrentLogin().Area
-	unsent := session.RecordOutbox + "/two"
+	area := two.Device.CurrentLogin().UserCache
+	unsent := session.OutboxRecordName + "/two"
 	done := `{"format":1,"person":"` + servertest.Delegate + `","pending":[{"id":"k","stream":"meeting/m","body":{},"acked":true,"settled":true}]}`
-	for name, data := range map[string]string{unsent: "a wish", session.RecordOutbox + "/three": done} {
+	for name, data := range map[string]string{unsent: "a wish", session.OutboxRecordName + "/three": done} {
 		if err := area.Save(name, []byte(data)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	one.Device.SignOut()
 	two.waitFor("signed out, too", func() bool { return two.Device.Stage() == device.StageSignIn && len(two.Device.SignIn().People) > 0 })
-	if got := area.Records(""); !slices.Equal(got, []string{unsent}) {
+	if got := area.RecordNames(""); !slices.Equal(got, []string{unsent}) {
 		t.Errorf("on the device: %v", got)
 	}
 }
@@ -117,12 +117,12 @@ func TestLostDeviceWipesAllTabs(t *testing.T) {
 	one.signInToHomeRoom(false)
 	two := startWebDevice(t, dir, room.URL, false)
 	two.waitFor("live", func() bool { return two.Agenda.Meetings().Status.ConnState == session.Live })
-	area := two.Device.CurrentLogin().Area
-	if err := area.Save(session.RecordOutbox+"/two", []byte("a wish")); err != nil {
+	area := two.Device.CurrentLogin().UserCache
+	if err := area.Save(session.OutboxRecordName+"/two", []byte("a wish")); err != nil {
 		t.Fatal(err)
 	}
 	errs := make(chan error, 1)
-	secretary.RoomAdmin.ReportDeviceLost(servertest.Delegate, devicesOf(t, secretary)[0].ID, func(err error) { errs <- err })
+	secretary.RoomAdmin.ReportDeviceLost(servertest.Delegate, listSignedInDevices(t, secretary)[0].ID, func(err error) { errs <- err })
 	secretary.mustSucceed(<-errs)
 	for _, tab := range []*testDevice{one, two} {
 		tab.waitFor("signed out", func() bool { return tab.Device.Stage() == device.StageSignIn && len(tab.Device.SignIn().People) > 0 })
@@ -130,8 +130,8 @@ func TestLostDeviceWipesAllTabs(t *testing.T) {
 			t.Errorf("it says %q", code)
 		}
 	}
-	area.Refresh()
-	if got := area.Records(""); len(got) != 0 {
+	area.ReloadRecords()
+	if got := area.RecordNames(""); len(got) != 0 {
 		t.Errorf("on the device: %v", got)
 	}
 }

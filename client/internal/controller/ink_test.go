@@ -48,7 +48,7 @@ func newInkFixtureIn(t *testing.T, room *servertest.Room) *inkFixture {
 	b.reader.signIn(b.room, servertest.Delegate, false)
 	b.reader.Device.OpenMeeting(b.meeting.id)
 	b.secretary.Device.OpenMeeting(b.meeting.id)
-	b.secretary.mustSucceed(b.secretary.Chair.TakePresenter(b.meeting.id))
+	b.secretary.mustSucceed(b.secretary.Chair.TakePresenterRole(b.meeting.id))
 	b.presentPage(t, 1)
 	return b
 }
@@ -63,8 +63,8 @@ func (f *inkFixture) presentPage(t *testing.T, page int) {
 
 func (f *inkFixture) selectSharedLayer(t *testing.T) {
 	t.Helper()
-	f.secretary.waitFor("may share", func() bool { return f.secretary.Annotations.Ink(f.meeting.id).MayShare })
-	f.secretary.mustSucceed(f.secretary.Annotations.ShareInk(f.meeting.id, true))
+	f.secretary.waitFor("may share", func() bool { return f.secretary.Annotations.Ink(f.meeting.id).CanWriteSharedLayer })
+	f.secretary.mustSucceed(f.secretary.Annotations.SelectSharedLayer(f.meeting.id, true))
 	if !f.secretary.Annotations.Ink(f.meeting.id).Target.IsShared {
 		t.Fatal("not on the shared layer")
 	}
@@ -85,12 +85,12 @@ func TestLiveStrokeIsShownThenCommitted(t *testing.T) {
 		t.Errorf("the user's own stroke was echoed as a live stroke: %d", n)
 	}
 	b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.meeting.id, to, s))
-	if b.secretary.Annotations.Ink(b.meeting.id).SharedCount() != 1 {
+	if b.secretary.Annotations.Ink(b.meeting.id).SharedStrokeCount() != 1 {
 		t.Error("the user's own ink is not shown until it is sent")
 	}
 	b.reader.waitFor("it is finished", func() bool {
 		v := b.reader.Annotations.Ink(b.meeting.id)
-		return len(v.LiveStrokes) == 0 && v.SharedCount() == 1 && v.Authors[0].StrokeCount == 1 && v.Authors[0].Name != ""
+		return len(v.LiveStrokes) == 0 && v.SharedStrokeCount() == 1 && v.Authors[0].StrokeCount == 1 && v.Authors[0].Name != ""
 	})
 }
 
@@ -101,12 +101,13 @@ func TestPrivateInkIsNotShared(t *testing.T) {
 	other.Device.OpenMeeting(b.meeting.id)
 	s := penStroke(t, 50, 60)
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, s))
-	other.waitFor("on all devices of its owner", func() bool { return other.Annotations.Ink(b.meeting.id).PrivateCount() == 1 })
-	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommands == 0 })
-	// Later events reach the others, which shows that the stroke was not merely delayed.
+	other.waitFor("on all devices of its owner", func() bool { return other.Annotations.Ink(b.meeting.id).PrivateStrokeCount() == 1 })
+	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
+	// A later page turn reaches the other devices. This shows that the stroke was never sent to them, and was not only
+	// delayed.
 	b.presentPage(t, 2)
 	b.presentPage(t, 1)
-	if v := b.secretary.Annotations.Ink(b.meeting.id); v.PrivateCount()+v.SharedCount() != 0 || len(v.AnnotatedPages) != 0 || len(b.secretary.Annotations.MyNotes(b.meeting.id)) != 0 {
+	if v := b.secretary.Annotations.Ink(b.meeting.id); v.PrivateStrokeCount()+v.SharedStrokeCount() != 0 || len(v.AnnotatedPages) != 0 || len(b.secretary.Annotations.MyNotes(b.meeting.id)) != 0 {
 		t.Errorf("the others see it: %+v", v)
 	}
 	if rows := b.reader.Annotations.MyNotes(b.meeting.id); len(rows) != 1 || rows[0].StrokeCount != 1 || rows[0].Position.Place.Page != 1 || rows[0].ItemNumber != "1" {
@@ -123,20 +124,20 @@ func TestSharedLayerFallsBackToPrivate(t *testing.T) {
 		t.Error("still on the shared layer after the page was turned")
 	}
 	b.selectSharedLayer(t)
-	b.secretary.mustSucceed(b.secretary.Chair.GivePresenter(b.meeting.id, servertest.Delegate))
+	b.secretary.mustSucceed(b.secretary.Chair.AssignPresenterRole(b.meeting.id, servertest.Delegate))
 	b.secretary.waitFor("no presenter any more", func() bool {
 		v := b.secretary.Annotations.Ink(b.meeting.id)
 		return v.ShareDeniedKey == "ink.why_not_presenter" && !v.Target.IsShared
 	})
-	b.reader.waitFor("the presenter may", func() bool { return b.reader.Annotations.Ink(b.meeting.id).MayShare })
-	if err := b.secretary.Annotations.ShareInk(b.meeting.id, true); device.ErrorCode(err) != "not_allowed" {
+	b.reader.waitFor("the presenter may", func() bool { return b.reader.Annotations.Ink(b.meeting.id).CanWriteSharedLayer })
+	if err := b.secretary.Annotations.SelectSharedLayer(b.meeting.id, true); device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("shared anyway: %q", err)
 	}
 }
 
 func TestChairOpensLocksHidesAndClearsSharedLayer(t *testing.T) {
 	b := newInkFixture(t)
-	if b.reader.Annotations.Ink(b.meeting.id).MayShare {
+	if b.reader.Annotations.Ink(b.meeting.id).CanWriteSharedLayer {
 		t.Fatal("a delegate may write on the shared layer")
 	}
 	if err := b.reader.Annotations.SetInkOpenToAll(b.meeting.id, true); err == nil {
@@ -144,12 +145,12 @@ func TestChairOpensLocksHidesAndClearsSharedLayer(t *testing.T) {
 	}
 	b.secretary.mustSucceed(b.secretary.Annotations.SetInkOpenToAll(b.meeting.id, true))
 	b.reader.waitFor("common", func() bool {
-		return b.reader.Annotations.Ink(b.meeting.id).MayShare && b.reader.Annotations.Ink(b.meeting.id).OpenToAll
+		return b.reader.Annotations.Ink(b.meeting.id).CanWriteSharedLayer && b.reader.Annotations.Ink(b.meeting.id).OpenToAll
 	})
-	b.reader.mustSucceed(b.reader.Annotations.ShareInk(b.meeting.id, true))
+	b.reader.mustSucceed(b.reader.Annotations.SelectSharedLayer(b.meeting.id, true))
 	to := b.reader.Annotations.Ink(b.meeting.id).Target
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, to, penStroke(t, 10, 10)))
-	b.secretary.waitFor("a stroke", func() bool { return b.secretary.Annotations.Ink(b.meeting.id).SharedCount() == 1 })
+	b.secretary.waitFor("a stroke", func() bool { return b.secretary.Annotations.Ink(b.meeting.id).SharedStrokeCount() == 1 })
 
 	b.secretary.mustSucceed(b.secretary.Annotations.LockInk(b.meeting.id, true))
 	b.reader.waitFor("locked", func() bool {
@@ -158,18 +159,21 @@ func TestChairOpensLocksHidesAndClearsSharedLayer(t *testing.T) {
 	})
 	late := penStroke(t, 30, 30)
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, to, late))
-	if v := b.reader.Annotations.Ink(b.meeting.id); v.SharedCount() != 1 || v.PrivateCount() != 1 {
-		t.Errorf("a stroke that came too late: %d shared, %d private", v.SharedCount(), v.PrivateCount())
+	if v := b.reader.Annotations.Ink(b.meeting.id); v.SharedStrokeCount() != 1 || v.PrivateStrokeCount() != 1 {
+		t.Errorf("a stroke that came too late: %d shared, %d private", v.SharedStrokeCount(), v.PrivateStrokeCount())
 	}
 	b.reader.waitFor("told", func() bool { return b.reader.gotNotice("ink_private") })
 
 	b.secretary.mustSucceed(b.secretary.Annotations.HideInk(b.meeting.id, true))
-	b.reader.waitFor("hidden", func() bool { v := b.reader.Annotations.Ink(b.meeting.id); return v.Hidden && v.SharedCount() == 0 })
+	b.reader.waitFor("hidden", func() bool {
+		v := b.reader.Annotations.Ink(b.meeting.id)
+		return v.Hidden && v.SharedStrokeCount() == 0
+	})
 	b.secretary.mustSucceed(b.secretary.Annotations.HideInk(b.meeting.id, false))
 	b.secretary.mustSucceed(b.secretary.Annotations.ClearInk(b.meeting.id))
 	b.reader.waitFor("cleared", func() bool {
 		v := b.reader.Annotations.Ink(b.meeting.id)
-		return !v.Hidden && v.SharedCount() == 0 && v.PrivateCount() == 1
+		return !v.Hidden && v.SharedStrokeCount() == 0 && v.PrivateStrokeCount() == 1
 	})
 }
 
@@ -185,20 +189,20 @@ func TestOfflineInkIsMergedOnce(t *testing.T) {
 		b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.meeting.id, to, penStroke(t, 10, float64(20*i))))
 		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, mine, penStroke(t, 90, float64(20*i))))
 	}
-	if v := b.secretary.Annotations.Ink(b.meeting.id); v.SharedCount() != 20 || v.PendingCommands < 20 {
-		t.Errorf("offline: %d strokes, %d wait", v.SharedCount(), v.PendingCommands)
+	if v := b.secretary.Annotations.Ink(b.meeting.id); v.SharedStrokeCount() != 20 || v.PendingCommandCount < 20 {
+		t.Errorf("offline: %d strokes, %d wait", v.SharedStrokeCount(), v.PendingCommandCount)
 	}
 	b.room.Start()
 	for range 5 {
 		b.room.DropConnections() // disconnect again while sending
 	}
-	b.secretary.waitFor("all sent", func() bool { return b.secretary.Annotations.Ink(b.meeting.id).PendingCommands == 0 })
+	b.secretary.waitFor("all sent", func() bool { return b.secretary.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
 	b.reader.waitFor("all there", func() bool {
 		v := b.reader.Annotations.Ink(b.meeting.id)
-		return v.SharedCount() == 20 && v.PrivateCount() == 20 && v.PendingCommands == 0
+		return v.SharedStrokeCount() == 20 && v.PrivateStrokeCount() == 20 && v.PendingCommandCount == 0
 	})
-	if v := b.secretary.Annotations.Ink(b.meeting.id); v.SharedCount() != 20 || v.PrivateCount() != 0 {
-		t.Errorf("after all: %d shared, %d private", v.SharedCount(), v.PrivateCount())
+	if v := b.secretary.Annotations.Ink(b.meeting.id); v.SharedStrokeCount() != 20 || v.PrivateStrokeCount() != 0 {
+		t.Errorf("after all: %d shared, %d private", v.SharedStrokeCount(), v.PrivateStrokeCount())
 	}
 }
 
@@ -224,10 +228,10 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 		ids = append(ids, s.ID)
 		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, mine, s))
 	}
-	area := b.reader.Device.CurrentLogin().Area
+	area := b.reader.Device.CurrentLogin().UserCache
 	b.reader.waitFor("kept on the device", func() bool {
 		found, meeting := 0, false
-		for _, name := range area.Records("") {
+		for _, name := range area.RecordNames("") {
 			data, _ := area.Load(name)
 			meeting = meeting || strings.Contains(string(data), string(b.meeting.item)) && !strings.Contains(string(data), ids[0])
 			for _, id := range ids {
@@ -250,7 +254,7 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	}
 	b.room.Start()
 	again.waitFor("sent", func() bool {
-		return again.Agenda.Meetings().Status.ConnState == session.Live && again.Annotations.Ink(b.meeting.id).PendingCommands == 0
+		return again.Agenda.Meetings().Status.ConnState == session.Live && again.Annotations.Ink(b.meeting.id).PendingCommandCount == 0
 	})
 	again.Device.Close()
 	// A third device with a copy of the same cache resends the commands; nothing may be duplicated.
@@ -258,7 +262,7 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	twin.Device.OpenMeeting(b.meeting.id)
 	twin.waitFor("all there, once", func() bool {
 		rows := twin.Annotations.MyNotes(b.meeting.id)
-		return twin.Agenda.Meetings().Status.ConnState == session.Live && twin.Annotations.Ink(b.meeting.id).PendingCommands == 0 && len(rows) == 1 && rows[0].StrokeCount == 7
+		return twin.Agenda.Meetings().Status.ConnState == session.Live && twin.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 && len(rows) == 1 && rows[0].StrokeCount == 7
 	})
 }
 
@@ -267,8 +271,8 @@ func TestStrokeStaysOnItsStartingPage(t *testing.T) {
 	to := b.reader.Annotations.Ink(b.meeting.id).Target
 	b.presentPage(t, 3) // while the pen is down
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, to, penStroke(t, 10, 10)))
-	if v := b.reader.Annotations.Ink(b.meeting.id); v.PrivateCount() != 0 || fmt.Sprint(v.AnnotatedPages) != "[1]" {
-		t.Errorf("page 3 has %d strokes; written on %v", v.PrivateCount(), v.AnnotatedPages)
+	if v := b.reader.Annotations.Ink(b.meeting.id); v.PrivateStrokeCount() != 0 || fmt.Sprint(v.AnnotatedPages) != "[1]" {
+		t.Errorf("page 3 has %d strokes; written on %v", v.PrivateStrokeCount(), v.AnnotatedPages)
 	}
 	h := b.reader.Annotations.PenSettings()
 	h.Tool, h.Colour = annotations.ToolArrow, 4
@@ -323,7 +327,7 @@ func TestUndoRedoAndErase(t *testing.T) {
 	if v := d.Annotations.Ink(id); v.CanUndo || !v.CanRedo {
 		t.Errorf("undo %v, redo %v", v.CanUndo, v.CanRedo)
 	}
-	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommands == 0 })
+	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommandCount == 0 })
 	has()
 	b.presentPage(t, 2)
 	if v := d.Annotations.Ink(id); v.CanUndo || v.CanRedo {
@@ -334,22 +338,22 @@ func TestUndoRedoAndErase(t *testing.T) {
 func TestEraseOnTheSharedLayer(t *testing.T) {
 	b := newInkFixture(t)
 	b.secretary.mustSucceed(b.secretary.Annotations.SetInkOpenToAll(b.meeting.id, true))
-	b.reader.waitFor("common", func() bool { return b.reader.Annotations.Ink(b.meeting.id).MayShare })
-	b.reader.mustSucceed(b.reader.Annotations.ShareInk(b.meeting.id, true))
+	b.reader.waitFor("common", func() bool { return b.reader.Annotations.Ink(b.meeting.id).CanWriteSharedLayer })
+	b.reader.mustSucceed(b.reader.Annotations.SelectSharedLayer(b.meeting.id, true))
 	b.selectSharedLayer(t)
 	to := b.secretary.Annotations.Ink(b.meeting.id).Target
 	theirs, mine := penStroke(t, 10, 10), penStroke(t, 40, 40)
 	b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.meeting.id, to, theirs))
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, mine))
-	b.reader.waitFor("both", func() bool { return b.reader.Annotations.Ink(b.meeting.id).SharedCount() == 2 })
+	b.reader.waitFor("both", func() bool { return b.reader.Annotations.Ink(b.meeting.id).SharedStrokeCount() == 2 })
 	theirs.Author = servertest.Secretary
 	if err := b.reader.Annotations.EraseStrokes(b.meeting.id, to, []annotations.EraseResult{{Stroke: theirs}}); device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("somebody else's stroke: %q", err)
 	}
-	b.secretary.waitFor("both", func() bool { return b.secretary.Annotations.Ink(b.meeting.id).SharedCount() == 2 })
+	b.secretary.waitFor("both", func() bool { return b.secretary.Annotations.Ink(b.meeting.id).SharedStrokeCount() == 2 })
 	mine.Author = servertest.Delegate
 	b.secretary.mustSucceed(b.secretary.Annotations.EraseStrokes(b.meeting.id, to, []annotations.EraseResult{{Stroke: mine}})) // allowed for the chair
-	b.reader.waitFor("gone", func() bool { return b.reader.Annotations.Ink(b.meeting.id).SharedCount() == 1 })
+	b.reader.waitFor("gone", func() bool { return b.reader.Annotations.Ink(b.meeting.id).SharedStrokeCount() == 1 })
 }
 
 func TestLaserIsVisibleButNotStored(t *testing.T) {
@@ -371,7 +375,7 @@ func TestLaserIsVisibleButNotStored(t *testing.T) {
 	})
 	b.selectSharedLayer(t)
 	b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.meeting.id, b.secretary.Annotations.Ink(b.meeting.id).Target, penStroke(t, 5, 5)))
-	screen.waitFor("the shared layer is on the wall", func() bool { return screen.Chair.ProjectorInk().SharedCount() == 1 })
+	screen.waitFor("the shared layer is on the wall", func() bool { return screen.Chair.ProjectorInk().SharedStrokeCount() == 1 })
 }
 
 func TestCopyInkBetweenLayers(t *testing.T) {
@@ -379,12 +383,12 @@ func TestCopyInkBetweenLayers(t *testing.T) {
 	d := b.secretary
 	d.mustSucceed(d.Annotations.AddStroke(b.meeting.id, d.Annotations.Ink(b.meeting.id).Target, penStroke(t, 10, 10)))
 	d.mustSucceed(d.Annotations.CopyInk(b.meeting.id, true))
-	if v := d.Annotations.Ink(b.meeting.id); v.PrivateCount() != 1 || v.SharedCount() != 1 {
-		t.Errorf("%d private, %d shared", v.PrivateCount(), v.SharedCount())
+	if v := d.Annotations.Ink(b.meeting.id); v.PrivateStrokeCount() != 1 || v.SharedStrokeCount() != 1 {
+		t.Errorf("%d private, %d shared", v.PrivateStrokeCount(), v.SharedStrokeCount())
 	}
 	d.mustSucceed(d.Annotations.CopyInk(b.meeting.id, false))
-	if v := d.Annotations.Ink(b.meeting.id); v.PrivateCount() != 2 || v.SharedCount() != 1 {
-		t.Errorf("and back: %d private, %d shared", v.PrivateCount(), v.SharedCount())
+	if v := d.Annotations.Ink(b.meeting.id); v.PrivateStrokeCount() != 2 || v.SharedStrokeCount() != 1 {
+		t.Errorf("and back: %d private, %d shared", v.PrivateStrokeCount(), v.SharedStrokeCount())
 	}
 	if err := b.reader.Annotations.CopyInk(b.meeting.id, true); device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("a delegate copied: %q", err)
@@ -428,27 +432,27 @@ func TestUnsentInkOnSharedDeviceWaitsForItsAuthor(t *testing.T) {
 	d.Device.Close()
 	b.room.Start()
 	d = startDevice(t, dir)
-	if d.Device.Stage() != device.StageRooms {
+	if d.Device.Stage() != device.StageRoomList {
 		t.Fatalf("stage %s: the sign-in survived a restart", d.Device.Stage())
 	}
 	d.signIn(b.room, servertest.Chair, true)
 	d.Device.OpenMeeting(b.meeting.id)
 	d.waitFor("sent", func() bool {
-		return len(d.Annotations.MyNotes(b.meeting.id)) == 1 && d.Annotations.Ink(b.meeting.id).PendingCommands == 0
+		return len(d.Annotations.MyNotes(b.meeting.id)) == 1 && d.Annotations.Ink(b.meeting.id).PendingCommandCount == 0
 	})
 }
 
-func TestDownload(t *testing.T) {
+func TestDownloadDocument(t *testing.T) {
 	b := newInkFixture(t)
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, penStroke(t, 10, 10)))
-	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommands == 0 })
+	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
 	file, err := &memFile{}, make(chan error, 1)
 	b.reader.Annotations.Download(b.meeting.id, session.WithPrivateNotes, file, func(c error) { err <- c })
 	if got := <-err; got != nil || !file.closed || !strings.HasPrefix(file.String(), "%PDF") {
 		t.Errorf("code %q, %d bytes, closed %v", got, file.Len(), file.closed)
 	}
 	original := &memFile{}
-	b.reader.Annotations.Download(b.meeting.id, session.Original, original, func(c error) { err <- c })
+	b.reader.Annotations.Download(b.meeting.id, session.OriginalDocument, original, func(c error) { err <- c })
 	if got := <-err; got != nil || !original.closed || !bytes.HasPrefix(file.Bytes(), original.Bytes()) || original.Len() == file.Len() {
 		t.Errorf("the original: code %q, %d bytes, with notes %d", got, original.Len(), file.Len())
 	}

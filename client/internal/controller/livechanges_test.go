@@ -80,9 +80,11 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 	m := openTestMeeting(secretary, 6)
 	reader.signIn(r, servertest.Delegate, false)
 	reader.Device.OpenMeeting(m.id)
-	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
-	reader.waitFor("page 3", func() bool { return reader.Reader.View(m.id).Page == 3 && reader.Reader.View(m.id).Following })
+	reader.waitFor("page 3", func() bool {
+		return reader.Reader.View(m.id).Page == 3 && reader.Reader.View(m.id).IsFollowingPresenter
+	})
 	added, err := secretary.MeetingAdmin.AddItem(m.id, admin.ItemForm{Title: "Nội dung bổ sung", Kind: meeting.ItemOther}, m.item)
 	secretary.mustSucceed(err)
 	secretary.mustSucceed(secretary.MeetingAdmin.MoveItem(m.id, added, "", ""))
@@ -97,8 +99,8 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 		v := reader.Agenda.Meeting(m.id)
 		return len(v.Items) == 2 && v.Items[0].Title == form.Title && len(v.Items[0].Documents) == 2
 	})
-	if v := reader.Reader.View(m.id); v.Page != 3 || !v.Following || reader.Agenda.Meeting(m.id).CurrentItem != m.item {
-		t.Errorf("the reader is on page %d, following %t, item %s", v.Page, v.Following, reader.Agenda.Meeting(m.id).CurrentItem)
+	if v := reader.Reader.View(m.id); v.Page != 3 || !v.IsFollowingPresenter || reader.Agenda.Meeting(m.id).CurrentItem != m.item {
+		t.Errorf("the reader is on page %d, following %t, item %s", v.Page, v.IsFollowingPresenter, reader.Agenda.Meeting(m.id).CurrentItem)
 	}
 	secretary.mustSucceed(secretary.Reader.TurnPage(m.id, 1))
 	reader.waitFor("the next page", func() bool { return reader.Reader.View(m.id).Page == 4 })
@@ -119,13 +121,13 @@ func TestDocumentReplacedWhileRead(t *testing.T) {
 	reader.Reader.LeaveReader(m.id)
 	secretary.MeetingAdmin.ReplaceFile(m.id, m.item, m.doc, samplePDF("Báo cáo (sửa)", 3))
 	reader.waitFor("the new version", func() bool { return reader.Reader.View(m.id).HasNewerVersion })
-	if v := reader.Reader.View(m.id); v.Page != 5 || v.Pages != 6 || v.Hash != m.hash || !reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasUnreadVersion() {
-		t.Errorf("the reader is on page %d of %d, %s", v.Page, v.Pages, v.Hash)
+	if v := reader.Reader.View(m.id); v.Page != 5 || v.PageCount != 6 || v.DocumentHash != m.documentHash || !reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasUnreadVersion() {
+		t.Errorf("the reader is on page %d of %d, %s", v.Page, v.PageCount, v.DocumentHash)
 	}
 	reader.mustSucceed(reader.Reader.TurnPage(m.id, -1)) // continue reading the old version
 	reader.mustSucceed(reader.Reader.OpenDocument(m.id, m.item, m.doc, 0, 4))
 	reader.Reader.LeaveReader(m.id)
-	if v := reader.Reader.View(m.id); v.HasNewerVersion || v.Page != 3 || v.Pages != 3 || !reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasOpenedLatest() {
-		t.Errorf("the new version: page %d of %d, replaced %t", v.Page, v.Pages, v.HasNewerVersion)
+	if v := reader.Reader.View(m.id); v.HasNewerVersion || v.Page != 3 || v.PageCount != 3 || !reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasOpenedLatest() {
+		t.Errorf("the new version: page %d of %d, replaced %t", v.Page, v.PageCount, v.HasNewerVersion)
 	}
 }

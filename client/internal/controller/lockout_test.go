@@ -37,15 +37,18 @@ func TestLockedOutUserIsAdmittedAndNotifiedOfReset(t *testing.T) {
 		t.Helper()
 		attack()
 		d.Device.SignInAs(servertest.Chair, pin, true)
-		d.waitFor(want, func() bool { v := d.Device.SignIn(); return !v.Busy && v.ErrorCode == want && v.WaitUntil.IsZero() })
+		d.waitFor(want, func() bool {
+			v := d.Device.SignIn()
+			return !v.Busy && v.ErrorCode == want && v.RetryAllowedAt.IsZero()
+		})
 	}
 	enter("860214", protocol.SignInBlocked)
 	codes := make(chan string, 1)
-	secretary.RoomAdmin.Admit(servertest.Chair, func(a protocol.Admission, _ error) { codes <- a.Code })
+	secretary.RoomAdmin.RequestAdmissionCode(servertest.Chair, func(a protocol.Admission, _ error) { codes <- a.Code })
 	enter(<-codes, protocol.CodeAdmissionAccepted)
 	d.Device.SignInAs(servertest.Chair, "860214", true)
 	d.waitFor("the sign-in", func() bool { return d.Device.Stage() == device.StageSignedIn })
-	if first, second := d.Device.TakePINResets(), d.Device.TakePINResets(); len(first) != 1 || first[0].Name != "Vân" || len(second) > 0 {
+	if first, second := d.Device.TakePINResetNotices(), d.Device.TakePINResetNotices(); len(first) != 1 || first[0].Name != "Vân" || len(second) > 0 {
 		t.Errorf("resets: %+v, then %+v", first, second)
 	}
 }

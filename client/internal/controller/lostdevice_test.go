@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A device has an unsent command while it is signed out remotely. If reported lost, it wipes everything on reconnect.
-// After a PIN change, the command waits for its user.
+// A device is signed out remotely while it has an unsent command. If the device was reported lost, it wipes all data
+// when it reconnects. If only the PIN was changed, it keeps the command until the same user signs in.
 func TestSignOutOfOfflineDevice(t *testing.T) {
 	const newPIN = "904417"
 	for _, lost := range []bool{true, false} {
@@ -27,7 +27,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
 			r.Stop()
 			d.waitFor("offline", func() bool { return d.Device.SessionView().ConnState == session.Offline })
-			d.mustSucceed(d.Chair.RequestPresenter(m.id))
+			d.mustSucceed(d.Chair.RequestPresenterRole(m.id))
 			d.Device.Close()
 			if countCachedPages(t, dir) == 0 {
 				t.Fatal("an offline device has no page count")
@@ -35,7 +35,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 
 			r.Start()
 			secretary.waitFor("back", func() bool { return secretary.Device.SessionView().ConnState == session.Live })
-			found := devicesOf(t, secretary)
+			found := listSignedInDevices(t, secretary)
 			errs, pin := make(chan error, 1), servertest.PIN
 			if lost {
 				secretary.RoomAdmin.ReportDeviceLost(servertest.Delegate, found[0].ID, func(err error) { errs <- err })
@@ -53,12 +53,12 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			if n := countCachedPages(t, dir); n != 0 {
 				t.Errorf("%d pages stay", n)
 			}
-			secretary.waitFor("the desk sees that it wiped", func() bool { return len(devicesOf(t, secretary)) == 0 })
+			secretary.waitFor("the desk sees that it wiped", func() bool { return len(listSignedInDevices(t, secretary)) == 0 })
 			d.Device.SignInAs(servertest.Delegate, pin, false)
 			d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
 			d.Device.OpenMeeting(m.id)
 			d.waitFor("all there", func() bool {
-				return d.Device.SessionView().ConnState == session.Live && d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 && d.Votes.Unsent().Commands == 0
+				return d.Device.SessionView().ConnState == session.Live && d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 && d.Votes.CountUnsent().Commands == 0
 			})
 			if n := len(d.Device.SessionView().Meetings[m.id].Contents[m.item].PresenterRequests); n != map[bool]int{true: 0, false: 1}[lost] {
 				t.Errorf("%d requests to present", n)
@@ -67,7 +67,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 	}
 }
 
-func devicesOf(t *testing.T, secretary *testDevice) []protocol.SignedInDevice {
+func listSignedInDevices(t *testing.T, secretary *testDevice) []protocol.SignedInDevice {
 	t.Helper()
 	type answer struct {
 		found []protocol.SignedInDevice

@@ -21,11 +21,11 @@ func TestManualTallyAndCorrection(t *testing.T) {
 	}
 	h.secretary.waitFor("who is there", func() bool {
 		h.secretary.Votes.RefreshVoteStatus(h.voteRef)
-		r := h.row()
+		r := h.currentVoteRow()
 		return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected && r.CanEnterTally
 	})
 	f, ok := h.secretary.Votes.ManualTally(h.voteRef)
-	if !ok || f.PresentCount != 2 || f.MaxMarks != 1 || !f.NeedsChairmanVote || f.IsCorrection || f.Current != nil || len(f.Choices) != 3 {
+	if !ok || f.PresentCount != 2 || f.MaxSelectedOptions != 1 || !f.NeedsChairmanVote || f.IsCorrection || f.CurrentTally != nil || len(f.Choices) != 3 {
 		t.Fatalf("the form is %+v, %t", f, ok)
 	}
 	h.secretary.Votes.MarkAbsent(h.voteRef, servertest.Delegate, true)
@@ -34,19 +34,19 @@ func TestManualTallyAndCorrection(t *testing.T) {
 	}
 	h.secretary.Votes.MarkAbsent(h.voteRef, servertest.Delegate, false)
 	h.secretary.mustSucceed(h.secretary.Votes.EnterManualTally(h.voteRef, poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}))
-	h.secretary.waitFor("the result", func() bool { return h.row().Result != nil && h.row().CanAnnounce })
-	if r := h.row(); r.Cause != meeting.ClosedByManualTally || r.Result.Reason != poll.ChairmanVotedFor || !r.CanEnterTally || r.ResultIsPublic {
+	h.secretary.waitFor("the result", func() bool { return h.currentVoteRow().Result != nil && h.currentVoteRow().CanAnnounce })
+	if r := h.currentVoteRow(); r.CloseCause != meeting.ClosedByManualTally || r.Result.Reason != poll.ChairmanVotedFor || !r.CanEnterTally || r.ResultIsPublic {
 		t.Errorf("entered: %+v", r)
 	}
-	if f, ok = h.secretary.Votes.ManualTally(h.voteRef); !ok || f.Current == nil || f.Current.Counts[1] != 1 || f.Current.Cast != 2 {
+	if f, ok = h.secretary.Votes.ManualTally(h.voteRef); !ok || f.CurrentTally == nil || f.CurrentTally.Counts[1] != 1 || f.CurrentTally.Cast != 2 {
 		t.Errorf("the reloaded form is %+v, %t", f, ok)
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.voteRef))
-	if got := h.waitForResult(h.member); got.Outcomes[0].Count != 1 || got.Cast != 2 {
+	h.secretary.mustSucceed(h.secretary.Votes.AnnounceResult(h.voteRef))
+	if got := h.waitForResult(h.member); got.OptionResults[0].VoteCount != 1 || got.BallotCount != 2 {
 		t.Errorf("the delegate sees %+v", got)
 	}
-	h.secretary.waitFor("it can be corrected", func() bool { return h.row().CanCorrectTally })
-	if f, ok = h.secretary.Votes.ManualTally(h.voteRef); !ok || !f.IsCorrection || f.Current == nil || f.Current.Counts[0] != 1 {
+	h.secretary.waitFor("it can be corrected", func() bool { return h.currentVoteRow().CanCorrectTally })
+	if f, ok = h.secretary.Votes.ManualTally(h.voteRef); !ok || !f.IsCorrection || f.CurrentTally == nil || f.CurrentTally.Counts[0] != 1 {
 		t.Fatalf("the form of a correction is %+v, %t", f, ok)
 	}
 	if err := h.secretary.Votes.CorrectManualTally(h.voteRef, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, " "); device.ErrorCode(err) != string(meeting.NeedsReason) {
@@ -56,8 +56,8 @@ func TestManualTallyAndCorrection(t *testing.T) {
 		t.Errorf("more hands than people: %q", err)
 	}
 	h.secretary.mustSucceed(h.secretary.Votes.CorrectManualTally(h.voteRef, poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1}, "Đếm lại"))
-	h.member.waitFor("the correction", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.Result.Outcomes[0].Count == 2 })
-	h.secretary.waitFor("corrected", func() bool { r := h.row(); return r.CorrectionCount == 1 && r.Result.Verdict == poll.Passed })
+	h.member.waitFor("the correction", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.Result.OptionResults[0].VoteCount == 2 })
+	h.secretary.waitFor("corrected", func() bool { r := h.currentVoteRow(); return r.CorrectionCount == 1 && r.Result.Verdict == poll.Passed })
 }
 
 func TestManualTallyOfUnknownVote(t *testing.T) {
@@ -101,16 +101,16 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 			r := row()
 			return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected
 		})
-		if f, ok := h.secretary.Votes.ManualTally(at); !ok || !row().CanEnterTally || f.PresentCount != 2 || f.Current != nil || (f.Method == poll.Grade) != (len(f.Grades) == 3) {
+		if f, ok := h.secretary.Votes.ManualTally(at); !ok || !row().CanEnterTally || f.PresentCount != 2 || f.CurrentTally != nil || (f.Method == poll.Grade) != (len(f.Grades) == 3) {
 			t.Errorf("%s: the form is %+v", name, f)
 		}
 		h.secretary.mustSucceed(h.secretary.Votes.EnterManualTally(at, c.first))
 		h.secretary.waitFor("counted", func() bool { return row().Result != nil })
-		h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(at))
+		h.secretary.mustSucceed(h.secretary.Votes.AnnounceResult(at))
 		h.secretary.waitFor("announced, and it can be corrected", func() bool { return row().CanCorrectTally })
 		f, ok := h.secretary.Votes.ManualTally(at)
-		if !ok || !f.IsCorrection || f.Current == nil || !reflect.DeepEqual(*f.Current, c.first) {
-			t.Errorf("%s: the reloaded form has %+v", name, f.Current)
+		if !ok || !f.IsCorrection || f.CurrentTally == nil || !reflect.DeepEqual(*f.CurrentTally, c.first) {
+			t.Errorf("%s: the reloaded form has %+v", name, f.CurrentTally)
 		}
 		h.secretary.mustSucceed(h.secretary.Votes.CorrectManualTally(at, c.correct, "Đếm lại"))
 		h.member.waitFor("corrected", func() bool { return voteRowOf(t, h.member, at).CorrectionCount == 1 })

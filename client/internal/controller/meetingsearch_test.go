@@ -35,7 +35,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("the document", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 })
 	row := d.Agenda.Meeting(m.id).Items[0].Documents[0]
-	d.waitFor("its texts", func() bool { return d.cachedTextPages(m, row) == row.Pages })
+	d.waitFor("its texts", func() bool { return d.countPagesWithCachedText(m, row) == row.PageCount })
 	title := d.Agenda.Meeting(m.id).Title
 	asked := []string{"bao cao 7", "báo cáo", "bao cao", title, "không có ở đâu"}
 	online := map[string][]protocol.MeetingMatch{}

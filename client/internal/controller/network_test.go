@@ -26,7 +26,7 @@ func TestDroppedConnectionLosesNothing(t *testing.T) {
 	m := openTestMeeting(secretary, 4)
 	reader.signIn(r, servertest.Delegate, false)
 	reader.Device.OpenMeeting(m.id)
-	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	for page := 1; page <= 4; page++ {
 		r.DropConnections()
 		secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: page}}))
@@ -60,7 +60,7 @@ func TestRestrictedItemIsDeletedFromCache(t *testing.T) {
 	if v := d.Reader.View(m.id); !v.Position.IsZero() {
 		t.Errorf("still read: %+v", v.Position)
 	}
-	if doc, err := d.Reader.Document(m.id, m.item, m.hash); doc != nil || device.ErrorCode(err) != "not_found" {
+	if doc, err := d.Reader.Document(m.id, m.item, m.documentHash); doc != nil || device.ErrorCode(err) != "not_found" {
 		t.Errorf("document: %v %q", doc, err)
 	}
 	if err := d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1); device.ErrorCode(err) != "not_found" {
@@ -97,7 +97,7 @@ func TestSharedDeviceKeepsNoUserData(t *testing.T) {
 		t.Errorf("%d pages stay", n)
 	}
 	d = startDevice(t, dir)
-	if d.Device.Stage() != device.StageRooms {
+	if d.Device.Stage() != device.StageRoomList {
 		t.Errorf("stage %s", d.Device.Stage())
 	}
 	rows := d.Device.Rooms().Rooms
@@ -107,7 +107,7 @@ func TestSharedDeviceKeepsNoUserData(t *testing.T) {
 	d.waitFor("the room answers", func() bool { return d.Device.Rooms().Rooms[0].Status == device.RoomReachable })
 	d.Device.ChooseRoom(rows[0].Key)
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
-	if v := d.Device.SignIn(); v.IsFirstVisit || v.LastPerson != "" {
+	if v := d.Device.SignIn(); v.IsFirstVisit || v.LastSignedInPerson != "" {
 		t.Errorf("sign-in: %+v", v)
 	}
 }
@@ -117,7 +117,7 @@ func TestRememberAndForgetRooms(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	d.signIn(one, servertest.Delegate, false)
 	d.Device.LeaveRoom()
-	if d.Device.Stage() != device.StageRooms {
+	if d.Device.Stage() != device.StageRoomList {
 		t.Fatalf("stage %s", d.Device.Stage())
 	}
 	d.signIn(two, servertest.Delegate, false)
@@ -126,7 +126,7 @@ func TestRememberAndForgetRooms(t *testing.T) {
 	if len(rows) != 2 {
 		t.Fatalf("rooms: %+v", rows)
 	}
-	d.mustSucceed(d.Device.EnterAddress(one.URL))
+	d.mustSucceed(d.Device.JoinRoomAtAddress(one.URL))
 	if d.Device.Stage() != device.StageSignedIn {
 		t.Error("a signed-in room asks for the PIN again")
 	}
@@ -138,7 +138,7 @@ func TestRememberAndForgetRooms(t *testing.T) {
 	if len(d.Device.Rooms().Rooms) != 0 {
 		t.Error("forgotten, and listed")
 	}
-	d.mustSucceed(d.Device.EnterAddress(one.URL))
+	d.mustSucceed(d.Device.JoinRoomAtAddress(one.URL))
 	d.waitFor("like the first time", func() bool { return d.Device.Stage() == device.StageSignIn && d.Device.SignIn().IsFirstVisit })
 }
 
@@ -161,8 +161,8 @@ func TestConflictingCommandIsRolledBack(t *testing.T) {
 	d.signIn(r, servertest.Chair, false)
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("running", func() bool { return d.Agenda.Meeting(m.id).CurrentItem == m.item })
-	step := d.Chair.Console(m.id).NextStep
-	if step.Kind != chair.StepEnd || !step.Enabled {
+	step := d.Chair.ConsoleView(m.id).NextStep
+	if step.Kind != chair.StepEndLastItem || !step.Enabled {
 		t.Fatalf("next step: %+v", step)
 	}
 	r.Stop()
@@ -176,7 +176,7 @@ func TestConflictingCommandIsRolledBack(t *testing.T) {
 		v := secretary.Agenda.Meeting(m.id)
 		return v.Phase == meeting.Closed && v.Status.PendingCommands == 0
 	})
-	d.mustSucceed(d.Device.EnterAddress(r.URL))
+	d.mustSucceed(d.Device.JoinRoomAtAddress(r.URL))
 	d.waitFor("told", func() bool { return d.gotNotice("bad_state") })
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("what is so", func() bool {
@@ -199,7 +199,7 @@ func TestProjectorShowsRunningMeeting(t *testing.T) {
 		t.Errorf("before a meeting: %+v", v)
 	}
 	m := openTestMeeting(secretary, 3)
-	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
 	screen.waitFor("page 3", func() bool { v := screen.Chair.Projector(); return v.Meeting == m.id && v.Page == 3 })
 	secretary.Reader.ShareViewport(m.id, 0.25, 0.5)
@@ -222,9 +222,9 @@ func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 		m := openTestMeeting(secretary, pages)
 		screen.waitFor("the page", func() bool {
 			v := screen.Chair.Projector()
-			return v.Meeting == m.id && v.Page == 1 && v.Pages == pages
+			return v.Meeting == m.id && v.Page == 1 && v.PageCount == pages
 		})
-		if doc, err := screen.Reader.Document(m.id, m.item, m.hash); doc == nil && err != nil {
+		if doc, err := screen.Reader.Document(m.id, m.item, m.documentHash); doc == nil && err != nil {
 			t.Errorf("the document: %s", err)
 		}
 		secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, true, []meeting.PersonID{servertest.Chair, servertest.Secretary}, false))
@@ -233,8 +233,8 @@ func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 			return v.CurrentItemHidden && v.Item.ID == "" && v.Page == 0
 		})
 		until := time.Now().Add(15 * time.Minute).Truncate(time.Minute)
-		secretary.mustSucceed(secretary.Chair.Pause(m.id, until))
-		screen.waitFor("the break", func() bool { return screen.Chair.Projector().ResumesAt.Equal(until) })
+		secretary.mustSucceed(secretary.Chair.StartBreak(m.id, until))
+		screen.waitFor("the break", func() bool { return screen.Chair.Projector().BreakEndsAt.Equal(until) })
 		secretary.mustSucceed(secretary.Chair.CloseMeeting(m.id))
 		screen.waitFor("the end", func() bool { v := screen.Chair.Projector(); return v.Meeting == m.id && v.Phase == meeting.Closed })
 	}
@@ -317,7 +317,7 @@ func BenchmarkPageTurn(b *testing.B) {
 	m := openTestMeeting(secretary, 500)
 	reader.signIn(r, servertest.Delegate, false)
 	reader.Device.OpenMeeting(m.id)
-	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
 	page := 1
 	reader.waitFor("page 1", func() bool { return reader.Reader.View(m.id).Page == page })

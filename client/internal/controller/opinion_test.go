@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// itemVote finds a vote in a device's agenda view.
-func itemVote(d *testDevice, ref agenda.VoteRef) (agenda.ItemVote, bool) {
+// findVoteInAgenda finds a vote in a device's agenda view.
+func findVoteInAgenda(d *testDevice, ref agenda.VoteRef) (agenda.ItemVote, bool) {
 	for _, i := range d.Agenda.Meeting(ref.Meeting).Items {
 		for _, v := range i.Votes {
 			if v.VoteRef == ref {
@@ -24,7 +24,7 @@ func itemVote(d *testDevice, ref agenda.VoteRef) (agenda.ItemVote, bool) {
 	return agenda.ItemVote{}, false
 }
 
-func pendingOpinionsIn(d *testDevice, meetingID string) int {
+func countPendingOpinions(d *testDevice, meetingID string) int {
 	all := d.Agenda.Meetings()
 	for _, list := range [][]agenda.MeetingRow{all.Running, all.Upcoming, all.Past} {
 		for _, m := range list {
@@ -42,19 +42,19 @@ func TestWrittenOpinions(t *testing.T) {
 	if f, ok := h.secretary.Votes.VoteForm(h.voteRef); !ok || !f.Deadline.Equal(deadline) || !f.Template.IsWrittenOpinion() {
 		t.Errorf("the form is %+v", f)
 	}
-	if r := h.row(); r.CanPose || !r.CanOpen || !r.IsWrittenOpinion || !r.Deadline.Equal(deadline) || r.Electors[0].Absent {
+	if r := h.currentVoteRow(); r.CanShowQuestion || !r.CanOpen || !r.IsWrittenOpinion || !r.Deadline.Equal(deadline) || r.Electors[0].Absent {
 		t.Errorf("prepared: %+v", r)
 	}
-	if _, ok := itemVote(h.member, h.voteRef); ok {
+	if _, ok := findVoteInAgenda(h.member, h.voteRef); ok {
 		t.Error("the vote is on the agenda before it was opened")
 	}
 	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(h.voteRef))
 	h.member.waitFor("the agenda asks", func() bool {
-		v, _ := itemVote(h.member, h.voteRef)
+		v, _ := findVoteInAgenda(h.member, h.voteRef)
 		return v.NeedsOpinion && v.Deadline.Equal(deadline)
 	})
-	h.member.waitFor("the meetings tell", func() bool { return pendingOpinionsIn(h.member, h.id) == 1 })
-	h.secretary.waitFor("all are waited for", func() bool { return len(h.row().NotYetVoted) == 2 })
+	h.member.waitFor("the meetings tell", func() bool { return countPendingOpinions(h.member, h.id) == 1 })
+	h.secretary.waitFor("all are waited for", func() bool { return len(h.currentVoteRow().NotYetVoted) == 2 })
 	h.secretary.mustSucceed(h.secretary.Votes.RemindVoters(h.voteRef))
 	h.member.waitFor("reminded", func() bool {
 		b, _ := h.member.Votes.Ballot(h.voteRef)
@@ -62,44 +62,47 @@ func TestWrittenOpinions(t *testing.T) {
 	})
 	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn"}))
 	h.member.waitFor("answered", func() bool {
-		v, _ := itemVote(h.member, h.voteRef)
-		return v.Answered && !v.NeedsOpinion && pendingOpinionsIn(h.member, h.id) == 0
+		v, _ := findVoteInAgenda(h.member, h.voteRef)
+		return v.Answered && !v.NeedsOpinion && countPendingOpinions(h.member, h.id) == 0
 	})
-	h.secretary.waitFor("turnout", func() bool { return h.row().Turnout == 1 && len(h.row().NotYetVoted) == 1 })
+	h.secretary.waitFor("turnout", func() bool { return h.currentVoteRow().VotedCount == 1 && len(h.currentVoteRow().NotYetVoted) == 1 })
 	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.voteRef))
-	h.secretary.waitFor("the count", func() bool { return h.row().Result != nil })
-	if r := h.row().Result; len(r.NamedBallots) != 1 || r.NamedBallots[0].Remark != "Chưa rõ nguồn vốn" || h.row().ResultIsPublic {
+	h.secretary.waitFor("the count", func() bool { return h.currentVoteRow().Result != nil })
+	if r := h.currentVoteRow().Result; len(r.NamedBallots) != 1 || r.NamedBallots[0].Remark != "Chưa rõ nguồn vốn" || h.currentVoteRow().ResultIsPublic {
 		t.Errorf("the secretary's summary is %+v", r)
 	}
 	if b, _ := h.chair.Votes.Ballot(h.voteRef); b.Result != nil {
 		t.Errorf("a voter sees %+v before the announcement", b.Result)
 	}
-	h.member.waitFor("it is over", func() bool { _, ok := itemVote(h.member, h.voteRef); return !ok })
-	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.voteRef))
+	h.member.waitFor("it is over", func() bool { _, ok := findVoteInAgenda(h.member, h.voteRef); return !ok })
+	h.secretary.mustSucceed(h.secretary.Votes.AnnounceResult(h.voteRef))
 	h.chair.waitFor("the result on the agenda", func() bool {
-		v, _ := itemVote(h.chair, h.voteRef)
+		v, _ := findVoteInAgenda(h.chair, h.voteRef)
 		return v.Announced && v.Verdict == poll.Failed && !v.ResultText.Empty()
 	})
 	got := h.waitForResult(h.chair)
-	if len(got.NamedBallots) != 1 || got.NamedBallots[0].Remark != "Chưa rõ nguồn vốn" || got.Outcomes[1].Count != 1 {
+	if len(got.NamedBallots) != 1 || got.NamedBallots[0].Remark != "Chưa rõ nguồn vốn" || got.OptionResults[1].VoteCount != 1 {
 		t.Errorf("the summary is %+v", got)
 	}
 }
 
 func TestAgendaShowsAnnouncedResults(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	h.open()
-	h.cast(h.member, 0)
-	h.cast(h.chair, 0)
+	h.openVote()
+	h.castBallot(h.member, 0)
+	h.castBallot(h.chair, 0)
 	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.voteRef))
-	h.secretary.waitFor("counted", func() bool { return h.row().Result != nil })
+	h.secretary.waitFor("counted", func() bool { return h.currentVoteRow().Result != nil })
 	h.member.waitFor("closed", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.State == meeting.Tallied })
-	if _, ok := itemVote(h.member, h.voteRef); ok {
+	if _, ok := findVoteInAgenda(h.member, h.voteRef); ok {
 		t.Error("the result is shown before it was announced")
 	}
-	h.secretary.mustSucceed(h.secretary.Votes.AnnounceVote(h.voteRef))
-	h.member.waitFor("announced", func() bool { v, _ := itemVote(h.member, h.voteRef); return v.Announced && v.Verdict == poll.Passed })
-	if pendingOpinionsIn(h.member, h.id) != 0 {
+	h.secretary.mustSucceed(h.secretary.Votes.AnnounceResult(h.voteRef))
+	h.member.waitFor("announced", func() bool {
+		v, _ := findVoteInAgenda(h.member, h.voteRef)
+		return v.Announced && v.Verdict == poll.Passed
+	})
+	if countPendingOpinions(h.member, h.id) != 0 {
 		t.Error("an announced result asks for an opinion")
 	}
 }

@@ -20,7 +20,7 @@ func (d *testDevice) switchRoom(target *servertest.Room, meetingID string) error
 	return <-err
 }
 
-func (d *testDevice) isIn(r *servertest.Room) bool {
+func (d *testDevice) isInRoom(r *servertest.Room) bool {
 	in := d.Device.CurrentLogin()
 	return in != nil && d.Device.Stage() == device.StageSignedIn && in.Session.Server().Fingerprint().Equal(r.Fingerprint)
 }
@@ -35,25 +35,25 @@ func TestSwitchRoom(t *testing.T) {
 	d.signIn(province, servertest.Delegate, false)
 
 	d.mustSucceed(d.switchRoom(ward, id))
-	if !d.isIn(ward) {
+	if !d.isInRoom(ward) {
 		t.Fatalf("stage %s", d.Device.Stage())
 	}
-	area := d.Device.CurrentLogin().Area
+	area := d.Device.CurrentLogin().UserCache
 	d.waitFor("the meeting", func() bool {
-		return upcomingRow(d, id).ID == id && len(d.Agenda.Meeting(id).Items) == 1 && session.IsMeetingCached(area, id)
+		return findUpcomingMeetingRow(d, id).ID == id && len(d.Agenda.Meeting(id).Items) == 1 && session.IsMeetingCached(area, id)
 	})
 	d.mustSucceed(d.switchRoom(province, "another"))
-	d.waitFor("back", func() bool { return d.isIn(province) && d.Agenda.Meetings().Status.ConnState == session.Live })
+	d.waitFor("back", func() bool { return d.isInRoom(province) && d.Agenda.Meetings().Status.ConnState == session.Live })
 
 	ward.Stop()
-	if err := d.switchRoom(ward, "unknown"); device.ErrorCode(err) != session.CodeNetwork || !d.isIn(province) {
+	if err := d.switchRoom(ward, "unknown"); device.ErrorCode(err) != session.CodeNetwork || !d.isInRoom(province) {
 		t.Errorf("unreachable room: %q", err)
 	}
 	d.mustSucceed(d.switchRoom(ward, id))
-	d.waitFor("read without the network", func() bool { return d.isIn(ward) && len(d.Agenda.Meeting(id).Items) == 1 })
+	d.waitFor("read without the network", func() bool { return d.isInRoom(ward) && len(d.Agenda.Meeting(id).Items) == 1 })
 	d.mustSucceed(d.switchRoom(province, "another"))
 	d.Device.SignOut()
-	if left := area.Records(""); len(left) != 0 {
+	if left := area.RecordNames(""); len(left) != 0 {
 		t.Errorf("data of the other room remains: %v", left)
 	}
 	for _, r := range d.Device.Rooms().Rooms {
@@ -72,14 +72,14 @@ func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 	secretary.signIn(ward, servertest.Secretary, false)
 	d.signIn(province, servertest.Delegate, false)
 	d.mustSucceed(d.switchRoom(ward, "any"))
-	d.waitFor("the other room", func() bool { return d.isIn(ward) && d.Agenda.Meetings().Status.ConnState == session.Live })
+	d.waitFor("the other room", func() bool { return d.isInRoom(ward) && d.Agenda.Meetings().Status.ConnState == session.Live })
 	ward.AccountStore().FailNext(errors.New("his sign-in is another room's")) // as in an installation with a shared directory
 	told := make(chan error, 1)
 	secretary.RoomAdmin.RemovePerson(servertest.Delegate, func(err error) { told <- err })
 	<-told
 	d.waitFor("he is out", func() bool { return d.Device.Stage() != device.StageSignedIn })
 	for _, r := range d.Device.Rooms().Rooms {
-		if d.Device.ChooseRoom(r.Key); d.isIn(province) {
+		if d.Device.ChooseRoom(r.Key); d.isInRoom(province) {
 			return
 		}
 	}
@@ -94,19 +94,19 @@ func TestLostDeviceWipesAllRooms(t *testing.T) {
 	secretary.signIn(ward, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
 	d.signIn(ward, servertest.Delegate, false)
-	area := d.Device.CurrentLogin().Area
+	area := d.Device.CurrentLogin().UserCache
 	d.waitFor("the meeting", func() bool { return len(d.Agenda.Meeting(id).Items) == 1 && session.IsMeetingCached(area, id) })
 	d.Device.LeaveRoom()
 	d.signIn(province, servertest.Delegate, false)
 	office.signIn(province, servertest.Secretary, false)
-	for _, lost := range devicesOf(t, office) {
+	for _, lost := range listSignedInDevices(t, office) {
 		told := make(chan error, 1)
 		office.RoomAdmin.ReportDeviceLost(servertest.Delegate, lost.ID, func(err error) { told <- err })
 		office.mustSucceed(<-told)
 	}
 	d.waitFor("signed out", func() bool { return d.Device.Stage() == device.StageSignIn })
-	if area.Refresh(); len(area.Records("")) != 0 {
-		t.Errorf("data of the other room remains: %v", area.Records(""))
+	if area.ReloadRecords(); len(area.RecordNames("")) != 0 {
+		t.Errorf("data of the other room remains: %v", area.RecordNames(""))
 	}
 }
 
@@ -117,7 +117,7 @@ func TestSwitchRoomRejectsWrongKey(t *testing.T) {
 	d := startDevice(t, t.TempDir())
 	d.signIn(province, servertest.Delegate, false)
 	ward.Fingerprint = province.Fingerprint
-	if err := d.switchRoom(ward, "any"); device.ErrorCode(err) != session.CodeKeyChanged || !d.isIn(province) {
+	if err := d.switchRoom(ward, "any"); device.ErrorCode(err) != session.CodeKeyChanged || !d.isInRoom(province) {
 		t.Errorf("it says %q", err)
 	}
 }
@@ -159,7 +159,7 @@ func TestSwitchToRoomWithOwnHostName(t *testing.T) {
 	err := make(chan error, 1)
 	d.Device.SwitchRoom(protocol.OtherRoom{ID: ward.ID, Host: "localhost", HostPort: ward.Port(), Fingerprint: ward.Fingerprint.String()}, "any", func(c error) { err <- c })
 	d.mustSucceed(<-err)
-	if base := d.Device.CurrentLogin().Session.Server().BaseURL(); !d.isIn(ward) || !strings.HasPrefix(base, "https://localhost:") {
+	if base := d.Device.CurrentLogin().Session.Server().BaseURL(); !d.isInRoom(ward) || !strings.HasPrefix(base, "https://localhost:") {
 		t.Errorf("the device is at %s", base)
 	}
 }

@@ -21,7 +21,7 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 	for seed := range uint64(3) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-			h.open()
+			h.openVote()
 			h.member.mustSucceed(h.member.Reader.OpenDocument(h.id, h.item, h.doc, 0, 1))
 			rnd := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // deterministic faults per seed
 			choice, calls := 0, 12
@@ -44,11 +44,11 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 				}
 			}
 			v, _ := h.secretary.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote(h.voteRef.Vote)
-			if v.Reminded != calls || h.member.Annotations.Ink(h.id).PrivateCount() != calls {
-				t.Errorf("%d calls and %d strokes of %d", v.Reminded, h.member.Annotations.Ink(h.id).PrivateCount(), calls)
+			if v.Reminded != calls || h.member.Annotations.Ink(h.id).PrivateStrokeCount() != calls {
+				t.Errorf("%d calls and %d strokes of %d", v.Reminded, h.member.Annotations.Ink(h.id).PrivateStrokeCount(), calls)
 			}
-			h.announce()
-			if r := h.waitForResult(h.member); r.Cast != 1 || r.Outcomes[choice].Count != 1 {
+			h.closeAndAnnounceVote()
+			if r := h.waitForResult(h.member); r.BallotCount != 1 || r.OptionResults[choice].VoteCount != 1 {
 				t.Errorf("not the last choice, %d, counts: %+v", choice, r)
 			}
 		})
@@ -62,12 +62,15 @@ func TestCloseWaitsForInFlightBallots(t *testing.T) { // [Q9]
 	h.member = startVoter(t, h.memberCacheDir, time.Second)
 	h.member.waitFor("inside", func() bool { return h.member.Device.Stage() == device.StageSignedIn })
 	h.member.Device.OpenMeeting(h.id)
-	h.open()
+	h.openVote()
 	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}))
-	h.secretary.waitFor("he takes part", func() bool { return h.row().Turnout == 1 })
-	h.announce()
-	if r := h.waitForResult(h.member); r.Cast != 1 || r.Outcomes[1].Count != 1 {
+	h.secretary.waitFor("he takes part", func() bool { return h.currentVoteRow().VotedCount == 1 })
+	h.closeAndAnnounceVote()
+	if r := h.waitForResult(h.member); r.BallotCount != 1 || r.OptionResults[1].VoteCount != 1 {
 		t.Errorf("result %+v", r)
 	}
-	h.member.waitFor("found in the list", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.Check == votes.ListFound })
+	h.member.waitFor("found in the list", func() bool {
+		b, _ := h.member.Votes.Ballot(h.voteRef)
+		return b.BallotListCheck == votes.BallotFoundInList
+	})
 }

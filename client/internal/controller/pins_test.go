@@ -29,16 +29,16 @@ func TestSetPINsInBulk(t *testing.T) {
 	for !last.Finished {
 		last = <-told
 	}
-	if last.Done != 2 || len(last.Failed) != 1 || last.Failed[0] != "nobody" || last.ErrorCode != "not_found" || !bytes.HasPrefix(last.HandoutPDF, []byte("%PDF")) {
-		t.Fatalf("at the end: done %d, failed %v, %q, %d bytes", last.Done, last.Failed, last.ErrorCode, len(last.HandoutPDF))
+	if last.DoneCount != 2 || len(last.FailedPeople) != 1 || last.FailedPeople[0] != "nobody" || last.ErrorCode != "not_found" || !bytes.HasPrefix(last.HandoutPDF, []byte("%PDF")) {
+		t.Fatalf("at the end: done %d, failed %v, %q, %d bytes", last.DoneCount, last.FailedPeople, last.ErrorCode, len(last.HandoutPDF))
 	}
 	last.HandoutPDF = nil
-	secretary.RoomAdmin.PrintPINs(last, func(p admin.PINBatch) { told <- p })
+	secretary.RoomAdmin.RetryPINHandouts(last, func(p admin.PINBatch) { told <- p })
 	if again := <-told; len(again.HandoutPDF) == 0 {
 		t.Errorf("printed again: %q", again.ErrorCode)
 	}
 	d := startDevice(t, t.TempDir())
-	d.mustSucceed(d.Device.EnterAddress(r.URL))
+	d.mustSucceed(d.Device.JoinRoomAtAddress(r.URL))
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
 	d.Device.ConfirmKeyCode()
 	d.Device.SignInAs(servertest.Delegate, "840217", false)
@@ -47,7 +47,7 @@ func TestSetPINsInBulk(t *testing.T) {
 	for last = <-told; !last.Finished; {
 		last = <-told
 	}
-	if last.Done != 0 || last.ErrorCode != "not_allowed" || last.HandoutPDF != nil {
+	if last.DoneCount != 0 || last.ErrorCode != "not_allowed" || last.HandoutPDF != nil {
 		t.Errorf("a delegate sets PINs: %+v", last)
 	}
 }

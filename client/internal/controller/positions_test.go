@@ -89,13 +89,13 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 	second.signIn(r, servertest.Delegate, false)
 	second.Device.OpenMeeting(m.id)
 	second.waitFor("the other device's places", func() bool {
-		return len(second.Reader.Bookmarks(m.id)) == 2 && second.Reader.LastPage(m.id, m.item, m.doc) == 25 && second.Reader.LastPage(m.id, m.item, other) == 7
+		return len(second.Reader.Bookmarks(m.id)) == 2 && second.Reader.LastReadPage(m.id, m.item, m.doc) == 25 && second.Reader.LastReadPage(m.id, m.item, other) == 7
 	})
 	second.mustSucceed(second.Reader.OpenDocument(m.id, m.item, m.doc, 0, 12))
 	second.mustSucceed(second.Reader.ToggleBookmark(m.id))
 	second.Reader.LeaveReader(m.id)
 	d.waitFor("the second device's place", func() bool {
-		return len(d.Reader.Bookmarks(m.id)) == 3 && d.Reader.LastPage(m.id, m.item, m.doc) == 12
+		return len(d.Reader.Bookmarks(m.id)) == 3 && d.Reader.LastReadPage(m.id, m.item, m.doc) == 12
 	})
 	second.mustSucceed(second.Reader.ToggleBookmark(m.id))
 	d.mustSucceed(d.Reader.ShowPage(m.id, 24))
@@ -112,7 +112,7 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 	if got := marks(); got != want {
 		t.Errorf("after a restart: bookmarks %q, want %q", got, want)
 	}
-	if a, b, none := d.Reader.LastPage(m.id, m.item, m.doc), d.Reader.LastPage(m.id, m.item, other), d.Reader.LastPage(m.id, "x", "y"); a != 24 || b != 7 || none != 1 {
+	if a, b, none := d.Reader.LastReadPage(m.id, m.item, m.doc), d.Reader.LastReadPage(m.id, m.item, other), d.Reader.LastReadPage(m.id, "x", "y"); a != 24 || b != 7 || none != 1 {
 		t.Errorf("after a restart: last pages %d %d %d", a, b, none)
 	}
 }
@@ -122,7 +122,7 @@ func TestPresenterBackNavigationAppliesToFollowers(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 30)
-	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 3}}))
 	secretary.mustSucceed(secretary.Reader.ShowPage(m.id, 20))
 	secretary.waitFor("turned", func() bool {
@@ -130,12 +130,12 @@ func TestPresenterBackNavigationAppliesToFollowers(t *testing.T) {
 		return v.Page == 20 && v.CanGoBack && v.Status.PendingCommands == 0
 	})
 	secretary.mustSucceed(secretary.Reader.GoBack(m.id))
-	if v := secretary.Reader.View(m.id); v.Page != 3 || !v.CanTurnForAll || v.Presenting.Position.Place.Page != 3 {
+	if v := secretary.Reader.View(m.id); v.Page != 3 || !v.CanTurnPageForAll || v.Presenting.Position.Place.Page != 3 {
 		t.Errorf("page %d of %+v", v.Page, v.Presenting)
 	}
 }
 
-// Only one position per document is queued, and it is not shown as pending.
+// The device queues only one reading position per document, and does not count it as an unsent change.
 func TestOfflinePositionsAreCoalesced(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
@@ -155,15 +155,15 @@ func TestOfflinePositionsAreCoalesced(t *testing.T) {
 	}
 	d.mustSucceed(d.Reader.ToggleBookmark(m.id))
 	v := d.Device.SessionView()
-	if v.PendingCommands != 1 || len(v.Outbox) != 3 {
-		t.Errorf("%d commands are reported as pending, %d are queued", v.PendingCommands, len(v.Outbox))
+	if v.PendingCommandCount != 1 || len(v.Outbox) != 3 {
+		t.Errorf("%d commands are reported as pending, %d are queued", v.PendingCommandCount, len(v.Outbox))
 	}
 	r.Start()
 	second := startDevice(t, t.TempDir())
 	second.signIn(r, servertest.Delegate, false)
 	second.Device.OpenMeeting(m.id)
 	second.waitFor("what was read without the server", func() bool {
-		return second.Reader.LastPage(m.id, m.item, m.doc) == 38%9+1 && second.Reader.LastPage(m.id, m.item, other) == 39%9+1 && len(second.Reader.Bookmarks(m.id)) == 1
+		return second.Reader.LastReadPage(m.id, m.item, m.doc) == 38%9+1 && second.Reader.LastReadPage(m.id, m.item, other) == 39%9+1 && len(second.Reader.Bookmarks(m.id)) == 1
 	})
 }
 
@@ -179,19 +179,21 @@ func TestLegacyPositionsAreMigrated(t *testing.T) {
 		dir := t.TempDir()
 		d := startDevice(t, dir)
 		d.signIn(r, servertest.Delegate, false)
-		if err := d.Device.CurrentLogin().Area.Save("places/"+m.id, []byte(kept)); err != nil {
+		if err := d.Device.CurrentLogin().UserCache.Save("places/"+m.id, []byte(kept)); err != nil {
 			t.Fatal(err)
 		}
 		d.Device.Close()
 		d = startDevice(t, dir)
 		d.Device.OpenMeeting(m.id)
-		d.waitFor("taken over", func() bool { _, there := d.Device.CurrentLogin().Area.Load("places/" + m.id); return !there })
+		d.waitFor("taken over", func() bool { _, there := d.Device.CurrentLogin().UserCache.Load("places/" + m.id); return !there })
 		if len(kept) < 80 {
-			if len(d.Reader.Bookmarks(m.id)) != 0 || d.Reader.LastPage(m.id, m.item, m.doc) != 1 {
+			if len(d.Reader.Bookmarks(m.id)) != 0 || d.Reader.LastReadPage(m.id, m.item, m.doc) != 1 {
 				t.Errorf("%q was accepted", kept)
 			}
 			continue
 		}
-		d.waitFor("the marks", func() bool { return len(d.Reader.Bookmarks(m.id)) == 1 && d.Reader.LastPage(m.id, m.item, m.doc) == 11 })
+		d.waitFor("the marks", func() bool {
+			return len(d.Reader.Bookmarks(m.id)) == 1 && d.Reader.LastReadPage(m.id, m.item, m.doc) == 11
+		})
 	}
 }

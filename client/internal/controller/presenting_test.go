@@ -19,23 +19,23 @@ func TestPresenterSwitchesToNewVersion(t *testing.T) {
 	m := openTestMeeting(secretary, 6)
 	reader.signIn(r, servertest.Delegate, false)
 	reader.Device.OpenMeeting(m.id)
-	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 5}}))
 	secretary.MeetingAdmin.ReplaceFile(m.id, m.item, m.doc, samplePDF("Báo cáo mới", 4))
 	reader.waitFor("the old one, which is replaced", func() bool {
 		v := reader.Reader.View(m.id)
 		return v.Page == 5 && v.HasNewerVersion && v.Presenting.HasNewerVersion
 	})
-	if err := reader.Reader.PresentNewest(m.id); err == nil {
+	if err := reader.Reader.PresentLatestVersion(m.id); err == nil {
 		t.Error("a non-presenter presented a page")
 	}
 	secretary.waitFor("replaced", func() bool { return secretary.Reader.View(m.id).HasNewerVersion })
 	secretary.mustSucceed(secretary.Reader.OpenDocument(m.id, m.item, m.doc, 0, 2))
-	if v := secretary.Reader.View(m.id); v.CanTurnForAll || !v.Presenting.HasNewerVersion || v.Presenting.Position.Place.Page != 5 {
+	if v := secretary.Reader.View(m.id); v.CanTurnPageForAll || !v.Presenting.HasNewerVersion || v.Presenting.Position.Place.Page != 5 {
 		t.Errorf("the presenter reads the new version without presenting it: %+v", v.Presenting)
 	}
 	secretary.Reader.BackToPresenter(m.id)
-	secretary.mustSucceed(secretary.Reader.PresentNewest(m.id))
+	secretary.mustSucceed(secretary.Reader.PresentLatestVersion(m.id))
 	reader.waitFor("the part of the new one", func() bool {
 		secretary.Reader.ShareViewport(m.id, 0.25, 0.5) // resend as if scrolling; a viewport that arrives before the page turn is dropped
 		v := reader.Reader.View(m.id)
@@ -48,7 +48,7 @@ func TestUnsentPageTurnIsFlagged(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 3)
-	secretary.mustSucceed(secretary.Chair.TakePresenter(m.id))
+	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	secretary.mustSucceed(secretary.Reader.PresentPosition(m.id, agenda.Position{Item: m.item, Place: meeting.PageRef{Document: m.doc, Page: 1}}))
 	secretary.waitFor("presented", func() bool { v := secretary.Reader.View(m.id); return v.Status.PendingCommands == 0 && v.Page == 1 })
 	r.Stop()

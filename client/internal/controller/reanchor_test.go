@@ -33,7 +33,7 @@ func setupReplacedDocument(t *testing.T) *inkFixture {
 		b.reader.mustSucceed(b.reader.Reader.ToggleBookmark(b.meeting.id))
 	}
 	b.reader.Reader.LeaveReader(b.meeting.id)
-	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommands == 0 })
+	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
 	b.secretary.MeetingAdmin.ReplaceFile(b.meeting.id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+" cover budget bridges schools", 4))
 	b.reader.waitFor("the third version", func() bool {
 		_, all := b.reader.Reader.Versions(b.meeting.id, b.meeting.item, b.meeting.doc)
@@ -47,11 +47,11 @@ func describeAnnotations(d *testDevice, fixture *inkFixture, version, pages int)
 	for page := 1; page <= pages; page++ {
 		d.mustSucceed(d.Reader.OpenDocument(fixture.meeting.id, fixture.meeting.item, fixture.meeting.doc, version, page))
 		v := d.Annotations.Ink(fixture.meeting.id)
-		summary += fmt.Sprint(v.PrivateCount() + v.SharedCount())
+		summary += fmt.Sprint(v.PrivateStrokeCount() + v.SharedStrokeCount())
 		if d.Reader.View(fixture.meeting.id).Bookmarked {
 			summary += "!"
 		}
-		for _, l := range v.Unanchored {
+		for _, l := range v.UnmatchedPages {
 			summary += fmt.Sprintf("(%d on %d of %d)", l.StrokeCount, l.Position.Place.Page, l.Position.Place.Version)
 		}
 		summary += " "
@@ -60,17 +60,17 @@ func describeAnnotations(d *testDevice, fixture *inkFixture, version, pages int)
 }
 
 const (
-	wantOnVersion2 = "1! 1! 1!"
-	wantOnVersion3 = "0 1!(1 on 2 of 2) 0 1!"
+	wantAnnotationsOnVersion2 = "1! 1! 1!"
+	wantAnnotationsOnVersion3 = "0 1!(1 on 2 of 2) 0 1!"
 )
 
-// Annotations follow their text to the new version. Those without a matching page stay on the old one and are
-// reported.
+// Annotations move to the page of the new version that has the same text. Annotations without a matching page stay on
+// the old version, and the user is told about them.
 func TestAnnotationsAreReanchored(t *testing.T) {
 	b := setupReplacedDocument(t)
 	d, id := b.reader, b.meeting.id
-	d.waitFor("the third version's notes", func() bool { return describeAnnotations(d, b, 3, 4) == wantOnVersion3 })
-	if got := describeAnnotations(d, b, 2, 3); got != wantOnVersion2 {
+	d.waitFor("the third version's notes", func() bool { return describeAnnotations(d, b, 3, 4) == wantAnnotationsOnVersion3 })
+	if got := describeAnnotations(d, b, 2, 3); got != wantAnnotationsOnVersion2 {
 		t.Errorf("on the second version: %s", got)
 	}
 	if got := describeAnnotations(d, b, 1, 5); got != "0 0 0 0 0" {
@@ -87,19 +87,20 @@ func TestAnnotationsAreReanchored(t *testing.T) {
 		t.Errorf("notes %s marks %s", rows, marks)
 	}
 
-	// A re-anchored bookmark is removed from the version it was set on. Erasing creates a different stroke.
+	// Removing a bookmark that moved to the new version removes it from its original version. Erasing creates a
+	// different stroke.
 	d.mustSucceed(d.Reader.OpenDocument(id, b.meeting.item, b.meeting.doc, 3, 4))
 	d.mustSucceed(d.Reader.ToggleBookmark(id))
 	v := d.Annotations.Ink(id)
 	d.mustSucceed(d.Annotations.EraseStrokes(id, v.Target, []annotations.EraseResult{{Stroke: v.Private.StrokesOnPage(4)[0]}}))
-	if v = d.Annotations.Ink(id); v.PrivateCount() != 0 || d.Reader.View(id).Bookmarked {
-		t.Errorf("%d strokes, marked %t", v.PrivateCount(), d.Reader.View(id).Bookmarked)
+	if v = d.Annotations.Ink(id); v.PrivateStrokeCount() != 0 || d.Reader.View(id).Bookmarked {
+		t.Errorf("%d strokes, marked %t", v.PrivateStrokeCount(), d.Reader.View(id).Bookmarked)
 	}
 	d.mustSucceed(d.Annotations.UndoInk(id))
-	if v = d.Annotations.Ink(id); v.PrivateCount() != 1 || v.Private.StrokesOnPage(4)[0].Version != 3 {
+	if v = d.Annotations.Ink(id); v.PrivateStrokeCount() != 1 || v.Private.StrokesOnPage(4)[0].Version != 3 {
 		t.Errorf("back again: %+v", v.Private.StrokesOnPage(4))
 	}
-	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommands == 0 })
+	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommandCount == 0 })
 	if got := describeAnnotations(d, b, 2, 3); got != "1! 1! 0" {
 		t.Errorf("on the second version: %s", got)
 	}
@@ -108,10 +109,10 @@ func TestAnnotationsAreReanchored(t *testing.T) {
 func TestReadingPositionIsReanchored(t *testing.T) {
 	b := setupReplacedDocument(t)
 	d, id := b.reader, b.meeting.id
-	d.waitFor("the last page read", func() bool { return d.Reader.LastPage(id, b.meeting.item, b.meeting.doc) == 4 })
+	d.waitFor("the last page read", func() bool { return d.Reader.LastReadPage(id, b.meeting.item, b.meeting.doc) == 4 })
 	for page, want := range map[int]int{1: 2, 2: 2, 3: 4} {
 		d.mustSucceed(d.Reader.OpenDocument(id, b.meeting.item, b.meeting.doc, 2, page))
-		d.mustSucceed(d.Reader.OpenNewest(id))
+		d.mustSucceed(d.Reader.OpenLatestVersion(id))
 		if at := d.Reader.View(id).Position.Place; at.Version != 3 || at.Page != want {
 			t.Errorf("from page %d to %d of version %d, want %d", page, at.Page, at.Version, want)
 		}
@@ -132,7 +133,7 @@ func TestAnnotationsAreReanchoredOffline(t *testing.T) {
 	d.waitFor("offline", func() bool {
 		return d.Agenda.Meeting(id).Status.ConnState == session.Offline && d.Agenda.Meeting(id).Exists
 	})
-	if got := describeAnnotations(d, b, 3, 4); got != wantOnVersion3 {
+	if got := describeAnnotations(d, b, 3, 4); got != wantAnnotationsOnVersion3 {
 		t.Errorf("without the server: %s", got)
 	}
 	pages, known := d.Reader.PageMapping(id, b.meeting.item, b.meeting.doc, 2, 3)
@@ -194,7 +195,7 @@ func TestVoteSubjectIsReanchored(t *testing.T) {
 		at := agenda.VoteRef{Meeting: id, Item: b.meeting.item, Vote: vote}
 		v, _ := d.Votes.Ballot(at)
 		f, _ := d.Votes.VoteForm(at)
-		return fmt.Sprintf("%d of %d, form %d", v.Subject.Place.Page, v.Subject.Place.Version, f.Page)
+		return fmt.Sprintf("%d of %d, form %d", v.SubjectPage.Place.Page, v.SubjectPage.Place.Version, f.Page)
 	}
 	d.waitFor("where the places are", func() bool { return about("budget") == "2 of 3, form 2" })
 	if whole, roads := about("whole"), about("roads"); whole != "0 of 0, form 0" || roads != "2 of 2, form 0" {

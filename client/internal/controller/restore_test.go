@@ -25,8 +25,8 @@ func (d *testDevice) signInAgain(person meeting.PersonID, sharedDevice bool) {
 	d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
 }
 
-// A restore ends all sign-ins. A note that only the lost server had, and one that was
-// never sent, both stay on the device and reach the server after the next sign-in.
+// Restoring a backup ends all sign-ins. One note is missing from the backup and another was never sent. Both stay on
+// the device and reach the server after the next sign-in.
 func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 	for name, shared := range map[string]bool{"own device": false, "shared device": true} {
 		t.Run(name, func(t *testing.T) {
@@ -82,7 +82,7 @@ func TestNotesAreResentAfterServerRestore(t *testing.T) {
 	b.reader.Device.OpenMeeting(id)
 	b.reader.waitFor("live", func() bool {
 		v := b.reader.Device.SessionView()
-		return v.ConnState == session.Live && v.PendingCommands == 0 && v.NotesLoaded[id] && v.RestoreReport.ResentNotes == len(late)
+		return v.ConnState == session.Live && v.PendingCommandCount == 0 && v.NotesLoaded[id] && v.RestoreReport.ResentNotes == len(late)
 	})
 	if n := written(b.reader); n != 3 {
 		t.Errorf("%d strokes on the device, want 3", n)
@@ -93,7 +93,8 @@ func TestNotesAreResentAfterServerRestore(t *testing.T) {
 	}
 }
 
-// A move to another machine loses nothing, so a device that was off must not bring back erased strokes.
+// Moving the server to another machine loses no data, so a device that was off must not resend strokes that were
+// erased.
 func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
 	b := newInkFixtureIn(t, servertest.NewDurable(t))
 	id, dir := b.meeting.id, t.TempDir()
@@ -115,7 +116,7 @@ func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
 	second.signInAgain(servertest.Delegate, false)
 	second.Device.OpenMeeting(id)
 	second.waitFor("live", func() bool {
-		return second.Device.SessionView().ConnState == session.Live && count(second) == 1 && second.Device.SessionView().PendingCommands == 0
+		return second.Device.SessionView().ConnState == session.Live && count(second) == 1 && second.Device.SessionView().PendingCommandCount == 0
 	})
 	if n := second.Device.SessionView().RestoreReport.ResentNotes; n != 0 {
 		t.Errorf("%d notes were resent", n)

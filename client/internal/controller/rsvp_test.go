@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-func upcomingRow(d *testDevice, meetingID string) (row agenda.MeetingRow) {
+func findUpcomingMeetingRow(d *testDevice, meetingID string) (row agenda.MeetingRow) {
 	for _, m := range d.Agenda.Meetings().Upcoming {
 		if m.ID == meetingID {
 			row = m
@@ -33,7 +33,7 @@ func publishFutureMeeting(d *testDevice) string {
 	d.mustSucceed(d.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}, Member: true}))
 	d.mustSucceed(d.MeetingAdmin.SetParticipant(id, meeting.Participant{Person: servertest.Delegate, Member: true}))
 	d.mustSucceed(d.Chair.Publish(id))
-	d.waitFor("sent", func() bool { return d.MeetingAdmin.MeetingEditor(id).Status.PendingCommands == 0 })
+	d.waitFor("sent", func() bool { return d.MeetingAdmin.MeetingEditorView(id).Status.PendingCommands == 0 })
 	return id
 }
 
@@ -43,24 +43,24 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 	secretary.signIn(r, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
 	guest.signIn(r, servertest.Delegate, false)
-	guest.waitFor("the invitation", func() bool { return upcomingRow(guest, id).Invitation.NeedsAnswer() })
-	secretary.mustSucceed(secretary.MeetingAdmin.RemindInvited(id))
-	guest.waitFor("the reminder", func() bool { return upcomingRow(guest, id).Invitation.Reminded })
+	guest.waitFor("the invitation", func() bool { return findUpcomingMeetingRow(guest, id).Invitation.NeedsAnswer() })
+	secretary.mustSucceed(secretary.MeetingAdmin.RemindUnansweredInvitees(id))
+	guest.waitFor("the reminder", func() bool { return findUpcomingMeetingRow(guest, id).Invitation.Reminded })
 	guest.mustSucceed(guest.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng"}))
 	if got := guest.Agenda.Meeting(id).Invitation; got.Answer.Reply != meeting.StandsIn || got.Reminded {
 		t.Errorf("the user's own answer is not shown immediately: %+v", got)
 	}
-	secretary.waitFor("the answer", func() bool { return secretary.MeetingAdmin.MeetingEditor(id).Answers.StandIns == 1 })
-	if v := secretary.MeetingAdmin.MeetingEditor(id).Answers; v.Unanswered != 1 || v.Total() != 2 || !v.CanRecord || v.Rows[1].RecordedBy != "" && v.Rows[0].RecordedBy != "" {
+	secretary.waitFor("the answer", func() bool { return secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses.StandInCount == 1 })
+	if v := secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses; v.UnansweredCount != 1 || v.InviteeCount() != 2 || !v.CanRecordResponses || v.Rows[1].RecordedBy != "" && v.Rows[0].RecordedBy != "" {
 		t.Errorf("answers: %+v", v)
 	}
-	if err := guest.MeetingAdmin.RemindInvited(id); device.ErrorCode(err) != string(meeting.NotAllowed) {
+	if err := guest.MeetingAdmin.RemindUnansweredInvitees(id); device.ErrorCode(err) != string(meeting.NotAllowed) {
 		t.Errorf("a delegate reminds: %q", err)
 	}
 	secretary.mustSucceed(secretary.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Person: servertest.Chair, Reply: meeting.Coming}))
 	secretary.waitFor("noted down", func() bool {
-		v := secretary.MeetingAdmin.MeetingEditor(id).Answers
-		return v.Coming == 1 && v.Unanswered == 0
+		v := secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses
+		return v.AttendingCount == 1 && v.UnansweredCount == 0
 	})
 
 	// Create the stand-in's account, add it to the meeting and sign in.
@@ -70,9 +70,9 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 	secretary.mustSucceed(<-errs)
 	secretary.mustSucceed(secretary.MeetingAdmin.AddStandIn(id, servertest.Delegate, p))
 	secretary.waitFor("the stand-in", func() bool {
-		for _, row := range secretary.MeetingAdmin.MeetingEditor(id).Answers.Rows {
+		for _, row := range secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses.Rows {
 			if row.ID == servertest.Delegate {
-				return row.StandInName == "Phạm Thị Chi" && secretary.MeetingAdmin.MeetingEditor(id).Status.PendingCommands == 0
+				return row.StandInName == "Phạm Thị Chi" && secretary.MeetingAdmin.MeetingEditorView(id).Status.PendingCommands == 0
 			}
 		}
 		return false

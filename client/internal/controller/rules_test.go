@@ -18,9 +18,9 @@ func TestCustomRuleAppliesToVote(t *testing.T) {
 	answered := make(chan error, 1)
 	h.secretary.RoomAdmin.SetRule(rule, func(err error) { answered <- err })
 	h.secretary.mustSucceed(<-answered)
-	h.member.waitFor("everybody knows the rule", func() bool { return len(h.member.RoomAdmin.Rules().Custom) == 1 })
-	h.secretary.waitFor("the desk, too", func() bool { return len(h.secretary.RoomAdmin.Rules().Custom) == 1 })
-	own := h.secretary.RoomAdmin.Rules().Custom[0].Rule
+	h.member.waitFor("everybody knows the rule", func() bool { return len(h.member.RoomAdmin.Rules().CustomRules) == 1 })
+	h.secretary.waitFor("the desk, too", func() bool { return len(h.secretary.RoomAdmin.Rules().CustomRules) == 1 })
+	own := h.secretary.RoomAdmin.Rules().CustomRules[0].Rule
 	if !h.secretary.RoomAdmin.Rules().CanEdit || h.member.RoomAdmin.Rules().CanEdit || own.Version != 1 {
 		t.Errorf("%+v", h.secretary.RoomAdmin.Rules())
 	}
@@ -29,7 +29,7 @@ func TestCustomRuleAppliesToVote(t *testing.T) {
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.voteRef.Item, h.voteRef.Vote, f))
 	h.secretary.RoomAdmin.RemoveRule(own.ID, func(err error) { answered <- err })
 	h.secretary.mustSucceed(<-answered)
-	h.secretary.waitFor("the rule is gone", func() bool { return len(h.secretary.RoomAdmin.Rules().Custom) == 0 })
+	h.secretary.waitFor("the rule is gone", func() bool { return len(h.secretary.RoomAdmin.Rules().CustomRules) == 0 })
 	h.secretary.waitFor("the vote keeps it", func() bool {
 		f, _ := h.secretary.Votes.VoteForm(h.voteRef)
 		return f.Rule == own.ID && f.SavedRule.Version == 1

@@ -25,10 +25,10 @@ func (d *testDevice) searchAndWait(meetingID string, scope reader.SearchScope, p
 	return d.Reader.SearchResults(meetingID)
 }
 
-// cachedTextPages counts a document's pages whose text is cached.
-func (d *testDevice) cachedTextPages(m testMeeting, row agenda.DocumentRow) (n int) {
-	for page := 1; page <= row.Pages; page++ {
-		if _, ok := d.Device.CurrentLogin().Session.CachedText(session.DocumentRef{Meeting: m.id, Item: m.item, Hash: row.Hash}, page); ok {
+// countPagesWithCachedText counts a document's pages whose text is cached.
+func (d *testDevice) countPagesWithCachedText(m testMeeting, row agenda.DocumentRow) (n int) {
+	for page := 1; page <= row.PageCount; page++ {
+		if _, ok := d.Device.CurrentLogin().Session.CachedPageText(session.DocumentRef{Meeting: m.id, Item: m.item, Hash: row.Hash}, page); ok {
 			n++
 		}
 	}
@@ -59,7 +59,7 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 	rows := func() []agenda.DocumentRow { return d.Agenda.Meeting(m.id).Items[0].Documents }
 	d.waitFor("the documents", func() bool { v := d.Agenda.Meeting(m.id); return len(v.Items) == 1 && len(v.Items[0].Documents) == 3 })
 	for _, row := range rows() {
-		d.waitFor("the texts of "+row.Title, func() bool { return d.cachedTextPages(m, row) == row.Pages })
+		d.waitFor("the texts of "+row.Title, func() bool { return d.countPagesWithCachedText(m, row) == row.PageCount })
 	}
 	type asked struct {
 		in    reader.SearchScope
@@ -80,7 +80,7 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 	if len(v.Groups) != 1 || v.Groups[0].Title != "Đầu tư công" || v.Groups[0].ItemNumber != "1" || !v.MatchDiacritics || v.Groups[0].Hits[69].Position.Place.Page != 70 {
 		t.Errorf("groups: %+v", v.Groups)
 	}
-	if len(v.Unsearchable) != 1 || !v.Unsearchable[0].FullyScanned || v.Unsearchable[0].Title != servertest.TitlePrefixNoText {
+	if len(v.Unsearchable) != 1 || !v.Unsearchable[0].AllPagesAreScans || v.Unsearchable[0].Title != servertest.TitlePrefixNoText {
 		t.Errorf("scans: %+v", v.Unsearchable)
 	}
 	d.Device.Close()
@@ -90,7 +90,7 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
 	for _, a := range all {
 		v, want := d.searchAndWait(m.id, a.in, a.typed), online[a]
-		if !v.Offline || v.UncachedPages != 0 || !reflect.DeepEqual(v.Groups, want.Groups) || !reflect.DeepEqual(v.Unsearchable, want.Unsearchable) {
+		if !v.Offline || v.UncachedPageCount != 0 || !reflect.DeepEqual(v.Groups, want.Groups) || !reflect.DeepEqual(v.Unsearchable, want.Unsearchable) {
 			t.Errorf("%+v without the server: %+v, with it %+v", a, v, want)
 		}
 	}

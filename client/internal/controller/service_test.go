@@ -22,12 +22,12 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	delegate.signIn(r, servertest.Delegate, false)
 	delegate.Device.OpenMeeting(m.id)
 	delegate.waitFor("an item to speak on", func() bool {
-		return delegate.Speakers.Floor(m.id).CanRequestFloor && delegate.Requests.AssistanceRequests(m.id).CanRequest
+		return delegate.Speakers.Floor(m.id).CanRequestToSpeak && delegate.Requests.AssistanceRequests(m.id).CanRequestAssistance
 	})
 	office.mustSucceed(office.Speakers.GiveFloor(m.id, servertest.Delegate, false))
 	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).IsSpeaking })
-	office.waitFor("the speaker", func() bool { return office.Minutes.NotesTaken(m.id, "", 9).Speaker != "" })
-	speaker := office.Minutes.NotesTaken(m.id, "", 9).Speaker
+	office.waitFor("the speaker", func() bool { return office.Minutes.NotesView(m.id, "", 9).Speaker != "" })
+	speaker := office.Minutes.NotesView(m.id, "", 9).Speaker
 
 	r.Stop()
 	office.waitFor("offline", func() bool { return office.Agenda.Meeting(m.id).Status.ConnState == session.Offline })
@@ -35,7 +35,7 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	office.mustSucceed(office.Minutes.TakeNote(m.id, "", "Đề nghị làm rõ số liệu"))
 	office.mustSucceed(office.Conclusions.RecordConclusion(m.id, m.item, "Thống nhất phương án 1"))
 	delegate.mustSucceed(delegate.Requests.RequestAssistance(m.id, secretariat.Question, "Phụ lục 3 ở đâu?"))
-	if rows := office.Minutes.NotesTaken(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker {
+	if rows := office.Minutes.NotesView(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker {
 		t.Errorf("without the server: %+v", rows)
 	}
 	r.Start()
@@ -49,11 +49,11 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 	office.mustSucceed(office.Requests.SendAnnouncement(m.id, "", servertest.Delegate, "Trang 14"))
 	delegate.waitFor("the answer", func() bool { return len(delegate.Controller.Requests.Announcements(m.id)) == 1 })
 	office.waitFor("the note on the server", func() bool { return office.Agenda.Meeting(m.id).Status.PendingCommands == 0 })
-	if rows := office.Minutes.NotesTaken(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker || time.Since(rows[0].At) > time.Minute {
+	if rows := office.Minutes.NotesView(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker || time.Since(rows[0].At) > time.Minute {
 		t.Errorf("on the server: %+v", rows)
 	}
 	approveAndClose(office, delegate, m)
-	if v := delegate.Minutes.NotesTaken(m.id, "", 9); v.CanTakeNotes || len(v.Rows) != 0 {
+	if v := delegate.Minutes.NotesView(m.id, "", 9); v.CanTakeNotes || len(v.Rows) != 0 {
 		t.Errorf("a delegate reads %+v", v)
 	}
 	if len(office.noticeCodes)+len(delegate.noticeCodes) != 0 {

@@ -31,11 +31,11 @@ const (
 // It has no congestion window; real TCP would be slower for both the client and the baseline.
 type slowLink struct {
 	net.Listener
-	target    string
-	up, down  linkDirection
-	wg        sync.WaitGroup
-	mu        sync.Mutex
-	openConns map[net.Conn]struct{} // nil after shutdown
+	targetAddress    string
+	uplink, downlink linkDirection
+	wg               sync.WaitGroup
+	mu               sync.Mutex
+	openConns        map[net.Conn]struct{} // nil after shutdown
 }
 
 // newSlowLink starts a link to an address for the duration of the test.
@@ -46,8 +46,8 @@ func newSlowLink(t testing.TB, target string) *slowLink {
 	if err != nil {
 		t.Fatal(err)
 	}
-	k := &slowLink{Listener: l, target: target, openConns: map[net.Conn]struct{}{}}
-	k.up.rand, k.down.rand = rand.New(rand.NewPCG(1, 1)), rand.New(rand.NewPCG(2, 2)) //nolint:gosec // deterministic
+	k := &slowLink{Listener: l, targetAddress: target, openConns: map[net.Conn]struct{}{}}
+	k.uplink.rand, k.downlink.rand = rand.New(rand.NewPCG(1, 1)), rand.New(rand.NewPCG(2, 2)) //nolint:gosec // deterministic
 	k.wg.Go(k.accept)
 	t.Cleanup(k.shutdown)
 	return k
@@ -60,7 +60,7 @@ func (link *slowLink) accept() {
 			return
 		}
 		var d net.Dialer
-		far, err := d.DialContext(context.Background(), "tcp", link.target)
+		far, err := d.DialContext(context.Background(), "tcp", link.targetAddress)
 		if err != nil {
 			_ = near.Close()
 			continue
@@ -75,8 +75,8 @@ func (link *slowLink) accept() {
 			_, _ = near.Close(), far.Close()
 			return
 		}
-		link.wg.Go(func() { link.forward(&link.up, near, far) })
-		link.wg.Go(func() { link.forward(&link.down, far, near) })
+		link.wg.Go(func() { link.forward(&link.uplink, near, far) })
+		link.wg.Go(func() { link.forward(&link.downlink, far, near) })
 	}
 }
 
@@ -121,7 +121,7 @@ func (link *slowLink) forward(direction *linkDirection, from, to net.Conn) {
 		for rest := buf[:n]; len(rest) > 0; {
 			one := rest[:min(linkSegmentBytes, len(rest))]
 			rest = rest[len(one):]
-			at := direction.send(len(one), (len(rest)+linkSegmentBytes-1)/linkSegmentBytes)
+			at := direction.scheduleSegment(len(one), (len(rest)+linkSegmentBytes-1)/linkSegmentBytes)
 			if at.Before(last) {
 				at = last // TCP delivers in order
 			}
@@ -141,8 +141,8 @@ type linkDirection struct {
 	idleAt time.Time // when the link becomes idle
 }
 
-// send returns the arrival time of a segment sent now, given how many segments follow it.
-func (p *linkDirection) send(size, followingSegments int) time.Time {
+// scheduleSegment returns the arrival time of a segment sent now, given how many segments follow it.
+func (p *linkDirection) scheduleSegment(size, followingSegments int) time.Time {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	takes := time.Duration(float64(size) / linkBytesPerSecond * float64(time.Second))
@@ -206,8 +206,8 @@ func newBaselineConn(t testing.TB) baselineConn {
 	return baselineConn{c}
 }
 
-// fetch requests byteCount bytes and returns how long they took.
-func (b baselineConn) fetch(t testing.TB, byteCount int) time.Duration {
+// measureTransfer requests byteCount bytes and returns how long they took.
+func (b baselineConn) measureTransfer(t testing.TB, byteCount int) time.Duration {
 	t.Helper()
 	from := time.Now()
 	if _, err := b.Write([]byte{byte(byteCount >> 24), byte(byteCount >> 16), byte(byteCount >> 8), byte(byteCount)}); err != nil {
@@ -221,7 +221,7 @@ func (b baselineConn) fetch(t testing.TB, byteCount int) time.Duration {
 
 func TestSlowLinkLimitsThroughput(t *testing.T) {
 	const n = 100_000
-	if took, least := newBaselineConn(t).fetch(t, n), time.Duration(n/linkBytesPerSecond*float64(time.Second))+2*linkDelay; took < least {
+	if took, least := newBaselineConn(t).measureTransfer(t, n), time.Duration(n/linkBytesPerSecond*float64(time.Second))+2*linkDelay; took < least {
 		t.Errorf("%d bytes in %v, which takes %v at least", n, took, least)
 	}
 }

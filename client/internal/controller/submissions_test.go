@@ -28,12 +28,12 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 		v := unit.MeetingAdmin.SubmissionsDue()
 		return len(v) == 1 && v[0].Title == "Đề án" && v[0].Overdue
 	})
-	if v := secretary.MeetingAdmin.MeetingEditor(id); len(v.Submissions) != 1 || !v.Submissions[0].Overdue || len(unit.Agenda.Meetings().Upcoming) != 0 {
+	if v := secretary.MeetingAdmin.MeetingEditorView(id); len(v.Submissions) != 1 || !v.Submissions[0].Overdue || len(unit.Agenda.Meetings().Upcoming) != 0 {
 		t.Errorf("the secretary sees %+v, the unit sees %+v", v.Submissions, unit.Agenda.Meetings().Upcoming)
 	}
 	unit.MeetingAdmin.SubmitDocument(id, item, samplePDF("Đề án", 3))
 	waits := func() []admin.SubmissionRow {
-		if v := secretary.MeetingAdmin.MeetingEditor(id).Submissions; len(v) == 1 {
+		if v := secretary.MeetingAdmin.MeetingEditorView(id).Submissions; len(v) == 1 {
 			return v[0].AwaitingReview
 		}
 		return nil
@@ -65,8 +65,8 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 		secretary.waitFor("it waits again", func() bool { return len(waits()) == 1 })
 		secretary.mustSucceed(secretary.MeetingAdmin.AcceptSubmission(id, item, waits()[0].ID, "Đề án chuyển đổi số", "Đề án"))
 		secretary.waitFor("approved", func() bool {
-			d := secretary.MeetingAdmin.MeetingEditor(id).Items[0].Documents
-			return len(d) == 1 && d[0].Pages == pages && d[0].Version == pages-3 && d[0].Title == "Đề án chuyển đổi số" && len(waits()) == 0
+			d := secretary.MeetingAdmin.MeetingEditorView(id).Items[0].Documents
+			return len(d) == 1 && d[0].PageCount == pages && d[0].Version == pages-3 && d[0].Title == "Đề án chuyển đổi số" && len(waits()) == 0
 		})
 	}
 	unit.waitFor("all is well", func() bool {

@@ -97,7 +97,10 @@ func (c *taskScenario) acceptAndReport() {
 	c.assignee.waitFor("offline", func() bool { return c.assignee.Agenda.Meetings().Status.ConnState == session.Offline })
 	c.assignee.mustSucceed(c.assignee.Tasks.AcceptTask(c.id))
 	c.room.Start()
-	c.assignee.waitFor("accepted", func() bool { row, _ := c.assignee.Tasks.Task(c.id); return row.State == task.Accepted && !row.Unsent })
+	c.assignee.waitFor("accepted", func() bool {
+		row, _ := c.assignee.Tasks.Task(c.id)
+		return row.State == task.Accepted && !row.HasUnsentCommand
+	})
 
 	c.assignee.Tasks.AttachToStep("report", samplePDF("Tiến độ", 2))
 	_, err := c.assignee.Tasks.SendStep("report", func(files []task.File) error {
@@ -105,9 +108,9 @@ func (c *taskScenario) acceptAndReport() {
 	})
 	c.assignee.mustSucceed(err)
 	c.secretary.waitFor("it is reported, with the file", func() bool { all := c.secretary.Tasks.TaskHistory(c.id); return len(all) > 0 && len(all[0].Files) == 1 })
-	c.assignee.mustSucceed(c.assignee.Tasks.SetTaskDue(c.id, "2040-02-15", "Chờ số liệu của các xã"))
+	c.assignee.mustSucceed(c.assignee.Tasks.SetTaskDeadline(c.id, "2040-02-15", "Chờ số liệu của các xã"))
 	c.secretary.waitFor("it is wished", func() bool { row, _ := c.secretary.Tasks.Task(c.id); return row.Extension.Due == "2040-02-15" })
-	c.secretary.mustSucceed(c.secretary.Tasks.SetTaskDue(c.id, "2040-02-15", ""))
+	c.secretary.mustSucceed(c.secretary.Tasks.SetTaskDeadline(c.id, "2040-02-15", ""))
 	c.assignee.waitFor("it is granted", func() bool {
 		row, _ := c.assignee.Tasks.Task(c.id)
 		return row.Due == "2040-02-15" && row.Extension.IsZero()
@@ -122,7 +125,7 @@ func (c *taskScenario) submitAndConfirm() {
 	c.assignee.mustSucceed(c.assignee.Tasks.SubmitTaskResult(c.id, "Đã trình phương án"))
 	c.secretary.waitFor("it was handed in", func() bool { row, _ := c.secretary.Tasks.Task(c.id); return row.State == task.Submitted })
 	row, _ := c.secretary.Tasks.Task(c.id)
-	c.secretary.mustSucceed(c.secretary.Tasks.ConfirmTask(row))
+	c.secretary.mustSucceed(c.secretary.Tasks.ConfirmTaskComplete(row))
 	c.assignee.waitFor("confirmed", func() bool { row, _ := c.assignee.Tasks.Task(c.id); return row.State == task.Confirmed })
 }
 
@@ -138,7 +141,7 @@ func (c *taskScenario) reviewAtNextMeeting() {
 		c.secretary.MeetingAdmin.AddTaskReviewItem(next, func(_ meeting.ItemID, err error) { said <- err })
 		c.secretary.mustSucceed(<-said)
 		c.secretary.waitFor("the list is there", func() bool {
-			v := c.secretary.MeetingAdmin.MeetingEditor(next)
+			v := c.secretary.MeetingAdmin.MeetingEditorView(next)
 			return len(v.Items) == 2 && v.Items[0].Title == task.TaskReviewItemTitle && len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.PendingCommands == 0
 		})
 	}

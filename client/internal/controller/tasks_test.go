@@ -12,7 +12,7 @@ import (
 )
 
 // Task steps made offline, with a restart in between, each arrive exactly once.
-func TestTaskStepsWorkOffline(t *testing.T) {
+func TestTaskCommandsWorkOffline(t *testing.T) {
 	r := servertest.NewDurable(t)
 	secretary, dir := startDevice(t, t.TempDir()), t.TempDir()
 	d := startDevice(t, dir)
@@ -28,12 +28,15 @@ func TestTaskStepsWorkOffline(t *testing.T) {
 	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.Offline })
 	d.mustSucceed(d.Tasks.AcceptTask(id))
 	d.mustSucceed(d.Tasks.AskTaskQuestion(id, "Có gồm trụ sở cấp xã không?"))
-	if row, _ := d.Tasks.Task(id); row.State != task.Accepted || !row.Unsent || row.Question.IsZero() {
+	if row, _ := d.Tasks.Task(id); row.State != task.Accepted || !row.HasUnsentCommand || row.Question.IsZero() {
 		t.Errorf("the immediate view is %+v", row)
 	}
 	d.Device.Close()
 	d = startDevice(t, dir)
-	d.waitFor("still so", func() bool { row, ok := d.Tasks.Task(id); return ok && row.State == task.Accepted && row.Unsent })
+	d.waitFor("still so", func() bool {
+		row, ok := d.Tasks.Task(id)
+		return ok && row.State == task.Accepted && row.HasUnsentCommand
+	})
 	d.mustSucceed(d.Tasks.SubmitTaskResult(id, "Đã trình"))
 	r.Start()
 	secretary.waitFor("it was handed in", func() bool {
@@ -44,8 +47,8 @@ func TestTaskStepsWorkOffline(t *testing.T) {
 	if len(row.Steps) != 4 || !row.NeedsAction {
 		t.Errorf("the steps are %+v", row.Steps)
 	}
-	secretary.mustSucceed(secretary.Tasks.ConfirmTask(row))
-	d.waitFor("confirmed", func() bool { row, _ := d.Tasks.Task(id); return row.State == task.Confirmed && !row.Unsent })
+	secretary.mustSucceed(secretary.Tasks.ConfirmTaskComplete(row))
+	d.waitFor("confirmed", func() bool { row, _ := d.Tasks.Task(id); return row.State == task.Confirmed && !row.HasUnsentCommand })
 	if len(d.noticeCodes)+len(secretary.noticeCodes) != 0 {
 		t.Errorf("told: %v, %v", d.noticeCodes, secretary.noticeCodes)
 	}

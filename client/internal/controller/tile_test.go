@@ -30,11 +30,11 @@ func openDocumentFixture(t *testing.T, title string) (r *servertest.Room, d *tes
 		return s.TotalDocuments == 1 && s.CachedDocuments == 1
 	})
 	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1))
-	d.waitFor("the document", func() bool { doc, _ = d.Reader.Document(m.id, m.item, m.hash); return doc != nil })
+	d.waitFor("the document", func() bool { doc, _ = d.Reader.Document(m.id, m.item, m.documentHash); return doc != nil })
 	return r, d, doc
 }
 
-// A server may reject fine tiles because it is older or the page has no such detail.
+// A server may reject high-resolution tiles, because it runs an older version or because the page has no more detail.
 func TestRejectedTilesLowerMaxWidth(t *testing.T) {
 	_, _, doc := openDocumentFixture(t, servertest.TitlePrefixLimitedZoom)
 	if got := doc.MaxTileWidth(1); got != protocol.TileWidthFinest {
@@ -71,7 +71,7 @@ func TestTilesOffline(t *testing.T) {
 	if device.ErrorCode(err) != session.CodeNetwork || finer == nil || finer.Bounds() != image.Rect(0, 0, 512, 512) {
 		t.Fatalf("fallback: %v", err)
 	}
-	if redDifference(finer.RGBAAt(10, 10), fine.RGBAAt(256+5, 5)) > 130 || doc.MaxTileWidth(1) != protocol.TileWidthFinest {
+	if redChannelDifference(finer.RGBAAt(10, 10), fine.RGBAAt(256+5, 5)) > 130 || doc.MaxTileWidth(1) != protocol.TileWidthFinest {
 		t.Errorf("%v of %v; tiles up to %d", finer.RGBAAt(10, 10), fine.RGBAAt(256+5, 5), doc.MaxTileWidth(1))
 	}
 	if img, err := doc.Tile(context.Background(), 1, 25600, 40, 60); device.ErrorCode(err) != session.CodeNetwork || img == nil {
@@ -79,4 +79,4 @@ func TestTilesOffline(t *testing.T) {
 	}
 }
 
-func redDifference(a, b color.RGBA) int { return max(int(a.R)-int(b.R), int(b.R)-int(a.R)) }
+func redChannelDifference(a, b color.RGBA) int { return max(int(a.R)-int(b.R), int(b.R)-int(a.R)) }

@@ -15,13 +15,13 @@ import (
 	"phonghop/server/servertest"
 )
 
-// timePageTurn turns to a page and returns the time until its image is decoded.
-func (d *testDevice) timePageTurn(m testMeeting, page int) time.Duration {
+// measurePageTurn turns to a page and returns the time until its image is decoded.
+func (d *testDevice) measurePageTurn(m testMeeting, page int) time.Duration {
 	d.t.Helper()
 	from := time.Now()
 	d.mustSucceed(d.Reader.ShowPage(m.id, page))
 	v := d.Reader.View(m.id)
-	doc, err := d.Reader.Document(m.id, m.item, v.Hash)
+	doc, err := d.Reader.Document(m.id, m.item, v.DocumentHash)
 	if doc == nil || v.Page != page {
 		d.t.Fatalf("page %d of %v: %q", v.Page, doc, err)
 	}
@@ -31,8 +31,8 @@ func (d *testDevice) timePageTurn(m testMeeting, page int) time.Duration {
 	return time.Since(from)
 }
 
-func (m testMeeting) ref() session.DocumentRef {
-	return session.DocumentRef{Meeting: m.id, Item: m.item, Hash: m.hash}
+func (m testMeeting) documentRef() session.DocumentRef {
+	return session.DocumentRef{Meeting: m.id, Item: m.item, Hash: m.documentHash}
 }
 
 // openOnNewDevice starts a device, connects it to an address and opens the document.
@@ -42,7 +42,7 @@ func openOnNewDevice(b *testing.B, address string, m testMeeting) *testDevice {
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("the meeting", func() bool { return d.Agenda.Meeting(m.id).CurrentItem == m.item })
 	d.waitFor("opened", func() bool { return d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1) == nil })
-	d.waitFor("the document", func() bool { doc, _ := d.Reader.Document(m.id, m.item, m.hash); return doc != nil })
+	d.waitFor("the document", func() bool { doc, _ := d.Reader.Document(m.id, m.item, m.documentHash); return doc != nil })
 	return d
 }
 
@@ -57,15 +57,15 @@ func BenchmarkTapToPage(b *testing.B) {
 	m := openTestMeetingWith(secretary, samplePDF(servertest.TitlePrefixLargeImages+"Báo cáo", pages))
 	// Warm the server's render cache first.
 	secretary.waitFor("opened", func() bool { return secretary.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1) == nil })
-	secretary.waitFor("the document", func() bool { doc, _ := secretary.Reader.Document(m.id, m.item, m.hash); return doc != nil })
-	doc, _ := secretary.Reader.Document(m.id, m.item, m.hash)
+	secretary.waitFor("the document", func() bool { doc, _ := secretary.Reader.Document(m.id, m.item, m.documentHash); return doc != nil })
+	doc, _ := secretary.Reader.Document(m.id, m.item, m.documentHash)
 	for page := 1; page <= pages; page++ {
 		if _, err := doc.PageImage(context.Background(), page, 1600); err != nil {
 			b.Fatal(err)
 		}
 	}
 	kept := func(page int) []byte {
-		data, ok := secretary.Device.CurrentLogin().Session.CachedPageImage(m.ref(), page, 1600)
+		data, ok := secretary.Device.CurrentLogin().Session.CachedPageImage(m.documentRef(), page, 1600)
 		if !ok {
 			b.Fatalf("page %d is not on the device", page)
 		}
@@ -74,12 +74,12 @@ func BenchmarkTapToPage(b *testing.B) {
 	b.Run("kept", func(b *testing.B) {
 		d := openOnNewDevice(b, r.URL, m)
 		for page := 1; page <= pages; page++ {
-			d.timePageTurn(m, page)
+			d.measurePageTurn(m, page)
 		}
 		var taps, limits latencies
 		for page := 1; b.Loop(); {
 			page = page%pages + 1
-			taps = append(taps, d.timePageTurn(m, page))
+			taps = append(taps, d.measurePageTurn(m, page))
 			from := time.Now()
 			if _, err := png.Decode(bytes.NewReader(kept(page))); err != nil {
 				b.Fatal(err)
@@ -105,8 +105,8 @@ func BenchmarkTapToPage(b *testing.B) {
 				}
 				d, page = openOnNewDevice(b, at.String(), m), pages
 			}
-			taps = append(taps, d.timePageTurn(m, page))
-			limits = append(limits, line.fetch(b, len(kept(page))))
+			taps = append(taps, d.measurePageTurn(m, page))
+			limits = append(limits, line.measureTransfer(b, len(kept(page))))
 			page--
 		}
 		reportLatencies(b, taps, limits)
@@ -115,7 +115,7 @@ func BenchmarkTapToPage(b *testing.B) {
 
 // hasPageCached reports whether a page image is cached.
 func (d *testDevice) hasPageCached(m testMeeting, page int) bool {
-	_, ok := d.Device.CurrentLogin().Session.CachedPageImage(m.ref(), page, 1600)
+	_, ok := d.Device.CurrentLogin().Session.CachedPageImage(m.documentRef(), page, 1600)
 	return ok
 }
 

@@ -25,22 +25,22 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	other.signIn(r, servertest.Delegate, false)
 	other.Device.OpenMeeting(m.id)
 	other.waitFor("the item", func() bool { return other.Agenda.Meeting(m.id).CurrentItem == m.item })
-	other.mustSucceed(other.Speakers.RequestFloor(m.id, "", floor.NewPoint))
+	other.mustSucceed(other.Speakers.RequestToSpeak(m.id, "", floor.NewPoint))
 	secretary.waitFor("one waits", func() bool { return secretary.Speakers.Floor(m.id).QueueLength == 1 })
 	reporter := meeting.PersonID(servertest.Guest) // a guest who is present and presenting
 	secretary.mustSucceed(secretary.MeetingAdmin.SetParticipant(m.id, meeting.Participant{Person: reporter, Roles: []meeting.Role{meeting.Guest}}))
 	secretary.mustSucceed(secretary.MeetingAdmin.SetAudience(m.id, m.item, false, []meeting.PersonID{reporter}, false))
 	secretary.mustSucceed(secretary.RollCall.SetGuestPresence(m.id, m.item, attendance.Present))
-	secretary.mustSucceed(secretary.Chair.GivePresenter(m.id, reporter))
-	if secretary.Chair.Console(m.id).Undo.ID != "" {
+	secretary.mustSucceed(secretary.Chair.AssignPresenterRole(m.id, reporter))
+	if secretary.Chair.ConsoleView(m.id).Undo.ID != "" {
 		t.Error("undo is offered before any item was left")
 	}
-	secretary.mustSucceed(secretary.Chair.PerformStep(m.id, secretary.Chair.Console(m.id).NextStep))
+	secretary.mustSucceed(secretary.Chair.PerformStep(m.id, secretary.Chair.ConsoleView(m.id).NextStep))
 	secretary.waitFor("it has begun", func() bool {
-		v := secretary.Chair.Console(m.id)
+		v := secretary.Chair.ConsoleView(m.id)
 		return v.Status.PendingCommands == 0 && v.CurrentItem != m.item
 	})
-	if back := secretary.Chair.Console(m.id).Undo; back.ID != m.item {
+	if back := secretary.Chair.ConsoleView(m.id).Undo; back.ID != m.item {
 		t.Fatalf("back to %q", back.ID)
 	}
 	secretary.mustSucceed(secretary.Chair.ReturnToItem(m.id))
@@ -55,10 +55,10 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 		return s.Contents[m.item].Presenter == reporter && s.Items[m.item].Guests.LatestEntry(reporter).As == attendance.Present
 	})
 	other.waitFor("back on the other device", func() bool { return other.Agenda.Meeting(m.id).CurrentItem == m.item })
-	if next := secretary.Chair.Console(m.id).NextStep; next.Kind != chair.StepNext {
+	if next := secretary.Chair.ConsoleView(m.id).NextStep; next.Kind != chair.StepNextItem {
 		t.Errorf("the item started by mistake is not offered again: %+v", next)
 	}
-	if secretary.Chair.Console(m.id).Undo.ID != "" || secretary.Chair.ReturnToItem(m.id) == nil {
+	if secretary.Chair.ConsoleView(m.id).Undo.ID != "" || secretary.Chair.ReturnToItem(m.id) == nil {
 		t.Error("undone twice")
 	}
 }

@@ -15,7 +15,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// A shared device reports the unsent ballot, retains only that, and sends it when the same user signs in again.
+// At sign-out, a shared device warns about the unsent ballot and deletes all other data. It sends the ballot when the
+// same user signs in again.
 func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 	t.Parallel()
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.NamedAfterResult, poll.Secret} {
@@ -30,15 +31,15 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 				shared := startVoter(t, dir, 0)
 				shared.signIn(h.room, servertest.Delegate, true)
 				h.member = shared
-				h.open()
-				if u := shared.Votes.Unsent(); u != (votes.UnsentCounts{}) {
+				h.openVote()
+				if u := shared.Votes.CountUnsent(); u != (votes.UnsentCounts{}) {
 					t.Errorf("unsent %+v before the vote", u)
 				}
 				h.room.Stop()
 				shared.waitFor("offline", func() bool { return shared.Device.SessionView().ConnState == session.Offline })
 				shared.mustSucceed(shared.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}))
-				shared.mustSucceed(shared.Chair.RequestPresenter(h.id))
-				if u := shared.Votes.Unsent(); u != (votes.UnsentCounts{Ballots: 1, Commands: 1}) {
+				shared.mustSucceed(shared.Chair.RequestPresenterRole(h.id))
+				if u := shared.Votes.CountUnsent(); u != (votes.UnsentCounts{Ballots: 1, Commands: 1}) {
 					t.Errorf("unsent %+v", u)
 				}
 				if restarted {
@@ -50,18 +51,18 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 				h.room.Start()
 				other := shared
 				other.waitFor("sign-in", func() bool { return other.Device.Stage() != device.StageSignedIn })
-				if u := other.Votes.Unsent(); u != (votes.UnsentCounts{}) {
+				if u := other.Votes.CountUnsent(); u != (votes.UnsentCounts{}) {
 					t.Errorf("another user sees %+v", u)
 				}
 				other.signIn(h.room, servertest.Delegate, true)
-				h.secretary.waitFor("it counts", func() bool { return h.row().Turnout == 1 })
-				other.waitFor("sent", func() bool { return other.Votes.Unsent() == (votes.UnsentCounts{}) })
+				h.secretary.waitFor("it counts", func() bool { return h.currentVoteRow().VotedCount == 1 })
+				other.waitFor("sent", func() bool { return other.Votes.CountUnsent() == (votes.UnsentCounts{}) })
 				h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.Live })
 				if mode == poll.Secret {
-					other.waitFor("counted", func() bool { b, ok := other.Votes.Ballot(h.voteRef); return ok && b.Ballot == votes.BallotCounted })
+					other.waitFor("counted", func() bool { b, ok := other.Votes.Ballot(h.voteRef); return ok && b.BallotState == votes.BallotCounted })
 				}
-				h.announce()
-				if r := h.waitForResult(other); r.Cast != 1 || r.Outcomes[1].Count != 1 {
+				h.closeAndAnnounceVote()
+				if r := h.waitForResult(other); r.BallotCount != 1 || r.OptionResults[1].VoteCount != 1 {
 					t.Errorf("result %+v", r)
 				}
 			})
@@ -71,11 +72,11 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 
 func TestCastBallotIsWipedOnSignOut(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
-	h.open()
-	h.cast(h.member, 1)
-	area := h.member.Device.CurrentLogin().Area
+	h.openVote()
+	h.castBallot(h.member, 1)
+	area := h.member.Device.CurrentLogin().UserCache
 	h.member.Device.SignOut()
-	if left := area.Records("ballot/"); len(left) > 0 {
+	if left := area.RecordNames("ballot/"); len(left) > 0 {
 		t.Errorf("the choice is still on the device: %v", left)
 	}
 }
@@ -87,7 +88,7 @@ func TestTwoTabsShareOneSecretBallot(t *testing.T) {
 	other.waitFor("in by the same sign-in", func() bool {
 		return other.Device.Stage() == device.StageSignedIn && other.Device.SessionView().ConnState == session.Live
 	})
-	h.open()
+	h.openVote()
 	other.waitFor("the vote is open", func() bool { b, ok := other.Votes.Ballot(h.voteRef); return ok && b.MayVote })
 	h.room.Stop()
 	for _, d := range []*testDevice{h.member, other} {

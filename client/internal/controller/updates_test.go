@@ -13,39 +13,39 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-func updateKinds(entries []agenda.ReadingListEntry) (out []agenda.UpdateKind) {
+func kindsOfUpdates(entries []agenda.ReadingListEntry) (out []agenda.UpdateKind) {
 	for _, e := range entries {
 		out = append(out, e.Kind)
 	}
 	return out
 }
 
-// Changes stay new on all the user's devices until one of them shows the meeting. A replaced document stays new until
-// it is opened.
+// Changes to a meeting are marked as new on all the user's devices until the user views the meeting on one device. A
+// replaced document is marked as new until the user opens it.
 func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	t.Parallel()
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	id := publishFutureMeeting(secretary)
-	item := secretary.MeetingAdmin.MeetingEditor(id).Items[0].ID
+	item := secretary.MeetingAdmin.MeetingEditorView(id).Items[0].ID
 	secretary.MeetingAdmin.AttachFile(id, item, samplePDF("Tờ trình", 8))
 	secretary.waitFor("the document", func() bool {
-		v := secretary.MeetingAdmin.MeetingEditor(id)
+		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return len(v.Items[0].Documents) == 1 && v.Status.PendingCommands == 0
 	})
 	tablet, phone := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())
 	for _, d := range []*testDevice{tablet, phone} {
 		d.signIn(r, servertest.Delegate, false)
 		d.waitFor("a meeting never looked at", func() bool {
-			return upcomingRow(d, id).Unseen && len(d.Agenda.Meeting(id).Items) == 1 && len(d.Agenda.Meeting(id).Items[0].Documents) == 1
+			return findUpcomingMeetingRow(d, id).Unseen && len(d.Agenda.Meeting(id).Items) == 1 && len(d.Agenda.Meeting(id).Items[0].Documents) == 1
 		})
 		if v := d.Agenda.ReadingList(); len(v.Updates) > 0 {
-			t.Errorf("updates for a meeting that was never viewed: %v", updateKinds(v.Updates))
+			t.Errorf("updates for a meeting that was never viewed: %v", kindsOfUpdates(v.Updates))
 		}
 	}
 	tablet.Agenda.MarkMeetingSeen(id)
-	phone.waitFor("seen on the other device", func() bool { return !upcomingRow(phone, id).Unseen })
+	phone.waitFor("seen on the other device", func() bool { return !findUpcomingMeetingRow(phone, id).Unseen })
 	doc := phone.Agenda.Meeting(id).Items[0].Documents[0].ID
 	phone.mustSucceed(phone.Reader.OpenDocument(id, item, doc, 0, 5))
 	phone.Reader.LeaveReader(id)
@@ -55,32 +55,32 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	})
 
 	// Change the time, and add an item, a document and a version.
-	f := secretary.MeetingAdmin.MeetingEditor(id).Form
+	f := secretary.MeetingAdmin.MeetingEditorView(id).Form
 	f.Starts = f.Starts.Add(time.Hour)
-	secretary.mustSucceed(secretary.MeetingAdmin.SetMeeting(id, f))
+	secretary.mustSucceed(secretary.MeetingAdmin.UpdateMeeting(id, f))
 	added, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Công tác cán bộ", Kind: meeting.ItemDecision}, "")
 	secretary.mustSucceed(err)
 	secretary.MeetingAdmin.ReplaceFile(id, item, doc, samplePDF("Tờ trình (sửa)", 9))
 	secretary.MeetingAdmin.AttachFile(id, item, samplePDF("Phụ lục", 3))
-	want := []agenda.UpdateKind{agenda.UpdateSchedule, agenda.UpdateVersion, agenda.UpdateDocument, agenda.UpdateItem}
+	want := []agenda.UpdateKind{agenda.UpdateKindSchedule, agenda.UpdateKindVersion, agenda.UpdateKindDocument, agenda.UpdateKindItem}
 	for _, d := range []*testDevice{tablet, phone} {
-		d.waitFor("the news", func() bool { return slices.Equal(updateKinds(d.Agenda.ReadingList().Updates), want) })
+		d.waitFor("the news", func() bool { return slices.Equal(kindsOfUpdates(d.Agenda.ReadingList().Updates), want) })
 		if row := d.Agenda.Meeting(id).Items[0].Documents[0]; !row.HasUnreadVersion() || row.LastReadPage != 5 {
 			t.Errorf("the replaced document: %+v", row)
 		}
-		if items := d.Agenda.Meeting(id).Items; !items[1].Unseen || !items[1].AddedLate || items[0].Unseen {
+		if items := d.Agenda.Meeting(id).Items; !items[1].Unseen || !items[1].AddedAfterInvitation || items[0].Unseen {
 			t.Errorf("the new item is not marked")
 		}
 	}
-	// Opening the new version clears its update; viewing the meeting clears the rest.
+	// Opening the new version clears the document's "new" mark. Viewing the meeting clears the other marks.
 	tablet.mustSucceed(tablet.Reader.OpenDocument(id, item, doc, 0, 5))
 	tablet.Reader.LeaveReader(id)
 	phone.waitFor("opened", func() bool {
-		return slices.Equal(updateKinds(phone.Agenda.ReadingList().Updates), []agenda.UpdateKind{agenda.UpdateSchedule, agenda.UpdateDocument, agenda.UpdateItem})
+		return slices.Equal(kindsOfUpdates(phone.Agenda.ReadingList().Updates), []agenda.UpdateKind{agenda.UpdateKindSchedule, agenda.UpdateKindDocument, agenda.UpdateKindItem})
 	})
 	phone.waitFor("looked at again", func() bool { phone.Agenda.MarkMeetingSeen(id); return len(phone.Agenda.ReadingList().Updates) == 0 })
 	tablet.waitFor("looked at on the other device", func() bool { return len(tablet.Agenda.ReadingList().Updates) == 0 })
-	if !tablet.Agenda.Meeting(id).Items[1].AddedLate || tablet.Agenda.Meeting(id).Items[1].ID != added {
+	if !tablet.Agenda.Meeting(id).Items[1].AddedAfterInvitation || tablet.Agenda.Meeting(id).Items[1].ID != added {
 		t.Error("an item added later is not marked for everyone")
 	}
 }
@@ -91,23 +91,23 @@ func TestReadingListPriority(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	far, near := publishFutureMeeting(secretary), publishFutureMeeting(secretary)
-	f := secretary.MeetingAdmin.MeetingEditor(near).Form
+	f := secretary.MeetingAdmin.MeetingEditorView(near).Form
 	f.Starts = time.Now().Add(24 * time.Hour)
-	secretary.mustSucceed(secretary.MeetingAdmin.SetMeeting(near, f))
+	secretary.mustSucceed(secretary.MeetingAdmin.UpdateMeeting(near, f))
 	for _, id := range []string{far, near} {
 		vote, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Biểu quyết", Kind: meeting.ItemVote}, "")
 		secretary.mustSucceed(err)
 		own, err := secretary.MeetingAdmin.AddItem(id, admin.ItemForm{Title: "Báo cáo của tôi", Kind: meeting.ItemOther, Reporter: servertest.Delegate}, "")
 		secretary.mustSucceed(err)
-		secretary.MeetingAdmin.AttachFile(id, secretary.MeetingAdmin.MeetingEditor(id).Items[0].ID, samplePDF("Không phải của tôi", 2))
+		secretary.MeetingAdmin.AttachFile(id, secretary.MeetingAdmin.MeetingEditorView(id).Items[0].ID, samplePDF("Không phải của tôi", 2))
 		secretary.MeetingAdmin.AttachFile(id, vote, samplePDF("Dự thảo", 6))
 		secretary.MeetingAdmin.AttachFile(id, own, samplePDF("Báo cáo", 6))
-		secretary.waitFor("three documents", func() bool { return secretary.MeetingAdmin.MeetingEditor(id).DocumentCount == 3 })
+		secretary.waitFor("three documents", func() bool { return secretary.MeetingAdmin.MeetingEditorView(id).DocumentCount == 3 })
 	}
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Delegate, false)
 	list := func() (out []string) {
-		for _, e := range d.Agenda.ReadingList().Priority {
+		for _, e := range d.Agenda.ReadingList().PriorityDocuments {
 			where := "far"
 			if e.MeetingID == near {
 				where = "near"
@@ -119,7 +119,7 @@ func TestReadingListPriority(t *testing.T) {
 	d.waitFor("what to read", func() bool {
 		return slices.Equal(list(), []string{"near vote", "near report", "far vote", "far report"})
 	})
-	first := d.Agenda.ReadingList().Priority[0].Document
+	first := d.Agenda.ReadingList().PriorityDocuments[0].Document
 	d.mustSucceed(d.Reader.OpenDocument(near, first.Item, first.ID, 0, 2))
 	d.Reader.LeaveReader(near)
 	d.waitFor("begun comes after what was never opened", func() bool {

@@ -54,7 +54,7 @@ func TestEligibleVotersAreItemAudience(t *testing.T) {
 	if !has(servertest.Chair) || !has(servertest.Delegate) || has(servertest.Screen) || len(e.StandIns) != 0 {
 		t.Errorf("electable %+v", e)
 	}
-	if n := e.Count(votes.VoteSettings{Electors: meeting.Members}); n != 2 {
+	if n := e.CountAllowedBy(votes.VoteSettings{Electors: meeting.Members}); n != 2 {
 		t.Errorf("%d members", n)
 	}
 	h.secretary.mustSucceed(h.secretary.MeetingAdmin.SetParticipant(h.id, meeting.Participant{Person: servertest.Delegate, StandInFor: servertest.Chair}))
@@ -62,7 +62,7 @@ func TestEligibleVotersAreItemAudience(t *testing.T) {
 	if has(servertest.Delegate) || len(e.StandIns) != 1 || e.StandIns[0].StandsInFor == "" {
 		t.Errorf("with a stand-in: %+v", e)
 	}
-	if got := h.row().StandIns; len(got) != 1 {
+	if got := h.currentVoteRow().StandIns; len(got) != 1 {
 		t.Errorf("the person who runs the vote sees %+v", got)
 	}
 }
@@ -73,7 +73,7 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Settings: &choices})
 	h.secretary.waitFor("he is there", func() bool {
 		h.secretary.Votes.RefreshVoteStatus(h.voteRef)
-		r := h.row()
+		r := h.currentVoteRow()
 		return len(r.Electors) == 1 && r.Electors[0].Connected
 	})
 	h.secretary.mustSucceed(h.secretary.Votes.OpenVote(h.voteRef))
@@ -88,21 +88,24 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 		t.Error("a person who was not named is asked to vote")
 	}
 	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{2}}))
-	h.secretary.waitFor("closed by itself", func() bool { r := h.row(); return r.State == meeting.Tallied && r.Cause == meeting.ClosedAllVoted })
+	h.secretary.waitFor("closed by itself", func() bool {
+		r := h.currentVoteRow()
+		return r.State == meeting.Tallied && r.CloseCause == meeting.ClosedAllVoted
+	})
 }
 
 // A vote's subject stays on the version that was the latest when the vote opened.
 func TestVoteSubjectKeepsVersionAtOpening(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: h.doc, Page: 1}))
-	h.open()
+	h.openVote()
 	h.secretary.MeetingAdmin.ReplaceFile(h.id, h.item, h.doc, samplePDF("Bản mới", 1))
 	newest := func(d *testDevice) int { return d.Agenda.Meeting(h.id).Items[0].Documents[0].Version }
 	for _, d := range []*testDevice{h.member, h.chair} {
 		d.waitFor("the newer version", func() bool { return newest(d) == 2 })
 		b, _ := d.Votes.Ballot(h.voteRef)
-		if b.Subject.Item != h.item || b.Subject.Place.Document != h.doc || b.Subject.Place.Page != 1 || b.Subject.Place.Version != 1 || b.SubjectTitle == "" || !b.SubjectOutdated {
-			t.Errorf("about %+v %q", b.Subject, b.SubjectTitle)
+		if b.SubjectPage.Item != h.item || b.SubjectPage.Place.Document != h.doc || b.SubjectPage.Place.Page != 1 || b.SubjectPage.Place.Version != 1 || b.SubjectTitle == "" || !b.SubjectOutdated {
+			t.Errorf("about %+v %q", b.SubjectPage, b.SubjectTitle)
 		}
 	}
 }

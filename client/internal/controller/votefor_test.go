@@ -15,12 +15,12 @@ import (
 // Only a secretary can enter an oral vote, and it cannot replace a ballot already cast.
 func TestCastBallotOnBehalfOfVoter(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	h.open()
+	h.openVote()
 	agree := poll.Ballot{Marks: []int{0}}
 	if err := h.member.Votes.CastBallotFor(h.voteRef, servertest.Chair, agree); device.ErrorCode(err) != string(meeting.NotAllowed) {
 		t.Errorf("a delegate votes for another: %q", err)
 	}
-	h.secretary.waitFor("the vote is open", func() bool { return h.row().CanVoteOnBehalf })
+	h.secretary.waitFor("the vote is open", func() bool { return h.currentVoteRow().CanVoteOnBehalf })
 	h.secretary.mustSucceed(h.secretary.Votes.CastBallotFor(h.voteRef, servertest.Delegate, agree))
 	h.member.waitFor("his ballot", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return !b.MayVote })
 	if err := h.secretary.Votes.CastBallotFor(h.voteRef, servertest.Delegate, poll.Ballot{Marks: []int{1}}); device.ErrorCode(err) != "already_voted" {

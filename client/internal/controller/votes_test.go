@@ -48,7 +48,7 @@ func newVoteFixture(t *testing.T, form votes.VoteForm) *voteFixture {
 		h.secretary.mustSucceed(h.secretary.MeetingAdmin.SetParticipant(h.id, p))
 	}
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", form))
-	h.secretary.waitFor("prepared", func() bool { return h.secretary.MeetingAdmin.MeetingEditor(h.id).Status.PendingCommands == 0 })
+	h.secretary.waitFor("prepared", func() bool { return h.secretary.MeetingAdmin.MeetingEditorView(h.id).Status.PendingCommands == 0 })
 	h.voteRef = agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v1"}
 	h.chair, h.member = startVoter(t, t.TempDir(), 0), startVoter(t, h.memberCacheDir, 0)
 	h.chair.signIn(h.room, servertest.Chair, false)
@@ -56,11 +56,13 @@ func newVoteFixture(t *testing.T, form votes.VoteForm) *voteFixture {
 	return h
 }
 
-func (fx *voteFixture) row() votes.VoteRow { return voteRowOf(fx.t, fx.secretary, fx.voteRef) }
+func (fx *voteFixture) currentVoteRow() votes.VoteRow {
+	return voteRowOf(fx.t, fx.secretary, fx.voteRef)
+}
 
 func voteRowOf(t *testing.T, d *testDevice, ref agenda.VoteRef) votes.VoteRow {
 	t.Helper()
-	for _, r := range d.Votes.List(ref.Meeting).Votes {
+	for _, r := range d.Votes.ListVotes(ref.Meeting).Votes {
 		if r.VoteRef == ref {
 			return r
 		}
@@ -68,13 +70,13 @@ func voteRowOf(t *testing.T, d *testDevice, ref agenda.VoteRef) votes.VoteRow {
 	return votes.VoteRow{}
 }
 
-// open poses and opens the vote, and waits until both members see it.
-func (fx *voteFixture) open() {
+// openVote puts the question to the meeting, opens the vote, and waits until both members see it.
+func (fx *voteFixture) openVote() {
 	fx.t.Helper()
-	fx.secretary.mustSucceed(fx.secretary.Votes.PoseVote(fx.voteRef))
+	fx.secretary.mustSucceed(fx.secretary.Votes.ShowVoteQuestion(fx.voteRef))
 	fx.secretary.waitFor("who is ready is known", func() bool {
 		fx.secretary.Votes.RefreshVoteStatus(fx.voteRef)
-		r := fx.row()
+		r := fx.currentVoteRow()
 		return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected
 	})
 	fx.secretary.mustSucceed(fx.secretary.Votes.OpenVote(fx.voteRef))
@@ -87,24 +89,24 @@ func (fx *voteFixture) open() {
 	}
 }
 
-func (fx *voteFixture) cast(d *testDevice, option int) {
+func (fx *voteFixture) castBallot(d *testDevice, option int) {
 	fx.t.Helper()
 	d.mustSucceed(d.Votes.CastBallot(fx.voteRef, poll.Ballot{Marks: []int{option}}))
 	d.waitFor("counted", func() bool {
 		b, _ := d.Votes.Ballot(fx.voteRef)
-		return b.Ballot == votes.BallotCounted && !b.CountedAt.IsZero()
+		return b.BallotState == votes.BallotCounted && !b.CountedAt.IsZero()
 	})
 }
 
-// announce closes the vote, waits for the result and announces it.
-func (fx *voteFixture) announce() {
+// closeAndAnnounceVote closes the vote, waits for the result and announces it.
+func (fx *voteFixture) closeAndAnnounceVote() {
 	fx.t.Helper()
 	fx.secretary.mustSucceed(fx.secretary.Votes.CloseVote(fx.voteRef))
-	fx.secretary.waitFor("the result, first of all on the chair's side", func() bool { return fx.row().Result != nil })
-	if fx.row().ResultIsPublic {
+	fx.secretary.waitFor("the result, first of all on the chair's side", func() bool { return fx.currentVoteRow().Result != nil })
+	if fx.currentVoteRow().ResultIsPublic {
 		fx.t.Error("the result is public before it was announced")
 	}
-	fx.secretary.mustSucceed(fx.secretary.Votes.AnnounceVote(fx.voteRef))
+	fx.secretary.mustSucceed(fx.secretary.Votes.AnnounceResult(fx.voteRef))
 }
 
 func (fx *voteFixture) waitForResult(d *testDevice) votes.VoteResult {
@@ -122,7 +124,7 @@ type ballotRecord struct {
 }
 
 func (fx *voteFixture) savedBallot(d *testDevice) (b ballotRecord) {
-	data, ok := d.Device.CurrentLogin().Area.Load("ballot/" + fx.voteRef.Name())
+	data, ok := d.Device.CurrentLogin().UserCache.Load("ballot/" + fx.voteRef.Name())
 	if ok && json.Unmarshal(data, &b) != nil {
 		fx.t.Errorf("kept: %s", data)
 	}
@@ -135,26 +137,26 @@ func phraseKey(p poll.Phrase) string {
 
 func TestNamedVote(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", TimeLimitSeconds: 0})
-	h.open()
-	h.cast(h.member, 1)
+	h.openVote()
+	h.castBallot(h.member, 1)
 	h.secretary.waitFor("turnout", func() bool {
-		r := h.row()
-		return r.Turnout == 1 && len(r.NotYetVoted) == 1 && r.NotYetVoted[0].ID == servertest.Chair
+		r := h.currentVoteRow()
+		return r.VotedCount == 1 && len(r.NotYetVoted) == 1 && r.NotYetVoted[0].ID == servertest.Chair
 	})
 	h.secretary.mustSucceed(h.secretary.Votes.RemindVoters(h.voteRef))
 	h.chair.waitFor("reminded", func() bool { b, _ := h.chair.Votes.Ballot(h.voteRef); return b.ReminderCount == 1 })
-	if b, _ := h.member.Votes.Ballot(h.voteRef); !b.MayChange || b.MayVote || b.OwnBallot == nil || b.OwnBallot.Marks[0] != 1 || b.CountedAt.IsZero() {
+	if b, _ := h.member.Votes.Ballot(h.voteRef); !b.MayChangeBallot || b.MayVote || b.OwnBallot == nil || b.OwnBallot.Marks[0] != 1 || b.CountedAt.IsZero() {
 		t.Errorf("the voter sees %+v", b)
 	}
 	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}))
 	h.member.waitFor("changed", func() bool {
 		b, _ := h.member.Votes.Ballot(h.voteRef)
-		return b.Ballot == votes.BallotCounted && b.OwnBallot.Marks[0] == 0
+		return b.BallotState == votes.BallotCounted && b.OwnBallot.Marks[0] == 0
 	})
-	h.cast(h.chair, 0)
-	h.announce()
+	h.castBallot(h.chair, 0)
+	h.closeAndAnnounceVote()
 	r := h.waitForResult(h.member)
-	if r.Verdict != poll.Passed || r.Outcomes[0].Count != 2 || len(r.NamedBallots) != 2 || phraseKey(r.Sentence) != "vote.result.passed" {
+	if r.Verdict != poll.Passed || r.OptionResults[0].VoteCount != 2 || len(r.NamedBallots) != 2 || phraseKey(r.Sentence) != "vote.result.passed" {
 		t.Errorf("result %+v", r)
 	}
 	if len(h.member.Votes.ActiveBallots()) != 0 {
@@ -164,17 +166,17 @@ func TestNamedVote(t *testing.T) {
 
 func TestNamedVoteRevealsNamesAfterClose(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedAfterResult})
-	h.open()
-	h.cast(h.member, 2)
-	h.secretary.waitFor("turnout", func() bool { return h.row().Turnout == 1 })
+	h.openVote()
+	h.castBallot(h.member, 2)
+	h.secretary.waitFor("turnout", func() bool { return h.currentVoteRow().VotedCount == 1 })
 	if v, _ := h.chair.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote("v1"); v.Choices.Len() > 0 {
 		t.Error("a choice is visible while the vote is open")
 	}
 	if b, _ := h.member.Votes.Ballot(h.voteRef); b.OwnBallot == nil || b.OwnBallot.Marks[0] != 2 {
 		t.Errorf("the voter does not see their own choice: %+v", b.OwnBallot)
 	}
-	h.cast(h.chair, 0)
-	h.announce()
+	h.castBallot(h.chair, 0)
+	h.closeAndAnnounceVote()
 	if r := h.waitForResult(h.chair); len(r.NamedBallots) != 2 || r.Verdict != poll.Failed {
 		t.Errorf("result %+v", r)
 	}
@@ -182,29 +184,30 @@ func TestNamedVoteRevealsNamesAfterClose(t *testing.T) {
 
 func TestSecretBallotIsInPublishedList(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
-	h.open()
-	h.cast(h.member, 1)
+	h.openVote()
+	h.castBallot(h.member, 1)
 	if err := h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}); err == nil {
 		t.Error("a second secret ballot was accepted")
 	}
-	h.cast(h.chair, 0)
-	h.announce()
+	h.castBallot(h.chair, 0)
+	h.closeAndAnnounceVote()
 	r := h.waitForResult(h.member)
-	if r.Cast != 2 || len(r.NamedBallots) != 0 || r.Reason != poll.TiedSecret || !r.Repeatable || r.BallotListDigest == "" {
+	if r.BallotCount != 2 || len(r.NamedBallots) != 0 || r.Reason != poll.TiedSecret || !r.CanRepeatAsNonSecret || r.BallotListDigest == "" {
 		t.Errorf("result %+v", r)
 	}
 	for _, d := range []*testDevice{h.member, h.chair} {
-		d.waitFor("found in the list", func() bool { b, _ := d.Votes.Ballot(h.voteRef); return b.Check == votes.ListFound })
-		if b, _ := d.Votes.Ballot(h.voteRef); b.OwnBallot != nil || b.Ballot != votes.BallotCounted {
+		d.waitFor("found in the list", func() bool { b, _ := d.Votes.Ballot(h.voteRef); return b.BallotListCheck == votes.BallotFoundInList })
+		if b, _ := d.Votes.Ballot(h.voteRef); b.OwnBallot != nil || b.BallotState != votes.BallotCounted {
 			t.Errorf("the choice is still on the device: %+v", b)
 		}
 	}
 	again, err := h.secretary.Votes.RepeatVote(h.voteRef, true)
 	h.secretary.mustSucceed(err)
-	if all := h.secretary.Votes.List(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamedLive || !all[1].Repeated || all[1].VoteRef != again {
+	if all := h.secretary.Votes.ListVotes(h.id).Votes; len(all) != 2 || all[1].Mode != poll.NamedLive || !all[1].Repeated || all[1].VoteRef != again {
 		t.Errorf("repeated openly: %+v", all)
 	}
-	// A second tap on any device must not create a third vote, but an opened repeat can be repeated again.
+	// A second tap on "repeat vote", on any device, must not create a third vote. After the repeated vote has opened,
+	// it can be repeated too.
 	if same, err := h.secretary.Votes.RepeatVote(h.voteRef, true); err != nil || same != again {
 		t.Errorf("asked again: %+v %q", same, err)
 	}
@@ -222,16 +225,16 @@ func TestWifiLostWhileVoting(t *testing.T) {
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
 		t.Run(string(mode), func(t *testing.T) {
 			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
-			h.open()
+			h.openVote()
 			h.room.Stop()
 			h.member.waitFor("offline", func() bool { return h.member.Device.SessionView().ConnState == session.Offline })
 			h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}))
-			if b, _ := h.member.Votes.Ballot(h.voteRef); b.Ballot != votes.BallotWaiting || len(h.member.Votes.ActiveBallots()) != 1 {
+			if b, _ := h.member.Votes.Ballot(h.voteRef); b.BallotState != votes.BallotWaiting || len(h.member.Votes.ActiveBallots()) != 1 {
 				t.Errorf("without network: %+v", b)
 			}
 			h.room.Start()
-			h.member.waitFor("it goes out by itself", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.Ballot == votes.BallotCounted })
-			h.secretary.waitFor("turnout", func() bool { return h.row().Turnout == 1 })
+			h.member.waitFor("it goes out by itself", func() bool { b, _ := h.member.Votes.Ballot(h.voteRef); return b.BallotState == votes.BallotCounted })
+			h.secretary.waitFor("turnout", func() bool { return h.currentVoteRow().VotedCount == 1 })
 		})
 	}
 }
@@ -241,17 +244,17 @@ func TestLateBallotIsNotCounted(t *testing.T) {
 	for _, mode := range []poll.Mode{poll.NamedLive, poll.Secret} {
 		t.Run(string(mode), func(t *testing.T) {
 			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
-			h.open()
+			h.openVote()
 			h.room.Stop()
 			h.member.waitFor("offline", func() bool { return h.member.Device.SessionView().ConnState == session.Offline })
 			h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}))
 			h.member.Device.Close()
 			h.room.Start()
 			h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.Live })
-			h.announce()
+			h.closeAndAnnounceVote()
 			back := startVoter(t, h.memberCacheDir, 0)
-			back.waitFor("too late", func() bool { b, ok := back.Votes.Ballot(h.voteRef); return ok && b.Ballot == votes.BallotLate })
-			if r := h.row().Result; r == nil || r.Cast != 0 {
+			back.waitFor("too late", func() bool { b, ok := back.Votes.Ballot(h.voteRef); return ok && b.BallotState == votes.BallotLate })
+			if r := h.currentVoteRow().Result; r == nil || r.BallotCount != 0 {
 				t.Errorf("the ballot was counted anyway: %+v", r)
 			}
 		})
@@ -265,21 +268,21 @@ func TestRestartBetweenCredentialAndCast(t *testing.T) {
 	slow.waitFor("live", func() bool { return slow.Device.SessionView().ConnState == session.Live })
 	slow.Device.OpenMeeting(h.id)
 	h.member = slow
-	h.open()
+	h.openVote()
 	slow.mustSucceed(slow.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}))
 	slow.waitFor("the credential", func() bool { return h.savedBallot(slow).Stage == "signed" })
-	h.secretary.waitFor("he takes part", func() bool { return h.row().Turnout == 1 })
+	h.secretary.waitFor("he takes part", func() bool { return h.currentVoteRow().VotedCount == 1 })
 	slow.Device.Close()
 	h.room.Stop()
 	h.room.Start()
 	back := startVoter(t, h.memberCacheDir, 0)
-	back.waitFor("counted", func() bool { b, ok := back.Votes.Ballot(h.voteRef); return ok && b.Ballot == votes.BallotCounted })
+	back.waitFor("counted", func() bool { b, ok := back.Votes.Ballot(h.voteRef); return ok && b.BallotState == votes.BallotCounted })
 	h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.Live })
-	h.announce()
-	if r := h.waitForResult(back); r.Cast != 1 || r.Outcomes[1].Count != 1 {
+	h.closeAndAnnounceVote()
+	if r := h.waitForResult(back); r.BallotCount != 1 || r.OptionResults[1].VoteCount != 1 {
 		t.Errorf("result %+v", r)
 	}
-	back.waitFor("found", func() bool { b, _ := back.Votes.Ballot(h.voteRef); return b.Check == votes.ListFound })
+	back.waitFor("found", func() bool { b, _ := back.Votes.Ballot(h.voteRef); return b.BallotListCheck == votes.BallotFoundInList })
 }
 
 // A user signed in on two devices gets only one secret ballot.
@@ -287,56 +290,56 @@ func TestTwoDevicesShareOneSecretBallot(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	second := startVoter(t, t.TempDir(), 0)
 	second.signIn(h.room, servertest.Delegate, false)
-	h.open()
-	h.cast(h.member, 0)
+	h.openVote()
+	h.castBallot(h.member, 0)
 	second.waitFor("known on the other device", func() bool {
 		b, _ := second.Votes.Ballot(h.voteRef)
-		return b.Ballot == votes.BallotOnOtherDevice && !b.MayVote
+		return b.BallotState == votes.BallotOnOtherDevice && !b.MayVote
 	})
 	if err := second.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}); err == nil {
 		t.Error("the second device votes too")
 	}
 }
 
-func TestChairStepsThroughVote(t *testing.T) {
+func TestChairPerformsEachVoteStep(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, TimeLimitSeconds: 300})
 	step := func(want chair.StepKind) {
 		t.Helper()
 		h.secretary.waitFor(string(want), func() bool {
-			next := h.secretary.Chair.Console(h.id).NextStep
+			next := h.secretary.Chair.ConsoleView(h.id).NextStep
 			return next.Kind == want && next.Enabled
 		})
-		h.secretary.mustSucceed(h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.Console(h.id).NextStep))
+		h.secretary.mustSucceed(h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.ConsoleView(h.id).NextStep))
 	}
-	step(chair.StepPoseVote)
+	step(chair.StepShowVoteQuestion)
 	h.chair.waitFor("on the big screen", func() bool {
 		v := h.chair.Chair.Projector().Vote
 		return v != nil && v.State == meeting.Posed
 	})
 	step(chair.StepOpenVote)
 	h.secretary.waitFor("it runs", func() bool {
-		r := h.row()
-		return r.State == meeting.Polling && r.HasDeadline && r.Remaining > 0 && r.CanExtend
+		r := h.currentVoteRow()
+		return r.State == meeting.Polling && r.HasDeadline && r.RemainingTime > 0 && r.CanExtend
 	})
-	before := h.row().Remaining
+	before := h.currentVoteRow().RemainingTime
 	h.secretary.mustSucceed(h.secretary.Votes.ExtendVote(h.voteRef, 2*time.Minute))
-	if got := h.row().Remaining; got <= before {
+	if got := h.currentVoteRow().RemainingTime; got <= before {
 		t.Errorf("extended from %s to %s", before, got)
 	}
 	step(chair.StepCloseVote)
-	h.secretary.waitFor("counted", func() bool { return h.row().State == meeting.Tallied })
-	step(chair.StepAnnounce)
+	h.secretary.waitFor("counted", func() bool { return h.currentVoteRow().State == meeting.Tallied })
+	step(chair.StepAnnounceResult)
 	h.chair.waitFor("on the big screen", func() bool { v := h.chair.Chair.Projector().Vote; return v != nil && v.Result != nil })
 	h.secretary.waitFor("the step after the vote", func() bool {
-		next := h.secretary.Chair.Console(h.id).NextStep.Kind
-		return next == chair.StepEnd || next == chair.StepClose
+		next := h.secretary.Chair.ConsoleView(h.id).NextStep.Kind
+		return next == chair.StepEndLastItem || next == chair.StepCloseMeeting
 	})
 }
 
 func TestCancelledVote(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
-	h.open()
-	h.cast(h.member, 0)
+	h.openVote()
+	h.castBallot(h.member, 0)
 	if err := h.secretary.Votes.CancelVote(h.voteRef, " "); device.ErrorCode(err) != string(meeting.NeedsReason) {
 		t.Errorf("without reason: %q", err)
 	}
@@ -381,9 +384,9 @@ func TestVoteReport(t *testing.T) {
 	if _, err := fetch(h.secretary, "pdf"); device.ErrorCode(err) != string(meeting.BadState) {
 		t.Errorf("before the vote: %q", err)
 	}
-	h.open()
-	h.cast(h.member, 0)
-	h.announce()
+	h.openVote()
+	h.castBallot(h.member, 0)
+	h.closeAndAnnounceVote()
 	h.waitForResult(h.member)
 	for form, begin := range map[string]string{"pdf": "%PDF-", "csv": "\ufeff", "json": "{"} {
 		if data, err := fetch(h.member, form); err != nil || !strings.HasPrefix(data, begin) {
@@ -395,9 +398,9 @@ func TestVoteReport(t *testing.T) {
 // While the server does not respond, the chair sees a pending step and no result.
 func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
-	h.open()
-	h.cast(h.member, 0)
-	h.cast(h.chair, 0)
+	h.openVote()
+	h.castBallot(h.member, 0)
+	h.castBallot(h.chair, 0)
 	away := func() {
 		t.Helper()
 		h.room.Stop()
@@ -405,7 +408,7 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 	}
 	waits := func(state meeting.VoteState) {
 		t.Helper()
-		r, next, shown := h.row(), h.secretary.Chair.Console(h.id).NextStep, h.secretary.Chair.Projector().Vote
+		r, next, shown := h.currentVoteRow(), h.secretary.Chair.ConsoleView(h.id).NextStep, h.secretary.Chair.Projector().Vote
 		if r.State != state || !r.HasPendingCommand || r.ResultIsPublic || next.Enabled || !next.Pending {
 			t.Errorf("%s, with the command pending: %+v, next %+v", state, r, next)
 		}
@@ -417,16 +420,16 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 	h.secretary.mustSucceed(h.secretary.Votes.CloseVote(h.voteRef))
 	waits(meeting.Polling)
 	h.room.Start()
-	h.secretary.waitFor("counted", func() bool { r := h.row(); return r.Result != nil && !r.HasPendingCommand })
+	h.secretary.waitFor("counted", func() bool { r := h.currentVoteRow(); return r.Result != nil && !r.HasPendingCommand })
 	away()
-	h.secretary.mustSucceed(h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.Console(h.id).NextStep))
+	h.secretary.mustSucceed(h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.ConsoleView(h.id).NextStep))
 	waits(meeting.Tallied)
-	if r := h.row().Result; r == nil || r.Verdict != poll.Passed || r.Outcomes[0].Count != 2 {
+	if r := h.currentVoteRow().Result; r == nil || r.Verdict != poll.Passed || r.OptionResults[0].VoteCount != 2 {
 		t.Errorf("the chair's undo state was lost: %+v", r)
 	}
 	h.room.Start()
 	h.secretary.waitFor("announced", func() bool {
-		r := h.row()
+		r := h.currentVoteRow()
 		return r.ResultIsPublic && r.Result.Verdict == poll.Passed && !r.HasPendingCommand
 	})
 }

@@ -65,15 +65,15 @@ func (d *sessionScenario) compareGuests(id meeting.ItemID, s meeting.State) {
 			guest = append(guest, m.As)
 		}
 	}
-	if !slices.Equal(guest, d.ledger.guests[id]) {
-		d.t.Errorf("item %s: its guest %v; the ledger has %v", id, guest, d.ledger.guests[id])
+	if !slices.Equal(guest, d.ledger.guestPresenceByItem[id]) {
+		d.t.Errorf("item %s: its guest %v; the ledger has %v", id, guest, d.ledger.guestPresenceByItem[id])
 	}
 	var spoke []meeting.PersonID
 	for _, n := range s.Secretariat[id].Notes {
 		spoke = append(spoke, n.Speaker)
 	}
-	if !slices.Equal(spoke, d.ledger.noteSpeakers[id]) {
-		d.t.Errorf("item %s: notes on what %v said; the ledger has %v", id, spoke, d.ledger.noteSpeakers[id])
+	if !slices.Equal(spoke, d.ledger.speakersOfNotesByItem[id]) {
+		d.t.Errorf("item %s: notes on what %v said; the ledger has %v", id, spoke, d.ledger.speakersOfNotesByItem[id])
 	}
 }
 
@@ -92,15 +92,15 @@ func (d *sessionScenario) compareItem(id meeting.ItemID, c meeting.Content) {
 			answered++
 		}
 	}
-	if answered != d.ledger.answeredQuestions[id] {
-		d.t.Errorf("item %s: %d questions answered, the ledger has %d", id, answered, d.ledger.answeredQuestions[id])
+	if answered != d.ledger.answeredQuestionCountByItem[id] {
+		d.t.Errorf("item %s: %d questions answered, the ledger has %d", id, answered, d.ledger.answeredQuestionCountByItem[id])
 	}
 	for _, v := range c.Votes {
 		got, want := voteRecord{presentCount: v.Result.Present}, *d.ledger.votes[v.ID]
 		for _, o := range v.Result.Options {
-			got.ballots = append(got.ballots, o.Count)
+			got.ballotCountByAnswer = append(got.ballotCountByAnswer, o.Count)
 		}
-		if got.presentCount != want.presentCount || !slices.Equal(got.ballots, want.ballots) {
+		if got.presentCount != want.presentCount || !slices.Equal(got.ballotCountByAnswer, want.ballotCountByAnswer) {
 			d.t.Errorf("vote %s: %v; the ledger has %v", v.ID, got, want)
 		}
 	}

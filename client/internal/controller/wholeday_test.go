@@ -42,20 +42,20 @@ type speech struct {
 
 // voteRecord is the ledger's record of a vote: members present and ballots per answer.
 type voteRecord struct {
-	presentCount int
-	ballots      []int
+	presentCount        int
+	ballotCountByAnswer []int
 }
 
-// ledger is the test's independent record of what happened in the session.
-type ledger struct {
-	attendance        map[meeting.PersonID][]attendance.Presence
-	lateArrivals      []meeting.PersonID
-	speeches          map[meeting.ItemID][]speech
-	answeredQuestions map[meeting.ItemID]int
-	votes             map[meeting.VoteID]*voteRecord
-	guests            map[meeting.ItemID][]attendance.Presence // presence history of each item's only guest
-	noteSpeakers      map[meeting.ItemID][]meeting.PersonID    // the speaker at the time of each note
-	presidingChairs   []meeting.PersonID
+// expectedSessionRecord is the test's independent record of what happened in the session.
+type expectedSessionRecord struct {
+	attendance                  map[meeting.PersonID][]attendance.Presence
+	lateArrivals                []meeting.PersonID
+	speeches                    map[meeting.ItemID][]speech
+	answeredQuestionCountByItem map[meeting.ItemID]int
+	votes                       map[meeting.VoteID]*voteRecord
+	guestPresenceByItem         map[meeting.ItemID][]attendance.Presence // presence history of each item's only guest
+	speakersOfNotesByItem       map[meeting.ItemID][]meeting.PersonID    // the speaker at the time of each note
+	presidingChairs             []meeting.PersonID
 }
 
 // sessionScenario is a session of a committee of nineteen, with all their devices.
@@ -67,11 +67,11 @@ type sessionScenario struct {
 	secretary *testDevice
 	chair     *testDevice // the presiding chair's device
 	devices   map[meeting.PersonID]*testDevice
-	ledger    ledger
+	ledger    expectedSessionRecord
 }
 
-// standInID is the ID of the person who attends for member 17.
-const standInID = "stand-in"
+// substituteAttendeeID is the ID of the person who attends for member 17.
+const substituteAttendeeID = "stand-in"
 
 // A full session with nineteen members: three arrive late, one leaves early, one joins by phone and one sends a
 // stand-in. The chair is handed over, the chair's device fails, and so does the server. The final state must match the
@@ -102,10 +102,10 @@ func (d *sessionScenario) mustSucceed(err error) {
 // votes.
 func newSessionScenario(t *testing.T) *sessionScenario {
 	t.Helper()
-	d := &sessionScenario{t: t, room: servertest.NewDurable(t), secretary: startDevice(t, t.TempDir()), devices: map[meeting.PersonID]*testDevice{}, ledger: ledger{
+	d := &sessionScenario{t: t, room: servertest.NewDurable(t), secretary: startDevice(t, t.TempDir()), devices: map[meeting.PersonID]*testDevice{}, ledger: expectedSessionRecord{
 		attendance: map[meeting.PersonID][]attendance.Presence{}, speeches: map[meeting.ItemID][]speech{},
-		answeredQuestions: map[meeting.ItemID]int{}, votes: map[meeting.VoteID]*voteRecord{},
-		guests: map[meeting.ItemID][]attendance.Presence{}, noteSpeakers: map[meeting.ItemID][]meeting.PersonID{},
+		answeredQuestionCountByItem: map[meeting.ItemID]int{}, votes: map[meeting.VoteID]*voteRecord{},
+		guestPresenceByItem: map[meeting.ItemID][]attendance.Presence{}, speakersOfNotesByItem: map[meeting.ItemID][]meeting.PersonID{},
 	}}
 	d.addPeople()
 	d.secretary.signIn(d.room, servertest.Secretary, false)
@@ -119,7 +119,7 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 		}
 		d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.meetingID, p))
 	}
-	d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.meetingID, meeting.Participant{Person: standInID, StandInFor: memberID(17)}))
+	d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.meetingID, meeting.Participant{Person: substituteAttendeeID, StandInFor: memberID(17)}))
 	for n := range 6 {
 		guest := meeting.PersonID(fmt.Sprintf("guest-%d", n+1))
 		d.mustSucceed(d.secretary.MeetingAdmin.SetParticipant(d.meetingID, meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}}))
@@ -134,7 +134,7 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 		d.mustSucceed(d.secretary.Votes.PrepareVote(d.meetingID, d.items[n], vote, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}))
 	}
 	d.secretary.waitFor("all is prepared", func() bool {
-		v := d.secretary.MeetingAdmin.MeetingEditor(d.meetingID)
+		v := d.secretary.MeetingAdmin.MeetingEditorView(d.meetingID)
 		return v.Status.PendingCommands == 0 && len(v.Items) == 6 && len(v.Items[0].Documents) == 1
 	})
 	d.mustSucceed(d.secretary.Chair.Publish(d.meetingID))
@@ -153,7 +153,7 @@ func (d *sessionScenario) addPeople() {
 	for n := 3; n <= 19; n++ {
 		add(memberID(n), fmt.Sprintf("Ủy viên %d", n), 10+n)
 	}
-	add(standInID, "Người dự thay", 40)
+	add(substituteAttendeeID, "Người dự thay", 40)
 	for n := 1; n <= 6; n++ {
 		add(meeting.PersonID(fmt.Sprintf("guest-%d", n)), fmt.Sprintf("Đại biểu mời %d", n), 50+n)
 	}
@@ -180,18 +180,18 @@ func (d *sessionScenario) checkInAndOpenSitting() {
 	for n := 1; n <= 14; n++ {
 		d.checkIn(memberID(n))
 	}
-	d.checkIn(standInID)
+	d.checkIn(substituteAttendeeID)
 	d.recordPresence(memberID(17), attendance.Absent)
 	d.recordPresence(memberID(18), attendance.Phone)
 	d.chair = d.devices[memberID(1)]
 	d.room.AdvanceClock(30 * time.Minute)
 	d.chair.waitFor("enough to open", func() bool {
-		q := d.chair.Chair.Console(d.meetingID).Quorum
+		q := d.chair.Chair.ConsoleView(d.meetingID).Quorum
 		return q.Members == 19 && q.Present == 14 && q.Needed == 13 && q.IsMet()
 	})
-	d.performStep(chair.StepOpen)
+	d.performChairStep(chair.StepOpenSitting)
 	d.ledger.presidingChairs = append(d.ledger.presidingChairs, memberID(1))
-	d.mustSucceed(d.chair.Chair.AllowActing(d.meetingID, servertest.Secretary, true))
+	d.mustSucceed(d.chair.Chair.AllowActingForChair(d.meetingID, servertest.Secretary, true))
 }
 
 // recordPresence has the secretary record a person's attendance.
@@ -201,15 +201,15 @@ func (d *sessionScenario) recordPresence(p meeting.PersonID, presence attendance
 	d.ledger.attendance[p] = append(d.ledger.attendance[p], presence)
 }
 
-// performStep performs the chair's next step, which must be of the given kind.
-func (d *sessionScenario) performStep(kind chair.StepKind) {
+// performChairStep performs the chair's next step, which must be of the given kind.
+func (d *sessionScenario) performChairStep(kind chair.StepKind) {
 	d.t.Helper()
-	d.chair.waitFor("the next step is to "+string(kind), func() bool { n := d.chair.Chair.Console(d.meetingID).NextStep; return n.Kind == kind && n.Enabled })
+	d.chair.waitFor("the next step is to "+string(kind), func() bool { n := d.chair.Chair.ConsoleView(d.meetingID).NextStep; return n.Kind == kind && n.Enabled })
 	before := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
-	d.mustSucceed(d.chair.Chair.PerformStep(d.meetingID, d.chair.Chair.Console(d.meetingID).NextStep))
+	d.mustSucceed(d.chair.Chair.PerformStep(d.meetingID, d.chair.Chair.ConsoleView(d.meetingID).NextStep))
 	d.chair.waitFor("it is done", func() bool {
-		v := d.chair.Chair.Console(d.meetingID)
-		return v.Status.PendingCommands == 0 && (v.NextStep.Kind != kind || kind == chair.StepNext && v.CurrentItem != before)
+		v := d.chair.Chair.ConsoleView(d.meetingID)
+		return v.Status.PendingCommands == 0 && (v.NextStep.Kind != kind || kind == chair.StepNextItem && v.CurrentItem != before)
 	})
 }
 
@@ -218,11 +218,11 @@ func (d *sessionScenario) requestAndSpeak(p meeting.PersonID, kind floor.Kind, m
 	d.t.Helper()
 	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
 	if own := d.devices[p]; own != nil {
-		own.waitFor("he can ask", func() bool { v := own.Speakers.Floor(d.meetingID); return v.Item == now && v.CanRequestFloor })
-		d.mustSucceed(own.Speakers.RequestFloor(d.meetingID, "", kind))
+		own.waitFor("he can ask", func() bool { v := own.Speakers.Floor(d.meetingID); return v.Item == now && v.CanRequestToSpeak })
+		d.mustSucceed(own.Speakers.RequestToSpeak(d.meetingID, "", kind))
 	} else {
 		d.secretary.waitFor("the item", func() bool { return d.secretary.Speakers.Floor(d.meetingID).Item == now })
-		d.mustSucceed(d.secretary.Speakers.RequestFloor(d.meetingID, p, kind)) // a participant on the phone
+		d.mustSucceed(d.secretary.Speakers.RequestToSpeak(d.meetingID, p, kind)) // a participant on the phone
 	}
 	d.chair.waitFor("the wish of "+string(p), func() bool { q := d.chair.Speakers.Floor(d.meetingID).Queue; return len(q) == 1 && q[0].ID == p })
 	d.giveFloor(p, kind, minutes)
@@ -242,7 +242,7 @@ func (d *sessionScenario) giveFloor(p meeting.PersonID, kind floor.Kind, minutes
 	d.room.AdvanceClock(time.Duration(minutes) * time.Minute)
 	d.room.DropConnections() // devices pick up the server time when they reconnect
 	d.takeNote(p)
-	d.mustSucceed(ends.Speakers.EndFloor(d.meetingID, p))
+	d.mustSucceed(ends.Speakers.EndSpeech(d.meetingID, p))
 	d.chair.waitFor("the end of the speech", func() bool { return d.chair.Speakers.Floor(d.meetingID).Speaker.ID == "" })
 	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
 	d.ledger.speeches[now] = append(d.ledger.speeches[now], speech{p, kind, minutes})
@@ -254,17 +254,17 @@ func (d *sessionScenario) takeNote(speaker meeting.PersonID) {
 	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
 	d.secretary.waitFor("the server's time", func() bool { return d.room.Now().Sub(d.secretary.Agenda.Meeting(d.meetingID).Now) < time.Minute })
 	d.secretary.waitFor("the speaker", func() bool {
-		return d.secretary.Speakers.Floor(d.meetingID).Speaker.ID == speaker && d.secretary.Minutes.NotesTaken(d.meetingID, "", 10).Target.ID == now
+		return d.secretary.Speakers.Floor(d.meetingID).Speaker.ID == speaker && d.secretary.Minutes.NotesView(d.meetingID, "", 10).Target.ID == now
 	})
 	d.mustSucceed(d.secretary.Minutes.TakeNote(d.meetingID, "", "Đề nghị bổ sung số liệu"))
 	d.secretary.waitFor("the note is kept", func() bool { return d.secretary.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0 })
-	d.ledger.noteSpeakers[now] = append(d.ledger.noteSpeakers[now], speaker)
+	d.ledger.speakersOfNotesByItem[now] = append(d.ledger.speakersOfNotesByItem[now], speaker)
 }
 
-// nextItem starts the next item and calls in its guest.
-func (d *sessionScenario) nextItem() {
+// startNextItem starts the next item and calls in its guest.
+func (d *sessionScenario) startNextItem() {
 	d.t.Helper()
-	d.performStep(chair.StepNext)
+	d.performChairStep(chair.StepNextItem)
 	d.callInGuest()
 }
 
@@ -281,7 +281,7 @@ func (d *sessionScenario) callInGuest() {
 		}
 		return false
 	})
-	d.ledger.guests[now] = []attendance.Presence{attendance.Called, attendance.Present, attendance.Left}
+	d.ledger.guestPresenceByItem[now] = []attendance.Presence{attendance.Called, attendance.Present, attendance.Left}
 }
 
 // askQuestion has asker ask a question, which addressee answers on the floor.
@@ -294,7 +294,7 @@ func (d *sessionScenario) askQuestion(asker, addressee meeting.PersonID, minutes
 	d.mustSucceed(own.Speakers.AskQuestion(d.meetingID, addressee, "Bao giờ hoàn thành?"))
 	d.chair.waitFor("the question", func() bool { return len(d.chair.Speakers.Questions(d.meetingID).Rows) == 1 })
 	q := d.chair.Speakers.Questions(d.meetingID).Rows[0].ID
-	d.mustSucceed(d.chair.Speakers.CallQuestion(d.meetingID, q))
+	d.mustSucceed(d.chair.Speakers.StartAnsweringQuestion(d.meetingID, q))
 	d.chair.waitFor("the answer", func() bool {
 		return d.chair.Speakers.Floor(d.meetingID).Speaker.ID == addressee && d.chair.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0
 	})
@@ -305,13 +305,13 @@ func (d *sessionScenario) askQuestion(asker, addressee meeting.PersonID, minutes
 	})
 	now := d.chair.Agenda.Meeting(d.meetingID).CurrentItem
 	d.ledger.speeches[now] = append(d.ledger.speeches[now], speech{addressee, floor.NewPoint, minutes})
-	d.ledger.answeredQuestions[now]++
+	d.ledger.answeredQuestionCountByItem[now]++
 }
 
-// presentMembers returns how many members are present according to the ledger.
-func (d *sessionScenario) presentMembers() (n int) {
+// countPresentMembers returns how many members are present according to the ledger.
+func (d *sessionScenario) countPresentMembers() (n int) {
 	for p, marks := range d.ledger.attendance {
-		if p != standInID && marks[len(marks)-1] == attendance.Present {
+		if p != substituteAttendeeID && marks[len(marks)-1] == attendance.Present {
 			n++
 		}
 	}
@@ -322,32 +322,32 @@ func (d *sessionScenario) presentMembers() (n int) {
 func (d *sessionScenario) runVote(id meeting.VoteID, voters []meeting.PersonID) {
 	d.t.Helper()
 	at := agenda.VoteRef{Meeting: d.meetingID, Item: d.chair.Agenda.Meeting(d.meetingID).CurrentItem, Vote: id}
-	d.performStep(chair.StepPoseVote)
-	d.performStep(chair.StepOpenVote)
-	counted := &voteRecord{d.presentMembers(), make([]int, 3)}
+	d.performChairStep(chair.StepShowVoteQuestion)
+	d.performChairStep(chair.StepOpenVote)
+	counted := &voteRecord{d.countPresentMembers(), make([]int, 3)}
 	d.ledger.votes[id] = counted
 	for n, p := range voters {
 		own, choice := d.devices[p], min(n%5, 2)
 		own.waitFor("the vote", func() bool { b, ok := own.Votes.Ballot(at); return ok && b.MayVote })
 		d.mustSucceed(own.Votes.CastBallot(at, poll.Ballot{Marks: []int{choice}}))
-		counted.ballots[choice]++
+		counted.ballotCountByAnswer[choice]++
 	}
 	for _, p := range voters {
 		own := d.devices[p]
-		own.waitFor("counted", func() bool { b, _ := own.Votes.Ballot(at); return b.Ballot == votes.BallotCounted })
+		own.waitFor("counted", func() bool { b, _ := own.Votes.Ballot(at); return b.BallotState == votes.BallotCounted })
 	}
-	d.performStep(chair.StepCloseVote)
-	d.performStep(chair.StepAnnounce)
+	d.performChairStep(chair.StepCloseVote)
+	d.performChairStep(chair.StepAnnounceResult)
 }
 
 // runFirstItems runs three items, with late arrivals, five speeches, two questions and a vote.
 func (d *sessionScenario) runFirstItems() {
 	d.t.Helper()
-	d.performStep(chair.StepStart)
+	d.performChairStep(chair.StepStartItem)
 	d.callInGuest()
-	d.mustSucceed(d.chair.Chair.GivePresenter(d.meetingID, memberID(3)))
+	d.mustSucceed(d.chair.Chair.AssignPresenterRole(d.meetingID, memberID(3)))
 	third := d.devices[memberID(3)]
-	third.waitFor("he presents", func() bool { return third.Reader.View(d.meetingID).CanTurnForAll })
+	third.waitFor("he presents", func() bool { return third.Reader.View(d.meetingID).CanTurnPageForAll })
 	d.mustSucceed(third.Reader.PresentPosition(d.meetingID, agenda.Position{Item: d.items[0], Place: meeting.PageRef{Document: d.secretary.Agenda.Meeting(d.meetingID).Items[0].Documents[0].ID, Page: 4}}))
 	for _, own := range d.devices {
 		own.waitFor("page 4", func() bool { return own.Reader.View(d.meetingID).Page == 4 })
@@ -359,19 +359,19 @@ func (d *sessionScenario) runFirstItems() {
 		d.checkIn(memberID(n))
 		d.ledger.lateArrivals = append(d.ledger.lateArrivals, memberID(n))
 	}
-	d.nextItem()
+	d.startNextItem()
 	d.requestAndSpeak(memberID(18), floor.NewPoint, 2)
 	d.requestAndSpeak(memberID(15), floor.Reply, 4)
-	d.runVote("early", d.memberRange(1, 16))
-	d.nextItem()
+	d.runVote("early", d.memberIDsInRange(1, 16))
+	d.startNextItem()
 	d.secretary.waitFor("he may say so", func() bool { return d.secretary.Speakers.Questions(d.meetingID).CanToggle })
 	d.mustSucceed(d.secretary.Speakers.SetQuestionsEnabled(d.meetingID, true))
 	d.askQuestion(memberID(6), "guest-3", 6)
 	d.askQuestion(memberID(7), memberID(2), 3)
-	d.requestAndSpeak(standInID, floor.NewPoint, 4)
+	d.requestAndSpeak(substituteAttendeeID, floor.NewPoint, 4)
 }
 
-func (d *sessionScenario) memberRange(first, last int) (out []meeting.PersonID) {
+func (d *sessionScenario) memberIDsInRange(first, last int) (out []meeting.PersonID) {
 	for n := first; n <= last; n++ {
 		out = append(out, memberID(n))
 	}
@@ -382,19 +382,19 @@ func (d *sessionScenario) memberRange(first, last int) (out []meeting.PersonID) 
 // deputy's device fails, and the chair returns.
 func (d *sessionScenario) runItemsAfterBreak() {
 	d.t.Helper()
-	d.mustSucceed(d.chair.Chair.Pause(d.meetingID, d.room.Now().Add(15*time.Minute)))
+	d.mustSucceed(d.chair.Chair.StartBreak(d.meetingID, d.room.Now().Add(15*time.Minute)))
 	d.secretary.waitFor("the break", func() bool { return d.secretary.Agenda.Meeting(d.meetingID).Phase == meeting.Paused })
 	d.room.AdvanceClock(16 * time.Minute)
 	d.checkIn(memberID(19))
 	d.ledger.lateArrivals = append(d.ledger.lateArrivals, memberID(19))
-	d.performStep(chair.StepResume)
-	d.nextItem()
+	d.performChairStep(chair.StepEndBreak)
+	d.startNextItem()
 	d.requestFloorOffline()
-	d.mustSucceed(d.chair.Chair.PassChair(d.meetingID, memberID(2)))
+	d.mustSucceed(d.chair.Chair.HandOverChair(d.meetingID, memberID(2)))
 	deputy := d.devices[memberID(2)]
 	d.chair = deputy
 	d.waitUntilPresiding(memberID(2))
-	d.nextItem()
+	d.startNextItem()
 	d.requestAndSpeak(memberID(10), floor.NewPoint, 3)
 	d.requestAndSpeak(memberID(19), floor.NewPoint, 3)
 	d.recordPresence(memberID(13), attendance.Left)
@@ -403,12 +403,12 @@ func (d *sessionScenario) runItemsAfterBreak() {
 	})
 	d.devices[memberID(13)].Device.Close()
 	delete(d.devices, memberID(13))
-	d.runVote("late", append(d.memberRange(1, 12), memberID(14), memberID(19)))
+	d.runVote("late", append(d.memberIDsInRange(1, 12), memberID(14), memberID(19)))
 	d.failChairDevice()
-	d.nextItem()
+	d.startNextItem()
 	d.requestAndSpeak(memberID(11), floor.NewPoint, 2)
 	d.requestAndSpeak(memberID(1), floor.NewPoint, 2)
-	d.performStep(chair.StepEnd)
+	d.performChairStep(chair.StepEndLastItem)
 }
 
 // requestFloorOffline queues two floor requests while the server is down.
@@ -419,7 +419,7 @@ func (d *sessionScenario) requestFloorOffline() {
 	for n := 9; n <= 10; n++ {
 		own := d.devices[memberID(n)]
 		own.waitFor("offline", func() bool { return own.Agenda.Meeting(d.meetingID).Status.ConnState == session.Offline })
-		d.mustSucceed(own.Speakers.RequestFloor(d.meetingID, "", floor.NewPoint))
+		d.mustSucceed(own.Speakers.RequestToSpeak(d.meetingID, "", floor.NewPoint))
 	}
 	d.room.Start()
 	d.chair.waitFor("both wishes", func() bool { return d.chair.Speakers.Floor(d.meetingID).QueueLength == 2 })
@@ -437,11 +437,11 @@ func (d *sessionScenario) waitUntilPresiding(p meeting.PersonID) {
 	d.ledger.presidingChairs = append(d.ledger.presidingChairs, p)
 }
 
-// failChairDevice closes the chair's device while nobody may act for them. The other eligible chair is prompted and
-// takes over.
+// failChairDevice closes the chair's device while nobody may act for the chair. The other person who may preside gets a
+// prompt and takes over.
 func (d *sessionScenario) failChairDevice() {
 	d.t.Helper()
-	d.mustSucceed(d.chair.Chair.AllowActing(d.meetingID, servertest.Secretary, false))
+	d.mustSucceed(d.chair.Chair.AllowActingForChair(d.meetingID, servertest.Secretary, false))
 	d.chair.waitFor("the secretary acts no more", func() bool { return d.chair.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0 })
 	d.chair.Device.Close()
 	delete(d.devices, memberID(2))

@@ -19,19 +19,19 @@ func (img Image) valid() bool {
 
 // Figure detection parameters. Lengths are in points.
 const (
-	cellSizePoints    = 4   // side of a cell in the ink detection grid
-	minFigureSide     = 12  // minimum side of a standalone figure
-	minSymbolSide     = 6   // minimum side of an inline symbol, such as a checkbox
-	maxSamplesPerRow  = 800 // pixels
-	maxCellsPerSide   = 400
-	inkThreshold      = 40 // difference from the background, out of 255
-	minStrikeCoverage = 0.97
+	cellSizePoints           = 4   // side of a cell in the ink detection grid
+	minFigureSidePoints      = 12  // minimum side of a standalone figure
+	minSymbolSidePoints      = 6   // minimum side of an inline symbol, such as a checkbox
+	maxSamplesPerRow         = 800 // pixels
+	maxCellsPerSide          = 400
+	inkThreshold             = 40 // difference from the background, out of 255
+	minStrikethroughCoverage = 0.97
 
-	maxFigures = 500 // above this, the whole page is one figure
+	maxFiguresPerPage = 500 // above this, the whole page is one figure
 )
 
-// FindFigures returns the areas of a page with non-text content: images, ruled tables, stamps, boxed words and
-// struck-through words. Single rules are ignored. All boxes lie within the page.
+// FindFigures returns the areas of a page with non-text content: images, tables with borders, stamps, boxed words and
+// struck-through words. Single straight lines are ignored. All boxes lie within the page.
 func FindFigures(img Image, t protocol.PageText, width, height float64) []Box {
 	if !img.valid() || !(width > 0 && height > 0) {
 		return nil
@@ -44,20 +44,20 @@ func FindFigures(img Image, t protocol.PageText, width, height float64) []Box {
 		}
 	}
 	var out []Box
-	for _, s := range g.components() {
+	for _, s := range g.findConnectedInkAreas() {
 		w, h := s.box[2]-s.box[0], s.box[3]-s.box[1]
 		switch {
 		case g.isPageBorder(s):
-		case w >= minFigureSide && h >= minFigureSide:
+		case w >= minFigureSidePoints && h >= minFigureSidePoints:
 			out = append(out, s.box)
-		case w >= minSymbolSide && h >= minSymbolSide:
+		case w >= minSymbolSidePoints && h >= minSymbolSidePoints:
 			if box, ok := lineWithSymbol(s.box, t); ok {
 				out = append(out, box)
 			}
 		}
 	}
-	out = append(out, struckOrHiddenWords(img, g.background, t, width, height)...)
-	if len(out) > maxFigures {
+	out = append(out, findStruckThroughOrHiddenWords(img, g.background, t, width, height)...)
+	if len(out) > maxFiguresPerPage {
 		return []Box{{0, 0, width, height}}
 	}
 	return out
@@ -80,24 +80,25 @@ func lineWithSymbol(symbol Box, t protocol.PageText) (Box, bool) {
 	return Box{}, false
 }
 
-// grid divides a page into cells and records which contain ink.
-type grid struct {
-	w, h          int
-	width, height float64 // page size in points
-	hasInk        []bool
-	inkBounds     []Box // bounds of the ink in each cell, in points
-	background    [3]uint8
+// inkGrid divides a page image into cells and records which cells contain ink (pixels that differ from the
+// background).
+type inkGrid struct {
+	columnCount, rowCount int
+	width, height         float64 // page size in points
+	hasInk                []bool
+	inkBounds             []Box // bounds of the ink in each cell, in points
+	background            [3]uint8
 }
 
-func newGrid(img Image, width, height float64) *grid {
-	g := &grid{width: width, height: height, w: min(int(width/cellSizePoints)+1, maxCellsPerSide), h: min(int(height/cellSizePoints)+1, maxCellsPerSide)}
-	g.hasInk, g.inkBounds = make([]bool, g.w*g.h), make([]Box, g.w*g.h)
+func newGrid(img Image, width, height float64) *inkGrid {
+	g := &inkGrid{width: width, height: height, columnCount: min(int(width/cellSizePoints)+1, maxCellsPerSide), rowCount: min(int(height/cellSizePoints)+1, maxCellsPerSide)}
+	g.hasInk, g.inkBounds = make([]bool, g.columnCount*g.rowCount), make([]Box, g.columnCount*g.rowCount)
 	g.background = backgroundColour(img)
 	return g
 }
 
-// sampleStep returns the sampling stride in pixels.
-func (img Image) sampleStep() int { return max(img.W/maxSamplesPerRow, 1) }
+// sampleStepPixels returns the sampling stride in pixels.
+func (img Image) sampleStepPixels() int { return max(img.W/maxSamplesPerRow, 1) }
 
 // backgroundColour returns the most frequent colour.
 func backgroundColour(img Image) [3]uint8 {
@@ -126,17 +127,17 @@ func isInk(pixel []uint8, background [3]uint8) bool {
 	return false
 }
 
-func (g *grid) markInk(img Image) {
-	step := img.sampleStep()
+func (g *inkGrid) markInk(img Image) {
+	step := img.sampleStepPixels()
 	for y := 0; y < img.H; y += step {
 		py := float64(y) * g.height / float64(img.H)
-		row := min(y*g.h/img.H, g.h-1) * g.w
+		row := min(y*g.rowCount/img.H, g.rowCount-1) * g.columnCount
 		for x := 0; x < img.W; x += step {
 			if !isInk(img.Pix[y*img.Stride+4*x:], g.background) {
 				continue
 			}
 			px := float64(x) * g.width / float64(img.W)
-			at := row + min(x*g.w/img.W, g.w-1)
+			at := row + min(x*g.columnCount/img.W, g.columnCount-1)
 			dot := Box{px, py, px + float64(step)*g.width/float64(img.W), py + float64(step)*g.height/float64(img.H)}
 			if g.hasInk[at] {
 				dot = union(dot, g.inkBounds[at])
@@ -146,19 +147,21 @@ func (g *grid) markInk(img Image) {
 	}
 }
 
-// clearWord removes a word's ink, including its diacritics.
-func (g *grid) clearWord(b Box) {
+// clearWord marks the cells under a word, including its diacritics, as empty.
+func (g *inkGrid) clearWord(b Box) {
 	up := 0.25 * (b[3] - b[1])
 	x0, x1 := g.column(b[0]-2), g.column(b[2]+2)
 	for y := g.row(b[1] - up); y <= g.row(b[3]+up/2); y++ {
 		for x := x0; x <= x1; x++ {
-			g.hasInk[y*g.w+x] = false
+			g.hasInk[y*g.columnCount+x] = false
 		}
 	}
 }
 
-func (g *grid) column(x float64) int { return clampIndex(x*float64(g.w)/g.width, g.w) }
-func (g *grid) row(y float64) int    { return clampIndex(y*float64(g.h)/g.height, g.h) }
+func (g *inkGrid) column(x float64) int {
+	return clampIndex(x*float64(g.columnCount)/g.width, g.columnCount)
+}
+func (g *inkGrid) row(y float64) int { return clampIndex(y*float64(g.rowCount)/g.height, g.rowCount) }
 
 // clampIndex converts v to an index in [0, length). NaN maps to 0.
 func clampIndex(v float64, length int) int {
@@ -168,29 +171,29 @@ func clampIndex(v float64, length int) int {
 	return int(min(v, float64(length-1)))
 }
 
-// component is a connected area of ink.
-type component struct {
+// connectedInkArea is a connected area of ink.
+type connectedInkArea struct {
 	box   Box
 	cells []int
 }
 
-// components finds the connected components, bridging gaps of one cell.
-func (g *grid) components() []component {
+// findConnectedInkAreas finds the connected areas of ink. Areas that are only one cell apart count as connected.
+func (g *inkGrid) findConnectedInkAreas() []connectedInkArea {
 	seen := make([]bool, len(g.hasInk))
-	var out []component
+	var out []connectedInkArea
 	for i, inked := range g.hasInk {
 		if !inked || seen[i] {
 			continue
 		}
-		s := component{box: g.inkBounds[i], cells: []int{i}}
+		s := connectedInkArea{box: g.inkBounds[i], cells: []int{i}}
 		seen[i] = true
 		for n := 0; n < len(s.cells); n++ {
 			at := s.cells[n]
 			s.box = union(s.box, g.inkBounds[at])
-			x, y := at%g.w, at/g.w
-			for ny := max(y-2, 0); ny <= min(y+2, g.h-1); ny++ {
-				for nx := max(x-2, 0); nx <= min(x+2, g.w-1); nx++ {
-					if to := ny*g.w + nx; g.hasInk[to] && !seen[to] {
+			x, y := at%g.columnCount, at/g.columnCount
+			for ny := max(y-2, 0); ny <= min(y+2, g.rowCount-1); ny++ {
+				for nx := max(x-2, 0); nx <= min(x+2, g.columnCount-1); nx++ {
+					if to := ny*g.columnCount + nx; g.hasInk[to] && !seen[to] {
 						seen[to] = true
 						s.cells = append(s.cells, to)
 					}
@@ -203,7 +206,7 @@ func (g *grid) components() []component {
 }
 
 // isPageBorder reports whether a component is only a border around the page.
-func (g *grid) isPageBorder(s component) bool {
+func (g *inkGrid) isPageBorder(s connectedInkArea) bool {
 	if s.box[2]-s.box[0] < 0.8*g.width || s.box[3]-s.box[1] < 0.8*g.height {
 		return false
 	}
@@ -217,8 +220,8 @@ func (g *grid) isPageBorder(s component) bool {
 	return in*200 < len(g.hasInk)
 }
 
-// struckOrHiddenWords returns the boxes of words that are struck through or invisible.
-func struckOrHiddenWords(img Image, background [3]uint8, t protocol.PageText, width, height float64) []Box {
+// findStruckThroughOrHiddenWords returns the boxes of words that are struck through or invisible.
+func findStruckThroughOrHiddenWords(img Image, background [3]uint8, t protocol.PageText, width, height float64) []Box {
 	var out []Box
 	for _, l := range t.Lines {
 		for _, w := range l.Words {
@@ -265,7 +268,7 @@ func isStruckThrough(img Image, background [3]uint8, b Box, width, height float6
 				inked++
 			}
 		}
-		if n := x1 - x0; n > 8 && float64(inked) >= minStrikeCoverage*float64(n) {
+		if n := x1 - x0; n > 8 && float64(inked) >= minStrikethroughCoverage*float64(n) {
 			return true
 		}
 	}

@@ -26,15 +26,15 @@ func (s pageImage) fill(x0, y0, x1, y1 float64, c color.Color) {
 	draw.Draw(s, image.Rect(int(2*x0), int(2*y0), int(2*x1), int(2*y1)), image.NewUniform(c), image.Point{}, draw.Src)
 }
 
-func (s pageImage) outline(x0, y0, x1, y1 float64) {
+func (s pageImage) drawOutline(x0, y0, x1, y1 float64) {
 	s.fill(x0, y0, x1, y0+1, color.Black)
 	s.fill(x0, y1-1, x1, y1, color.Black)
 	s.fill(x0, y0, x0+1, y1, color.Black)
 	s.fill(x1-1, y0, x1, y1, color.Black)
 }
 
-// write draws a bar for each letter.
-func (s pageImage) write(p protocol.PageText, c color.Color) {
+// drawText draws a bar for each letter.
+func (s pageImage) drawText(p protocol.PageText, c color.Color) {
 	for _, l := range p.Lines {
 		for _, w := range l.Words {
 			for i := range []rune(w.Text) {
@@ -45,7 +45,7 @@ func (s pageImage) write(p protocol.PageText, c color.Color) {
 	}
 }
 
-func (s pageImage) figures(p protocol.PageText) []reflow.Box {
+func (s pageImage) findFigures(p protocol.PageText) []reflow.Box {
 	return reflow.FindFigures(reflow.Image{Pix: s.Pix, Stride: s.Stride, W: s.Rect.Dx(), H: s.Rect.Dy()}, p, a4W, a4H)
 }
 
@@ -67,11 +67,11 @@ func TestFigures(t *testing.T) {
 	}{
 		{"text alone", func(pageImage) {}, nil},
 		{"a picture", func(s pageImage) { s.fill(200, 400, 300, 460, color.Gray{90}) }, []reflow.Box{{200, 400, 300, 460}}},
-		{"a table's lines", func(s pageImage) { s.outline(90, 290, 500, 340); s.fill(300, 290, 301, 340, color.Black) }, []reflow.Box{{90, 290, 500, 340}}},
+		{"a table's lines", func(s pageImage) { s.drawOutline(90, 290, 500, 340); s.fill(300, 290, 301, 340, color.Black) }, []reflow.Box{{90, 290, 500, 340}}},
 		{"a rule", func(s pageImage) { s.fill(200, 140, 400, 141, color.Black); s.fill(60, 90, 61, 300, color.Black) }, nil},
-		{"a line around the page", func(s pageImage) { s.outline(20, 20, 575, 822) }, nil},
-		{"a stamp that begins on words", func(s pageImage) { s.outline(380, 134, 450, 190) }, []reflow.Box{{380, 139, 450, 190}}},
-		{"a box to tick belongs to its line", func(s pageImage) { s.outline(80, 303, 90, 313) }, []reflow.Box{{80, 300, 151, 316}}},
+		{"a line around the page", func(s pageImage) { s.drawOutline(20, 20, 575, 822) }, nil},
+		{"a stamp that begins on words", func(s pageImage) { s.drawOutline(380, 134, 450, 190) }, []reflow.Box{{380, 139, 450, 190}}},
+		{"a box to tick belongs to its line", func(s pageImage) { s.drawOutline(80, 303, 90, 313) }, []reflow.Box{{80, 300, 151, 316}}},
 		{"a speck", func(s pageImage) { s.fill(300, 600, 303, 603, color.Black) }, nil},
 		{"a bullet that is drawn", func(s pageImage) { s.fill(90, 307, 94, 311, color.Black) }, nil},
 		{"words struck through", func(s pageImage) { s.fill(100, 308, 157, 309, color.Black) }, []reflow.Box{{100, 300, 118, 316}, {121, 300, 151, 316}}},
@@ -80,9 +80,9 @@ func TestFigures(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := newPageImage(color.White)
-			s.write(text, color.Black)
+			s.drawText(text, color.Black)
 			c.draw(s)
-			if got := s.figures(text); !slices.EqualFunc(got, c.want, boxesAlmostEqual) {
+			if got := s.findFigures(text); !slices.EqualFunc(got, c.want, boxesAlmostEqual) {
 				t.Errorf("got %v, want %v", got, c.want)
 			}
 		})
@@ -93,8 +93,8 @@ func TestFigures(t *testing.T) {
 func TestFiguresOnDarkBackground(t *testing.T) {
 	text := protocol.PageText{Lines: []protocol.TextLine{fullLine(85, 100), fullLine(85, 120)}}
 	s := newPageImage(color.RGBA{20, 40, 90, 255})
-	s.write(text, color.White)
-	if got := s.figures(text); len(got) != 0 {
+	s.drawText(text, color.White)
+	if got := s.findFigures(text); len(got) != 0 {
 		t.Errorf("figures %v", got)
 	}
 }
@@ -124,14 +124,14 @@ func TestFiguresWithInvalidInput(t *testing.T) {
 	}
 	box := [4]float64{math.NaN(), math.Inf(-1), math.Inf(1), -5}
 	p := protocol.PageText{Lines: []protocol.TextLine{{}, {Words: []protocol.TextWord{{Text: strings.Repeat("x", 9), Box: box}}}}}
-	s.figures(p)
+	s.findFigures(p)
 	s = newPageImage(color.White)
 	for y := 0.0; y < a4H; y += 27 {
 		for x := 0.0; x < a4W; x += 27 {
 			s.fill(x, y, x+13, y+13, color.Black)
 		}
 	}
-	if got := s.figures(protocol.PageText{}); len(got) != 1 || got[0] != (reflow.Box{0, 0, a4W, a4H}) {
+	if got := s.findFigures(protocol.PageText{}); len(got) != 1 || got[0] != (reflow.Box{0, 0, a4W, a4H}) {
 		t.Errorf("%d figures on a page of specks", len(got))
 	}
 }

@@ -18,7 +18,7 @@ func (p *page) buildBlocks() []Block {
 	var open *paragraph
 	end := func() {
 		if open != nil {
-			out = append(out, open.block(p))
+			out = append(out, open.toBlock(p))
 			open = nil
 		}
 	}
@@ -62,19 +62,19 @@ func (p *page) regionBlock(regionIndex int) Block {
 // paragraph collects the lines of one paragraph.
 type paragraph struct{ lines []line }
 
-func (g paragraph) last() line { return g.lines[len(g.lines)-1] }
+func (g paragraph) lastLine() line { return g.lines[len(g.lines)-1] }
 
 // continuesParagraph reports whether a line continues a paragraph: it is directly below, has the same style, and its
 // first word would not have fitted on the previous line.
 func (p *page) continuesParagraph(para paragraph, l line) bool {
-	last := para.last()
+	last := para.lastLine()
 	d := l.box[1] - last.box[1]
 	most := max(1.35*p.lineSpacing, 1.35) * max(l.height, last.height)
 	if len(para.lines) > 1 { // use the paragraph's own spacing
 		most = max(para.lines[1].box[1]-para.lines[0].box[1], 0.9*l.height) * 1.3
 	}
 	switch {
-	case last.inMargin || l.inMargin:
+	case last.isHeaderOrFooter || l.isHeaderOrFooter:
 		return false
 	case l.box[2] < last.box[0]-4*l.height, l.box[0] > last.box[2], d < 0.5*l.height, d > most: // a short line may end left of an indented first line
 		return false
@@ -83,7 +83,7 @@ func (p *page) continuesParagraph(para paragraph, l line) bool {
 	case p.nextWordWouldFit(para, l):
 		return false
 	}
-	switch classifyMarker(l.words[0]) {
+	switch classifyListMarker(l.words[0]) {
 	case definiteMarker:
 		return false
 	case maybeMarker: // an ambiguous number continues the paragraph if it is not indented
@@ -105,26 +105,26 @@ func (p *page) nextWordWouldFit(para paragraph, next line) bool {
 		right = max(right, l.box[2])
 	}
 	for _, l := range p.lines { // extend to the right edge of the nearby column
-		if l.regionNumber == 0 && !l.inMargin && l.inColumn && overlapsHorizontally(l.box, para.last().box) && abs(l.box[1]-para.last().box[1]) < 40*p.bodyHeight && l.box[0] < para.last().box[2] {
+		if l.regionNumber == 0 && !l.isHeaderOrFooter && l.inColumn && overlapsHorizontally(l.box, para.lastLine().box) && abs(l.box[1]-para.lastLine().box[1]) < 40*p.bodyLineHeight && l.box[0] < para.lastLine().box[2] {
 			right = max(right, l.box[2])
 		}
 	}
 	const slack = 1.2 // in line heights
-	last := para.last()
+	last := para.lastLine()
 	return last.box[2]+0.3*last.height+next.wordWidths[0]+slack*last.height < right
 }
 
 func abs(v float64) float64 { return max(v, -v) }
 
-// block converts the paragraph to a block.
-func (g paragraph) block(p *page) Block {
+// toBlock converts the paragraph to a block.
+func (g paragraph) toBlock(p *page) Block {
 	first := g.lines[0]
 	out := Block{Box: first.box}
 	var b strings.Builder
 	for i, l := range g.lines {
 		words := l.words
 		if i == 0 {
-			if m, rest := splitMarker(words); m != "" && !first.inMargin {
+			if m, rest := splitListMarker(words); m != "" && !first.isHeaderOrFooter {
 				out.Kind, out.Marker, out.Level = ListItem, m, p.indentLevel(first)
 				words = strings.Split(rest, " ")
 			}
@@ -138,7 +138,7 @@ func (g paragraph) block(p *page) Block {
 	}
 	out.Text = b.String()
 	switch {
-	case first.inMargin:
+	case first.isHeaderOrFooter:
 		out.Kind = Margin
 	case p.isHeading(g, out.Text):
 		// A heading keeps its number as part of its text.
@@ -146,7 +146,7 @@ func (g paragraph) block(p *page) Block {
 			out.Text, out.Marker = strings.TrimSpace(out.Marker+" "+out.Text), ""
 		}
 		out.Kind, out.Level = Heading, 2
-		if first.height > 1.45*p.bodyHeight {
+		if first.height > 1.45*p.bodyLineHeight {
 			out.Level = 1
 		}
 	}
@@ -169,11 +169,11 @@ func endsWithHyphen(s string) bool {
 func (p *page) indentLevel(first line) int {
 	left := first.box[0]
 	for _, l := range p.lines {
-		if l.regionNumber == 0 && !l.inMargin && overlapsHorizontally(l.box, first.box) {
+		if l.regionNumber == 0 && !l.isHeaderOrFooter && overlapsHorizontally(l.box, first.box) {
 			left = min(left, l.box[0])
 		}
 	}
-	return min(int((first.box[0]-left)/(2*p.bodyHeight)+0.4), 3)
+	return min(int((first.box[0]-left)/(2*p.bodyLineHeight)+0.4), 3)
 }
 
 // isHeading reports whether a short paragraph is larger than the body text, bold, or in capitals.
@@ -184,7 +184,7 @@ func (p *page) isHeading(para paragraph, text string) bool {
 	if runes > longest || !strings.ContainsFunc(text, unicode.IsLetter) {
 		return false
 	}
-	return first.height > 1.18*p.bodyHeight && runes > 1 || first.bold && !p.boldBody || len(para.lines) <= 3 && isAllCaps(text)
+	return first.height > 1.18*p.bodyLineHeight && runes > 1 || first.bold && !p.bodyTextIsBold || len(para.lines) <= 3 && isAllCaps(text)
 }
 
 func isAllCaps(s string) bool {
@@ -200,33 +200,33 @@ func isAllCaps(s string) bool {
 	return upper >= 5
 }
 
-// markerCertainty is how likely a word is to be a list marker.
-type markerCertainty int
+// listMarkerLikelihood is how likely a word is to be a list marker.
+type listMarkerLikelihood int
 
 const (
-	notMarker markerCertainty = iota
+	notListMarker listMarkerLikelihood = iota
 	maybeMarker
 	definiteMarker
 )
 
-// bullets are the bullet characters. Symbol fonts add more in the private use area.
-const bullets = "-–—+*•●▪◦○■□▫‣·➢✓❖"
+// bulletCharacters are the bullet characters. Symbol fonts add more in the private use area.
+const bulletCharacters = "-–—+*•●▪◦○■□▫‣·➢✓❖"
 
-// classifyMarker checks whether a word is a bullet, a number or letter followed by a dot or bracket, or a dotted
+// classifyListMarker checks whether a word is a bullet, a number or letter followed by a dot or bracket, or a dotted
 // number.
-func classifyMarker(word string) markerCertainty {
+func classifyListMarker(word string) listMarkerLikelihood {
 	r, size := utf8.DecodeRuneInString(word)
 	switch {
-	case size > 0 && size == len(word) && (strings.ContainsRune(bullets, r) || r >= 0xF000 && r <= 0xF0FF), isEnumerator(word):
+	case size > 0 && size == len(word) && (strings.ContainsRune(bulletCharacters, r) || r >= 0xF000 && r <= 0xF0FF), isListNumber(word):
 		return definiteMarker
 	case isDottedNumber(word):
 		return maybeMarker
 	}
-	return notMarker
+	return notListMarker
 }
 
-// isEnumerator matches "1.", "12)", "(a)", "Đ)", "iv." and similar.
-func isEnumerator(word string) bool {
+// isListNumber matches "1.", "12)", "(a)", "Đ)", "iv." and similar.
+func isListNumber(word string) bool {
 	word = strings.TrimPrefix(word, "(")
 	if !strings.HasSuffix(word, ".") && !strings.HasSuffix(word, ")") {
 		return false
@@ -260,9 +260,9 @@ func consistsOf(text string, maxBytes int, allowed func(rune) bool) bool {
 	return text != "" && len(text) <= maxBytes && !strings.ContainsFunc(text, func(r rune) bool { return !allowed(r) })
 }
 
-// splitMarker splits a line into its list marker ("" if none) and the rest.
-func splitMarker(words []string) (marker, rest string) {
-	if len(words) < 2 || classifyMarker(words[0]) == notMarker {
+// splitListMarker splits a line into its list marker ("" if none) and the rest.
+func splitListMarker(words []string) (marker, rest string) {
+	if len(words) < 2 || classifyListMarker(words[0]) == notListMarker {
 		return "", strings.Join(words, " ")
 	}
 	return words[0], strings.Join(words[1:], " ")

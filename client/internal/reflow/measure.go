@@ -11,14 +11,14 @@ import (
 	"phonghop/shared/text"
 )
 
-// measure loads the page's lines and computes the typical height and spacing.
-func (p *page) measure(t protocol.PageText) {
+// measureLines loads the page's lines and computes the typical height and spacing.
+func (p *page) measureLines(t protocol.PageText) {
 	for i, l := range t.Lines {
 		if got, ok := newLine(i, l, Box{0, 0, p.width, p.height}); ok {
 			p.lines = append(p.lines, got)
 		}
 	}
-	p.joinMarkers()
+	p.joinListMarkersWithText()
 	var heights, pitches []float64
 	bold, all := 0, 0
 	for i, l := range p.lines {
@@ -35,7 +35,7 @@ func (p *page) measure(t protocol.PageText) {
 			}
 		}
 	}
-	p.bodyHeight, p.lineSpacing, p.boldBody = median(heights, 14), median(pitches, 1.2), 2*bold > all
+	p.bodyLineHeight, p.lineSpacing, p.bodyTextIsBold = median(heights, 14), median(pitches, 1.2), 2*bold > all
 }
 
 func median(values []float64, fallback float64) float64 {
@@ -46,17 +46,17 @@ func median(values []float64, fallback float64) float64 {
 	return values[len(values)/2]
 }
 
-// newLine measures a line and returns false if none of its words is on the page. Invalid boxes or words beyond the
-// page edge make the line unreliable, so that only its visible part is shown.
+// newLine measures a line and returns false if none of its words is on the page. If the line has invalid boxes or words
+// beyond the page edge, it is marked as unreliable, and its visible part is shown as an image.
 func newLine(index int, l protocol.TextLine, pageBox Box) (line, bool) {
-	out := line{sourceLines: []int{index}, bold: l.Bold, unreliable: l.CustomEncoding}
+	out := line{sourceLines: []int{index}, bold: l.Bold, hasUnreliableText: l.CustomEncoding}
 	seen := 0
 	var heights []float64
 	for n, w := range l.Words {
 		b := w.Box
 		for k, v := range b {
 			if math.IsNaN(v) || math.IsInf(v, 0) {
-				b[k], out.unreliable = 0, true
+				b[k], out.hasUnreliableText = 0, true
 			}
 		}
 		b = Box{min(b[0], b[2]), min(b[1], b[3]), max(b[0], b[2]), max(b[1], b[3])}
@@ -72,18 +72,18 @@ func newLine(index int, l protocol.TextLine, pageBox Box) (line, bool) {
 		out.runeCount += utf8.RuneCountInString(w.Text)
 	}
 	out.height = max(median(heights, 1), 1)
-	out.unreliable = out.unreliable || seen < len(l.Words)
+	out.hasUnreliableText = out.hasUnreliableText || seen < len(l.Words)
 	return out, seen > 0
 }
 
-// joinMarkers joins a list marker with its text when a wide gap split them into two lines.
-func (p *page) joinMarkers() {
+// joinListMarkersWithText joins a list marker with its text when a wide gap split them into two lines.
+func (p *page) joinListMarkersWithText() {
 	const reach = 6 // in line heights
 	out := p.lines[:0]
 	for _, l := range p.lines {
-		if n := len(out); n > 0 && len(out[n-1].sourceLines) == 1 && len(out[n-1].words) == 1 && classifyMarker(out[n-1].words[0]) == definiteMarker {
+		if n := len(out); n > 0 && len(out[n-1].sourceLines) == 1 && len(out[n-1].words) == 1 && classifyListMarker(out[n-1].words[0]) == definiteMarker {
 			m := &out[n-1]
-			if gap := l.box[0] - m.box[2]; onSameLine(m.box, l.box) && gap >= 0 && gap < reach*l.height && !m.unreliable && !l.unreliable {
+			if gap := l.box[0] - m.box[2]; onSameLine(m.box, l.box) && gap >= 0 && gap < reach*l.height && !m.hasUnreliableText && !l.hasUnreliableText {
 				m.sourceLines, m.words, m.wordWidths = append(m.sourceLines, l.sourceLines...), append(m.words, l.words...), append(m.wordWidths, l.wordWidths...)
 				m.box, m.height, m.bold, m.runeCount = union(m.box, l.box), l.height, l.bold, m.runeCount+l.runeCount
 				continue
@@ -94,15 +94,15 @@ func (p *page) joinMarkers() {
 	p.lines = out
 }
 
-// markUnreliable marks the lines whose text may differ from what is displayed.
-func (p *page) markUnreliable() {
+// markUnreliableLines marks the lines whose text may differ from what is displayed.
+func (p *page) markUnreliableLines() {
 	for i := range p.lines {
 		l := &p.lines[i]
-		l.unreliable = l.unreliable || isUnreliable(*l)
+		l.hasUnreliableText = l.hasUnreliableText || hasUnreliableText(*l)
 		for k := range i {
 			o := &p.lines[k]
 			if small := min(area(l.box), area(o.box)); small > 0 && positiveArea(intersect(l.box, o.box)) > 0.4*small {
-				l.unreliable, o.unreliable = true, true // overlapping lines
+				l.hasUnreliableText, o.hasUnreliableText = true, true // overlapping lines
 			}
 		}
 	}
@@ -115,10 +115,11 @@ func positiveArea(b Box) float64 {
 	return area(b)
 }
 
-// isUnreliable checks one line for garbage characters, mostly symbols, and text that does not run left to right.
-func isUnreliable(l line) bool {
+// hasUnreliableText reports whether a line has garbage characters, consists mostly of symbols, or does not run from
+// left to right.
+func hasUnreliableText(l line) bool {
 	s := l.text()
-	marker, rest := splitMarker(l.words)
+	marker, rest := splitListMarker(l.words)
 	if marker != "" {
 		s = rest
 	}
@@ -147,8 +148,8 @@ func isUnreliable(l line) bool {
 	return all >= 3 && h > 1.5*w || slants
 }
 
-// findMargins marks the header and footer lines.
-func (p *page) findMargins() {
+// markHeadersAndFooters marks the header and footer lines.
+func (p *page) markHeadersAndFooters() {
 	const zone = 0.08 // fraction of the page height
 	top, bottom := math.Inf(1), math.Inf(-1)
 	inside := func(l line) bool { return l.box[3] > zone*p.height && l.box[1] < (1-zone)*p.height }
@@ -162,11 +163,11 @@ func (p *page) findMargins() {
 	}
 	for i := range p.lines {
 		l := &p.lines[i]
-		if inside(*l) || l.unreliable {
+		if inside(*l) || l.hasUnreliableText {
 			continue
 		}
 		gap := max(top-l.box[3], l.box[1]-bottom)
-		l.inMargin = gap > 0.8*l.height || gap > -0.2*l.height && isPageNumber(l.text())
+		l.isHeaderOrFooter = gap > 0.8*l.height || gap > -0.2*l.height && isPageNumber(l.text())
 	}
 }
 
@@ -184,4 +185,4 @@ func isPageNumber(s string) bool {
 	return digits > 0 && digits <= 8
 }
 
-func compareFirstLine(a, b region) int { return cmp.Compare(a.firstLine, b.firstLine) }
+func compareFirstLine(a, b imageRegion) int { return cmp.Compare(a.firstLine, b.firstLine) }

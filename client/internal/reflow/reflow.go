@@ -38,24 +38,24 @@ type Block struct {
 	Lines  []int // ascending 0-based indexes of the source lines; none for a figure
 }
 
-// MaxLines is the largest number of lines to reflow. A page with more, such as a drawing, becomes a single image
-// region.
-const MaxLines = 1500
+// MaxLinesPerPage is the largest number of lines to reflow. A page with more, such as a drawing, becomes a single
+// image region.
+const MaxLinesPerPage = 1500
 
 // Page reflows a page. width and height are in points. figures is the result of FindFigures, or nil if there is no
 // page image.
 func Page(t protocol.PageText, width, height float64, figures []Box) []Block {
 	p := &page{width: width, height: height, figures: figures}
-	p.measure(t)
+	p.measureLines(t)
 	if len(p.lines) == 0 {
 		return nil
 	}
-	if len(t.Lines) > MaxLines {
+	if len(t.Lines) > MaxLinesPerPage {
 		return []Block{p.wholePageBlock()}
 	}
-	p.markUnreliable()
-	p.findMargins()
-	p.findTables()
+	p.markUnreliableLines()
+	p.markHeadersAndFooters()
+	p.markTableCells()
 	p.buildRegions()
 	return p.buildBlocks()
 }
@@ -72,35 +72,35 @@ func CanReflow(t protocol.PageText) bool {
 
 // page is the working state while a page is analysed.
 type page struct {
-	width, height float64
-	figures       []Box
-	lines         []line
-	bodyHeight    float64 // median line height
-	lineSpacing   float64 // median line distance, in line heights
-	boldBody      bool    // most of the text is bold
-	regions       []region
+	width, height  float64
+	figures        []Box
+	lines          []line
+	bodyLineHeight float64 // median line height
+	lineSpacing    float64 // median line distance, in line heights
+	bodyTextIsBold bool    // most of the text is bold
+	regions        []imageRegion
 }
 
 // line is a text line, possibly joined from a list marker and its text.
 type line struct {
-	sourceLines  []int // indexes into the page's lines
-	words        []string
-	wordWidths   []float64 // width of each word in points
-	box          Box
-	height       float64 // median word height
-	bold         bool
-	runeCount    int
-	unreliable   bool // must not be shown as text
-	inMargin     bool
-	inColumn     bool // part of a column of running text
-	inTable      bool
-	regionNumber int // 1-based region number, or 0 for text
+	sourceLines       []int // indexes into the page's lines
+	words             []string
+	wordWidths        []float64 // width of each word in points
+	box               Box
+	height            float64 // median word height
+	bold              bool
+	runeCount         int
+	hasUnreliableText bool // must not be shown as text
+	isHeaderOrFooter  bool
+	inColumn          bool // part of a column of running text
+	inTable           bool
+	regionNumber      int // 1-based region number, or 0 for text
 }
 
 func (l line) text() string { return strings.Join(l.words, " ") }
 
-// region is an area of the page that is shown as an image.
-type region struct {
+// imageRegion is an area of the page that is shown as an image.
+type imageRegion struct {
 	box       Box
 	isFigure  bool
 	firstLine int // index in page.lines before which the region is inserted

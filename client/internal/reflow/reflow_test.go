@@ -44,8 +44,8 @@ func fullLine(x, y float64) protocol.TextLine {
 	return lineAt(x, y, strings.Repeat("những ", int((540-x)/(letterWidth*5.5))))
 }
 
-// summarize formats each block as its kind, level, marker and text.
-func summarize(blocks []reflow.Block) (out []string) {
+// summarizeBlocks formats each block as its kind, level, marker and text.
+func summarizeBlocks(blocks []reflow.Block) (out []string) {
 	for _, b := range blocks {
 		switch b.Kind {
 		case reflow.Paragraph:
@@ -119,7 +119,7 @@ func TestPage(t *testing.T) {
 		{"over the edge of the page", []protocol.TextLine{fullLine(85, 100), lineAt(480, 300, strings.Repeat("những ", 9))}, nil, []string{"p " + some, "cut 1"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			got := summarize(reflow.Page(protocol.PageText{Page: 1, Lines: c.lines}, a4W, a4H, c.figures))
+			got := summarizeBlocks(reflow.Page(protocol.PageText{Page: 1, Lines: c.lines}, a4W, a4H, c.figures))
 			if !slices.Equal(got, c.want) {
 				t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(c.want, "\n"))
 			}
@@ -170,10 +170,10 @@ func twoColumnLines() (out []protocol.TextLine) {
 	return out
 }
 
-// A page with more than MaxLines lines becomes one image region.
+// A page with more than MaxLinesPerPage lines becomes one image region.
 func TestTooManyLinesBecomeOneImageRegion(t *testing.T) {
 	var p protocol.PageText
-	for i := range reflow.MaxLines + 1 {
+	for i := range reflow.MaxLinesPerPage + 1 {
 		p.Lines = append(p.Lines, lineAt(float64(i%50)*10, float64(i/50)*20, "x"))
 	}
 	if got := reflow.Page(p, a4W, a4H, nil); len(got) != 1 || got[0].Kind != reflow.ImageRegion || len(got[0].Lines) != len(p.Lines) || got[0].Box != (reflow.Box{0, 0, a4W, a4H}) {
@@ -189,7 +189,7 @@ func TestCanReflow(t *testing.T) {
 	}
 }
 
-func genPage(t *rapid.T) (protocol.PageText, []reflow.Box) {
+func generatePage(t *rapid.T) (protocol.PageText, []reflow.Box) {
 	word := rapid.SampledFrom([]string{"những", "Ủy", "BAN", "-", "1.", "a)", "2.1", "kinh-", "\uf0b7", "\ufffd", "…", "12,5", "שלום", "x", "TRANG", "100"})
 	coordinate := func(most float64) *rapid.Generator[float64] {
 		return rapid.OneOf(rapid.Custom(func(t *rapid.T) float64 { return float64(rapid.IntRange(0, int(most/10)).Draw(t, "grid") * 10) }), rapid.Float64Range(-50, most+50),
@@ -214,7 +214,7 @@ func removeSpaces(s string) string { return strings.ReplaceAll(s, " ", "") }
 // Every character is in exactly one block, in order, or inside an image region.
 func TestReflowKeepsEveryCharacter(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		p, figures := genPage(t)
+		p, figures := generatePage(t)
 		blocks := reflow.Page(p, a4W, a4H, figures)
 		seen := map[int]int{}
 		last := -1

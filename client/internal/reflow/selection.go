@@ -25,7 +25,7 @@ func SelectedText(t protocol.PageText, width, height float64, first, last int) s
 		for _, w := range l.Words {
 			if at >= first && at <= last {
 				if before >= 0 {
-					b.WriteString(separator(t, b.String(), before, i, of, cut))
+					b.WriteString(separatorBetweenLines(t, b.String(), before, i, of, cut))
 				}
 				b.WriteString(w.Text)
 				before = i
@@ -36,8 +36,8 @@ func SelectedText(t protocol.PageText, width, height float64, first, last int) s
 	return norm.NFC.String(b.String())
 }
 
-// separator returns the text to put between a word on prevLine and the next word on nextLine.
-func separator(t protocol.PageText, text string, prevLine, nextLine int, blockOfLine map[int]int, inImageRegion map[int]bool) string {
+// separatorBetweenLines returns the text to put between a word on prevLine and the next word on nextLine.
+func separatorBetweenLines(t protocol.PageText, text string, prevLine, nextLine int, blockOfLine map[int]int, inImageRegion map[int]bool) string {
 	switch {
 	case prevLine == nextLine:
 		return " "

@@ -36,7 +36,7 @@ func TestSelectedText(t *testing.T) {
 
 func TestSelectedTextIsCompleteAndOrdered(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		p, _ := genPage(t)
+		p, _ := generatePage(t)
 		var all []string
 		for _, l := range p.Lines {
 			for _, w := range l.Words {

@@ -2,13 +2,13 @@ package reflow
 
 import "slices"
 
-// findTables marks lines that share a baseline as table cells, except in columns of running text.
-func (p *page) findTables() {
-	p.findColumns()
+// markTableCells marks lines that share a baseline as table cells, except in columns of running text.
+func (p *page) markTableCells() {
+	p.markTextColumns()
 	for i := range p.lines {
 		for k := range i {
 			a, b := &p.lines[i], &p.lines[k]
-			if a.inMargin || b.inMargin || !onSameLine(a.box, b.box) || a.inColumn && b.inColumn && !overlapsHorizontally(a.box, b.box) {
+			if a.isHeaderOrFooter || b.isHeaderOrFooter || !onSameLine(a.box, b.box) || a.inColumn && b.inColumn && !overlapsHorizontally(a.box, b.box) {
 				continue
 			}
 			a.inTable, b.inTable = true, true
@@ -17,11 +17,11 @@ func (p *page) findTables() {
 	p.markWrappedCells()
 }
 
-// markWrappedCells marks continuation lines of table cells: short, and directly below a cell.
+// markWrappedCells marks the lines that continue a table cell. Such a line is short and lies directly below a cell.
 func (p *page) markWrappedCells() {
 	for i := range p.lines {
 		l := &p.lines[i]
-		if l.inTable || l.inMargin || l.inColumn || l.box[2]-l.box[0] > 0.4*p.width {
+		if l.inTable || l.isHeaderOrFooter || l.inColumn || l.box[2]-l.box[0] > 0.4*p.width {
 			continue
 		}
 		l.inTable = slices.ContainsFunc(p.lines[:i], func(o line) bool {
@@ -31,8 +31,9 @@ func (p *page) markWrappedCells() {
 	}
 }
 
-// findColumns marks running text: four or more consecutive lines, most of which fill their column.
-func (p *page) findColumns() {
+// markTextColumns marks the lines that form a column of body text. A column has four or more consecutive lines, and
+// most of them fill its width.
+func (p *page) markTextColumns() {
 	const least = 4
 	for from := 0; from < len(p.lines); {
 		to := from + 1
@@ -73,16 +74,16 @@ func isNextInColumn(a, b line) bool {
 func (p *page) buildRegions() {
 	for _, f := range p.figures {
 		if f = intersect(f, Box{0, 0, p.width, p.height}); positiveArea(f) > 0 {
-			p.regions = append(p.regions, region{box: f, firstLine: -1, isFigure: true})
+			p.regions = append(p.regions, imageRegion{box: f, firstLine: -1, isFigure: true})
 		}
 	}
 	for _, l := range p.lines {
-		if l.unreliable || l.inTable {
-			p.regions = append(p.regions, region{box: l.box, firstLine: -1})
+		if l.hasUnreliableText || l.inTable {
+			p.regions = append(p.regions, imageRegion{box: l.box, firstLine: -1})
 		}
 	}
 	for changed := true; changed; {
-		changed = p.absorbLines()
+		changed = p.assignLinesToRegions()
 		changed = p.mergeRegions() || changed
 	}
 	for i := range p.regions {
@@ -90,8 +91,8 @@ func (p *page) buildRegions() {
 	}
 }
 
-// absorbLines assigns lines to the regions that contain them and reports whether a region grew.
-func (p *page) absorbLines() bool {
+// assignLinesToRegions assigns lines to the regions that contain them and reports whether a region grew.
+func (p *page) assignLinesToRegions() bool {
 	grew := false
 	for i := range p.lines {
 		l := &p.lines[i]
@@ -111,16 +112,16 @@ func (p *page) absorbLines() bool {
 }
 
 // isFigureLabel reports whether a line is small text close to a figure.
-func (p *page) isFigureLabel(l line, r region) bool {
-	return r.isFigure && !l.inMargin && l.height < 0.9*p.bodyHeight && overlapsHorizontally(l.box, r.box) && max(r.box[1]-l.box[3], l.box[1]-r.box[3]) < p.bodyHeight
+func (p *page) isFigureLabel(l line, r imageRegion) bool {
+	return r.isFigure && !l.isHeaderOrFooter && l.height < 0.9*p.bodyLineHeight && overlapsHorizontally(l.box, r.box) && max(r.box[1]-l.box[3], l.box[1]-r.box[3]) < p.bodyLineHeight
 }
 
 // mergeRegions joins overlapping or adjacent regions and reports whether it joined any.
 func (p *page) mergeRegions() bool {
-	var out []region
+	var out []imageRegion
 	for _, r := range p.regions {
 		for {
-			n := slices.IndexFunc(out, func(o region) bool { return p.shouldMerge(o.box, r.box) })
+			n := slices.IndexFunc(out, func(o imageRegion) bool { return p.shouldMerge(o.box, r.box) })
 			if n < 0 {
 				break
 			}
@@ -135,7 +136,7 @@ func (p *page) mergeRegions() bool {
 }
 
 func (p *page) shouldMerge(a, b Box) bool {
-	near := 1.5 * p.bodyHeight
+	near := 1.5 * p.bodyLineHeight
 	if a[1]-b[3] > near || b[1]-a[3] > near {
 		return false
 	}
@@ -150,7 +151,7 @@ func (p *page) insertionLine(regionIndex int) int {
 		if l.regionNumber == regionIndex+1 {
 			return i
 		}
-		if below < 0 && !l.inMargin && l.box[1] >= (box[1]+box[3])/2 {
+		if below < 0 && !l.isHeaderOrFooter && l.box[1] >= (box[1]+box[3])/2 {
 			below = i
 		}
 	}
@@ -158,7 +159,7 @@ func (p *page) insertionLine(regionIndex int) int {
 		return below
 	}
 	last := len(p.lines)
-	for last > 0 && p.lines[last-1].inMargin && p.lines[last-1].box[1] > box[3] {
+	for last > 0 && p.lines[last-1].isHeaderOrFooter && p.lines[last-1].box[1] > box[3] {
 		last-- // place the region before the footer
 	}
 	return last

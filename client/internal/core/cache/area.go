@@ -25,22 +25,22 @@ const (
 	pageDir   = "page"
 )
 
-func areaOf(name string) string {
+func areaDirOfFile(name string) string {
 	area, _, _ := strings.Cut(name, "/")
 	return area
 }
 
-func isPage(name string) bool { return strings.Contains(name, "/"+pageDir+"/") }
+func isPageFileName(name string) bool { return strings.Contains(name, "/"+pageDir+"/") }
 
-// TilePrefix is the name prefix of tiles. A page may have thousands, so tiles can be evicted even if their document is
-// protected.
+// TilePrefix starts the name of every tile (a piece of a zoomed page image). A page may have thousands of tiles, so
+// they can be evicted even if their document is protected from eviction.
 const TilePrefix = "t"
 
-func isTile(name string) bool {
-	return isPage(name) && strings.HasPrefix(name[strings.LastIndexByte(name, '/')+1:], TilePrefix)
+func isTileFileName(name string) bool {
+	return isPageFileName(name) && strings.HasPrefix(name[strings.LastIndexByte(name, '/')+1:], TilePrefix)
 }
 
-func splitPage(name string) (area, doc string) {
+func splitPageFileName(name string) (area, doc string) {
 	parts := strings.Split(name, "/")
 	if len(parts) != 4 || parts[1] != pageDir {
 		return "", ""
@@ -73,8 +73,8 @@ func (a *Area) Create(name string, data []byte) error {
 // IsPersistent reports whether the store's data survives a restart.
 func (a *Area) IsPersistent() bool { return a.store.IsPersistent() }
 
-// Refresh calls Store.Refresh.
-func (a *Area) Refresh() { a.store.Refresh() }
+// ReloadRecords calls Store.Refresh.
+func (a *Area) ReloadRecords() { a.store.ReloadRecords() }
 
 // Load reads a record. ok is false if it is missing or corrupt.
 func (a *Area) Load(name string) (data []byte, ok bool) {
@@ -93,11 +93,11 @@ func cutRecordName(raw []byte, name string) ([]byte, bool) {
 // Delete removes a record.
 func (a *Area) Delete(name string) error { return a.store.remove(a.recordPath(name)) }
 
-// Records returns the sorted names of the records that start with prefix.
-func (a *Area) Records(prefix string) []string {
+// RecordNames returns the sorted names of the records that start with prefix.
+func (a *Area) RecordNames(prefix string) []string {
 	a.store.mu.Lock()
 	var files []string
-	for name := range a.store.files {
+	for name := range a.store.indexByFileName {
 		if strings.HasPrefix(name, a.dir+"/"+recordDir+"/") {
 			files = append(files, name)
 		}
@@ -115,12 +115,12 @@ func (a *Area) Records(prefix string) []string {
 	return out
 }
 
-// Evictions returns Store.Evictions.
-func (a *Area) Evictions() uint64 { return a.store.Evictions() }
+// EvictionCount returns Store.Evictions.
+func (a *Area) EvictionCount() uint64 { return a.store.EvictionCount() }
 
-// Put caches a part of a document. It returns ErrNotRetained if Retain excluded the document. name must be a valid
-// file name without slashes.
-func (a *Area) Put(doc, name string, data []byte) error {
+// PutDocumentPart caches a part of a document. It returns ErrNotRetained if RetainOnlyDocuments excluded the document. name must be
+// a valid file name without slashes.
+func (a *Area) PutDocumentPart(doc, name string, data []byte) error {
 	if !a.isRetained(doc) {
 		return ErrNotRetained
 	}
@@ -133,35 +133,35 @@ func (a *Area) Put(doc, name string, data []byte) error {
 	return nil
 }
 
-// Get reads a part of a document. ok is false if it is missing or corrupt.
-func (a *Area) Get(doc, name string) (data []byte, ok bool) {
+// GetDocumentPart reads a part of a document. ok is false if it is missing or corrupt.
+func (a *Area) GetDocumentPart(doc, name string) (data []byte, ok bool) {
 	return a.store.get(a.pagePath(doc, name))
 }
 
-// Has reports whether a part of a document is cached, without reading it.
-func (a *Area) Has(doc, name string) bool {
+// HasDocumentPart reports whether a part of a document is cached, without reading it.
+func (a *Area) HasDocumentPart(doc, name string) bool {
 	a.store.mu.Lock()
 	defer a.store.mu.Unlock()
-	_, ok := a.store.files[a.pagePath(doc, name)]
+	_, ok := a.store.indexByFileName[a.pagePath(doc, name)]
 	return ok
 }
 
 // DeletePart removes a part of a document, e.g. one that cannot be decoded.
 func (a *Area) DeletePart(doc, name string) error { return a.store.remove(a.pagePath(doc, name)) }
 
-// Retain limits the area to the given documents. It deletes all others and makes Put reject them.
-func (a *Area) Retain(docs []string) error {
-	wanted := hashedSet(docs)
+// RetainOnlyDocuments limits the area to the given documents. It deletes all others and makes PutDocumentPart reject them.
+func (a *Area) RetainOnlyDocuments(docs []string) error {
+	wanted := setOfHashedNames(docs)
 	a.store.mu.Lock()
-	before, limited := a.store.retainedDocs[a.dir]
+	before, limited := a.store.retainedDocsByArea[a.dir]
 	if limited && maps.Equal(before, wanted) {
 		a.store.mu.Unlock()
 		return nil
 	}
-	a.store.retainedDocs[a.dir] = wanted
+	a.store.retainedDocsByArea[a.dir] = wanted
 	var victims []string
-	for name := range a.store.files {
-		if area, doc := splitPage(name); area == a.dir && !wanted[doc] {
+	for name := range a.store.indexByFileName {
+		if area, doc := splitPageFileName(name); area == a.dir && !wanted[doc] {
 			victims = append(victims, name)
 		}
 	}
@@ -169,11 +169,12 @@ func (a *Area) Retain(docs []string) error {
 	return a.removeAll(victims)
 }
 
-// Protect sets the documents that are evicted last. Their tiles are not protected.
-func (a *Area) Protect(docs []string) {
+// ProtectFromEviction sets the documents whose pages are evicted last. Their tiles (pieces of zoomed pages) are
+// evicted normally.
+func (a *Area) ProtectFromEviction(docs []string) {
 	a.store.mu.Lock()
 	defer a.store.mu.Unlock()
-	a.store.protectedDocs[a.dir] = hashedSet(docs)
+	a.store.protectedDocsByArea[a.dir] = setOfHashedNames(docs)
 }
 
 // Wipe deletes everything in the area except the named records. If files are encrypted, it destroys the key before
@@ -184,10 +185,10 @@ func (a *Area) Wipe(except ...string) error {
 		kept[a.recordPath(name)] = true
 	}
 	a.store.mu.Lock()
-	a.store.retainedDocs[a.dir] = map[string]bool{}
-	delete(a.store.protectedDocs, a.dir)
+	a.store.retainedDocsByArea[a.dir] = map[string]bool{}
+	delete(a.store.protectedDocsByArea, a.dir)
 	var victims []string
-	for name := range a.store.files {
+	for name := range a.store.indexByFileName {
 		if strings.HasPrefix(name, a.dir+"/") && !kept[name] {
 			victims = append(victims, name)
 		}
@@ -202,7 +203,7 @@ func (a *Area) Wipe(except ...string) error {
 
 // destroyKey destroys the area's key, if any, after re-encrypting the named records with a new one.
 func (a *Area) destroyKey(except []string) error {
-	m, ok := a.store.backend.(sealer)
+	m, ok := a.store.backend.(encryptingBackend)
 	if !ok {
 		return nil
 	}
@@ -238,11 +239,11 @@ func (a *Area) removeAll(names []string) error {
 func (a *Area) isRetained(doc string) bool {
 	a.store.mu.Lock()
 	defer a.store.mu.Unlock()
-	wanted, limited := a.store.retainedDocs[a.dir]
+	wanted, limited := a.store.retainedDocsByArea[a.dir]
 	return !limited || wanted[hashName(doc)]
 }
 
-func hashedSet(docs []string) map[string]bool {
+func setOfHashedNames(docs []string) map[string]bool {
 	out := make(map[string]bool, len(docs))
 	for _, d := range docs {
 		out[hashName(d)] = true

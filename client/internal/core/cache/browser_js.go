@@ -14,9 +14,9 @@ const (
 	MaxBrowserBytes = 500 << 20
 	// memoryCacheBytes limits the in-memory page cache in front of IndexedDB.
 	memoryCacheBytes = 24 << 20
-	// quotaDivisor limits the cache to a fraction of the browser's quota, leaving space for other data and the app's
-	// own files.
-	quotaDivisor = 4
+	// browserQuotaDivisor limits the cache to a fraction of the browser's quota, leaving space for other data and the
+	// app's own files.
+	browserQuotaDivisor = 4
 )
 
 // openTimeout is how long to wait for the browser's storage before treating it as unavailable.
@@ -37,7 +37,7 @@ func openBrowser(name string, maxBytes int64) *Store {
 		return s
 	}
 	if maxBytes == 0 {
-		maxBytes = pageQuota()
+		maxBytes = defaultPageLimitBytes()
 	}
 	s := newStore(d, maxBytes, time.Now)
 	d.onWriteFailed = s.removeFromIndex
@@ -51,8 +51,8 @@ func storageManager() (js.Value, bool) {
 	return m, m.Truthy()
 }
 
-// pageQuota returns the default page limit in bytes.
-func pageQuota() int64 {
+// defaultPageLimitBytes returns the default page limit in bytes.
+func defaultPageLimitBytes() int64 {
 	m, ok := storageManager()
 	if !ok || !m.Get("estimate").Truthy() {
 		return DefaultMemoryBytes
@@ -66,7 +66,7 @@ func pageQuota() int64 {
 	if quota.Type() != js.TypeNumber {
 		return DefaultMemoryBytes
 	}
-	return min(int64(quota.Float())/quotaDivisor, MaxBrowserBytes)
+	return min(int64(quota.Float())/browserQuotaDivisor, MaxBrowserBytes)
 }
 
 // RequestPersistence asks the browser not to evict the store when space is low. Some browsers prompt the user, so call

@@ -16,10 +16,10 @@ import (
 	"time"
 )
 
-// DefaultBytes is the default page limit on a device with a disk.
-const DefaultBytes = 2 << 30
+// DefaultDiskBytes is the default page limit on a device with a disk.
+const DefaultDiskBytes = 2 << 30
 
-// ErrNotRetained is returned by Put for a document that Retain did not list.
+// ErrNotRetained is returned by PutDocumentPart for a document that RetainOnlyDocuments did not list.
 var ErrNotRetained = errors.New("cache: document is not retained")
 
 // backend stores files under slash-separated names. Its methods may be called concurrently, but never for the same
@@ -45,15 +45,15 @@ type sharedBackend interface {
 	removePrefix(prefix string, except map[string]bool) error
 }
 
-// sealer is a backend that encrypts files with a per-area key. Destroying the key erases an area of any size with one
-// small write.
-type sealer interface {
+// encryptingBackend is a backend that encrypts files with a per-area key. Destroying the key erases an area of any
+// size with one small write.
+type encryptingBackend interface {
 	// seal encrypts data. It fails with errNoKey if the area's first key cannot be written.
 	seal(area, name string, data []byte) ([]byte, error)
 	// unseal decrypts raw and may overwrite it. It fails with errCorrupt if the file is permanently unreadable.
 	unseal(area, name string, raw []byte) ([]byte, error)
-	// rotateKey destroys the area's key. If reencrypt is not nil, it is first called to rewrite the remaining files
-	// with a new key; if it fails, the old key is not destroyed.
+	// rotateKey destroys the area's key. If reencrypt is not nil, rotateKey first calls it to rewrite the remaining
+	// files with a new key. If reencrypt fails, the old key is kept.
 	rotateKey(area string, reencrypt func() error) error
 }
 
@@ -77,13 +77,13 @@ type Store struct {
 	// memoryOnly means that the device offers no persistent storage.
 	memoryOnly bool
 
-	mu            sync.Mutex
-	files         map[string]*indexEntry
-	pageBytes     int64 // total size of the pages
-	evictionCount uint64
-	protectedDocs map[string]map[string]bool
-	retainedDocs  map[string]map[string]bool
-	nameLocks     [64]sync.Mutex // striped by file name
+	mu                  sync.Mutex
+	indexByFileName     map[string]*indexEntry
+	pageBytes           int64 // total size of the pages
+	evictionCount       uint64
+	protectedDocsByArea map[string]map[string]bool
+	retainedDocsByArea  map[string]map[string]bool
+	nameLocks           [64]sync.Mutex // striped by file name
 }
 
 type indexEntry struct {
@@ -95,35 +95,35 @@ type indexEntry struct {
 
 // newStore indexes the backend's files. If listing fails, the store starts empty.
 func newStore(b backend, maxBytes int64, now func() time.Time) *Store {
-	s := &Store{backend: b, maxBytes: maxBytes, now: now, files: map[string]*indexEntry{},
-		protectedDocs: map[string]map[string]bool{}, retainedDocs: map[string]map[string]bool{}}
+	s := &Store{backend: b, maxBytes: maxBytes, now: now, indexByFileName: map[string]*indexEntry{},
+		protectedDocsByArea: map[string]map[string]bool{}, retainedDocsByArea: map[string]map[string]bool{}}
 	all, err := b.list()
 	if err != nil {
 		return s
 	}
 	for _, e := range all {
-		f := &indexEntry{size: e.size, lastUsed: e.lastUsed, lastUsedSavedAt: e.lastUsed, evictable: isPage(e.name)}
-		s.files[e.name] = f
+		f := &indexEntry{size: e.size, lastUsed: e.lastUsed, lastUsedSavedAt: e.lastUsed, evictable: isPageFileName(e.name)}
+		s.indexByFileName[e.name] = f
 		if f.evictable {
 			s.pageBytes += f.size
 		}
 	}
-	s.evictTo(s.maxBytes)
+	s.evictDownTo(s.maxBytes)
 	return s
 }
 
-// minEvictBytes is the minimum amount to evict when the backend is full.
-const minEvictBytes = 16 << 20
+// minBytesPerEviction is the minimum amount to evict when the backend is full.
+const minBytesPerEviction = 16 << 20
 
 // seal encodes data for storage: encrypted if the backend supports it, otherwise with a checksum.
 func (s *Store) seal(name string, data []byte) ([]byte, error) {
-	m, ok := s.backend.(sealer)
+	m, ok := s.backend.(encryptingBackend)
 	if !ok {
 		return addChecksum(data), nil
 	}
-	raw, err := m.seal(areaOf(name), name, data)
-	if errors.Is(err, errNoKey) && s.evictBytes(minEvictBytes) {
-		raw, err = m.seal(areaOf(name), name, data)
+	raw, err := m.seal(areaDirOfFile(name), name, data)
+	if errors.Is(err, errNoKey) && s.evictBytes(minBytesPerEviction) {
+		raw, err = m.seal(areaDirOfFile(name), name, data)
 	}
 	return raw, err
 }
@@ -133,8 +133,8 @@ func (s *Store) unseal(name string, raw []byte) ([]byte, error) {
 	if data, ok := verifyChecksum(raw); ok {
 		return data, nil
 	}
-	if m, ok := s.backend.(sealer); ok {
-		return m.unseal(areaOf(name), name, raw)
+	if m, ok := s.backend.(encryptingBackend); ok {
+		return m.unseal(areaDirOfFile(name), name, raw)
 	}
 	return nil, errCorrupt
 }
@@ -160,12 +160,12 @@ func verifyChecksum(raw []byte) ([]byte, bool) {
 // get reads a file. ok is false if it is missing or corrupt.
 func (s *Store) get(name string) (data []byte, ok bool) {
 	s.mu.Lock()
-	f, known := s.files[name]
+	f, known := s.indexByFileName[name]
 	s.mu.Unlock()
 	if !known {
 		return nil, false
 	}
-	l := s.lock(name)
+	l := s.mutexForName(name)
 	l.Lock()
 	raw, err := s.backend.read(name)
 	read := err == nil
@@ -202,8 +202,8 @@ func (s *Store) markUsed(name string, f *indexEntry) {
 // IsPersistent reports whether the store's data survives a restart.
 func (s *Store) IsPersistent() bool { return !s.memoryOnly }
 
-// Refresh picks up records that other instances saved or deleted, if the backend is shared.
-func (s *Store) Refresh() {
+// ReloadRecords picks up records that other instances saved or deleted, if the backend is shared.
+func (s *Store) ReloadRecords() {
 	shared, ok := s.backend.(sharedBackend)
 	if !ok {
 		return
@@ -217,13 +217,13 @@ func (s *Store) Refresh() {
 	defer s.mu.Unlock()
 	for _, e := range all {
 		exists[e.name] = true
-		if s.files[e.name] == nil && !isPage(e.name) {
-			s.files[e.name] = &indexEntry{size: e.size, lastUsed: e.lastUsed, lastUsedSavedAt: e.lastUsed}
+		if s.indexByFileName[e.name] == nil && !isPageFileName(e.name) {
+			s.indexByFileName[e.name] = &indexEntry{size: e.size, lastUsed: e.lastUsed, lastUsedSavedAt: e.lastUsed}
 		}
 	}
-	for name, f := range s.files {
+	for name, f := range s.indexByFileName {
 		if !f.evictable && !exists[name] && f.lastUsed.Before(s.now().Add(-time.Minute)) {
-			delete(s.files, name)
+			delete(s.indexByFileName, name)
 		}
 	}
 }
@@ -234,15 +234,15 @@ func (s *Store) put(name string, data []byte, durable bool) error {
 	if err != nil {
 		return err
 	}
-	page := isPage(name)
+	page := isPageFileName(name)
 	if page {
-		s.evictTo(s.maxBytes - int64(len(raw)))
+		s.evictDownTo(s.maxBytes - int64(len(raw)))
 	}
-	l := s.lock(name)
+	l := s.mutexForName(name)
 	l.Lock()
 	defer l.Unlock()
 	err = s.backend.write(name, raw, durable)
-	if err != nil && s.evictBytes(max(int64(len(raw))*4, minEvictBytes)) {
+	if err != nil && s.evictBytes(max(int64(len(raw))*4, minBytesPerEviction)) {
 		err = s.backend.write(name, raw, durable)
 	}
 	if err != nil {
@@ -258,11 +258,11 @@ func (s *Store) create(name string, data []byte) error {
 	if err != nil {
 		return err
 	}
-	l := s.lock(name)
+	l := s.mutexForName(name)
 	l.Lock()
 	defer l.Unlock()
 	err = s.backend.create(name, raw)
-	if err != nil && !errors.Is(err, fs.ErrExist) && s.evictBytes(max(int64(len(raw))*4, minEvictBytes)) {
+	if err != nil && !errors.Is(err, fs.ErrExist) && s.evictBytes(max(int64(len(raw))*4, minBytesPerEviction)) {
 		err = s.backend.create(name, raw)
 	}
 	if err == nil || errors.Is(err, fs.ErrExist) {
@@ -276,21 +276,21 @@ func (s *Store) addToIndex(name string, size int64, isPageFile bool) {
 	defer s.mu.Unlock()
 	s.removeFromIndexLocked(name)
 	now := s.now()
-	s.files[name] = &indexEntry{size: size, lastUsed: now, lastUsedSavedAt: now, evictable: isPageFile}
+	s.indexByFileName[name] = &indexEntry{size: size, lastUsed: now, lastUsedSavedAt: now, evictable: isPageFile}
 	if isPageFile {
 		s.pageBytes += size
 	}
 }
 
 func (s *Store) remove(name string) error {
-	l := s.lock(name)
+	l := s.mutexForName(name)
 	l.Lock()
 	defer l.Unlock()
 	s.removeFromIndex(name)
 	return s.backend.remove(name)
 }
 
-func (s *Store) lock(name string) *sync.Mutex {
+func (s *Store) mutexForName(name string) *sync.Mutex {
 	h := sha256.Sum256([]byte(name))
 	return &s.nameLocks[h[0]%64]
 }
@@ -302,24 +302,25 @@ func (s *Store) removeFromIndex(name string) {
 }
 
 func (s *Store) removeFromIndexLocked(name string) {
-	if f, ok := s.files[name]; ok {
+	if f, ok := s.indexByFileName[name]; ok {
 		if f.evictable {
 			s.pageBytes -= f.size
 		}
-		delete(s.files, name)
+		delete(s.indexByFileName, name)
 	}
 }
 
-// Bytes returns the total size of the cached pages.
-func (s *Store) Bytes() int64 {
+// CachedPageBytes returns the total size of the cached pages.
+func (s *Store) CachedPageBytes() int64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.pageBytes
 }
 
-// evictTo evicts pages until at most maxBytes remain: least recently used first, protected documents (except their
-// tiles) last. It frees a little extra, so that it does not run for every page.
-func (s *Store) evictTo(maxBytes int64) {
+// evictDownTo evicts pages until at most maxBytes remain. It evicts the least recently used pages first, and the pages
+// of protected documents (but not their tiles) last. It frees a little extra space, so that not every new page causes
+// an eviction.
+func (s *Store) evictDownTo(maxBytes int64) {
 	s.mu.Lock()
 	if s.pageBytes <= max(maxBytes, 0) {
 		s.mu.Unlock()
@@ -338,15 +339,15 @@ func (s *Store) evictBytes(neededBytes int64) bool {
 	victims := s.evictionCandidates(neededBytes, false)
 	s.mu.Unlock()
 	for _, name := range victims {
-		// The caller may hold a name lock, so do not take one here.
+		// The caller may hold the mutex of a file name, so do not lock another one here.
 		s.removeFromIndex(name)
 		_ = s.backend.remove(name)
 	}
 	return len(victims) > 0
 }
 
-// Evictions returns the number of evicted pages. When it changes, earlier results of Has may be stale.
-func (s *Store) Evictions() uint64 {
+// EvictionCount returns the number of evicted pages. When it changes, earlier results of HasDocumentPart may be stale.
+func (s *Store) EvictionCount() uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.evictionCount
@@ -366,12 +367,12 @@ func (s *Store) evictionCandidates(neededBytes int64, includeProtected bool) []s
 		safe bool
 	}
 	var all []candidate
-	for name, f := range s.files {
+	for name, f := range s.indexByFileName {
 		if !f.evictable {
 			continue
 		}
-		area, doc := splitPage(name)
-		if safe := s.protectedDocs[area][doc] && !isTile(name); includeProtected || !safe {
+		area, doc := splitPageFileName(name)
+		if safe := s.protectedDocsByArea[area][doc] && !isTileFileName(name); includeProtected || !safe {
 			all = append(all, candidate{name, f, safe})
 		}
 	}

@@ -34,7 +34,7 @@ func TestSaveAndLoad(t *testing.T) {
 		if got, ok := a.Load("outbox"); !ok || string(got) != "of outbox" {
 			t.Errorf("outbox: %q %v", got, ok)
 		}
-		if got := a.Records("meeting/"); !slices.Equal(got, []string{"meeting/1", "meeting/2"}) {
+		if got := a.RecordNames("meeting/"); !slices.Equal(got, []string{"meeting/1", "meeting/2"}) {
 			t.Errorf("records: %v", got)
 		}
 		if _, ok := b.Load("outbox"); ok {
@@ -56,10 +56,10 @@ func TestEvictsLeastRecentlyUsedFirstAndProtectedLast(t *testing.T) {
 	clock := time.Unix(1_000_000, 0)
 	s := newStore(&memoryBackend{files: map[string][]byte{}}, 50_000, func() time.Time { clock = clock.Add(time.Second); return clock })
 	a := s.Area("x")
-	a.Protect([]string{"open"})
+	a.ProtectFromEviction([]string{"open"})
 	page := make([]byte, 1000)
 	put := func(doc string, n int) {
-		if err := a.Put(doc, fmt.Sprint(n), page); err != nil {
+		if err := a.PutDocumentPart(doc, fmt.Sprint(n), page); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -69,29 +69,29 @@ func TestEvictsLeastRecentlyUsedFirstAndProtectedLast(t *testing.T) {
 	for n := range 20 {
 		put("other", n)
 	}
-	a.Get("other", "0")
+	a.GetDocumentPart("other", "0")
 	for n := range 20 {
 		put("later", n)
 	}
-	if s.Bytes() > 50_000 {
-		t.Errorf("%d bytes", s.Bytes())
+	if s.CachedPageBytes() > 50_000 {
+		t.Errorf("%d bytes", s.CachedPageBytes())
 	}
 	for n := range 20 {
-		if !a.Has("open", fmt.Sprint(n)) {
+		if !a.HasDocumentPart("open", fmt.Sprint(n)) {
 			t.Errorf("page %d of the protected document was evicted first", n)
 		}
 	}
-	if !a.Has("other", "0") || a.Has("other", "1") {
+	if !a.HasDocumentPart("other", "0") || a.HasDocumentPart("other", "1") {
 		t.Error("the evicted page is not the least recently used")
 	}
-	if s.Evictions() == 0 {
+	if s.EvictionCount() == 0 {
 		t.Error("no notice was posted")
 	}
 	for n := range 60 {
 		put("open", 100+n)
 	}
-	if s.Bytes() > 50_000 {
-		t.Errorf("%d bytes with protected documents only", s.Bytes())
+	if s.CachedPageBytes() > 50_000 {
+		t.Errorf("%d bytes with protected documents only", s.CachedPageBytes())
 	}
 }
 
@@ -99,10 +99,10 @@ func TestEvictsLeastRecentlyUsedFirstAndProtectedLast(t *testing.T) {
 func TestEvictsTilesOfProtectedDocument(t *testing.T) {
 	s := NewMemory(50_000)
 	a := s.Area("x")
-	a.Protect([]string{"open"})
+	a.ProtectFromEviction([]string{"open"})
 	page := make([]byte, 1000)
 	put := func(doc, name string) {
-		if err := a.Put(doc, name, page); err != nil {
+		if err := a.PutDocumentPart(doc, name, page); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -110,15 +110,15 @@ func TestEvictsTilesOfProtectedDocument(t *testing.T) {
 	for n := range 200 {
 		put("open", fmt.Sprintf("%s1-25600-%d-0", TilePrefix, n))
 	}
-	if s.Bytes() > 50_000 || !a.Has("open", "p1-800") || !a.Has("open", TilePrefix+"1-25600-199-0") || a.Has("open", TilePrefix+"1-25600-0-0") {
-		t.Errorf("%d bytes; the page %v, the newest tile %v, the oldest %v", s.Bytes(), a.Has("open", "p1-800"),
-			a.Has("open", TilePrefix+"1-25600-199-0"), a.Has("open", TilePrefix+"1-25600-0-0"))
+	if s.CachedPageBytes() > 50_000 || !a.HasDocumentPart("open", "p1-800") || !a.HasDocumentPart("open", TilePrefix+"1-25600-199-0") || a.HasDocumentPart("open", TilePrefix+"1-25600-0-0") {
+		t.Errorf("%d bytes; the page %v, the newest tile %v, the oldest %v", s.CachedPageBytes(), a.HasDocumentPart("open", "p1-800"),
+			a.HasDocumentPart("open", TilePrefix+"1-25600-199-0"), a.HasDocumentPart("open", TilePrefix+"1-25600-0-0"))
 	}
 	for n := range 20 {
 		put("later", fmt.Sprint("p", n))
 	}
 	for n := range 20 {
-		if !a.Has("later", fmt.Sprint("p", n)) {
+		if !a.HasDocumentPart("later", fmt.Sprint("p", n)) {
 			t.Errorf("page %d of a more recent document was evicted before tiles", n)
 		}
 	}
@@ -128,38 +128,38 @@ func TestRetainDeletesAndRejectsOtherDocuments(t *testing.T) {
 	forEachBackend(t, 1<<20, func(t *testing.T, s *Store) {
 		a, other := s.Area("x"), s.Area("y")
 		for _, doc := range []string{"kept", "secret"} {
-			if err := errors.Join(a.Put(doc, "p1", []byte("page")), other.Put(doc, "p1", []byte("page"))); err != nil {
+			if err := errors.Join(a.PutDocumentPart(doc, "p1", []byte("page")), other.PutDocumentPart(doc, "p1", []byte("page"))); err != nil {
 				t.Fatal(err)
 			}
 		}
-		if err := a.Retain([]string{"kept"}); err != nil {
+		if err := a.RetainOnlyDocuments([]string{"kept"}); err != nil {
 			t.Fatal(err)
 		}
-		if _, ok := a.Get("secret", "p1"); ok || !a.Has("kept", "p1") {
+		if _, ok := a.GetDocumentPart("secret", "p1"); ok || !a.HasDocumentPart("kept", "p1") {
 			t.Error("the wrong one is gone")
 		}
-		if !other.Has("secret", "p1") {
+		if !other.HasDocumentPart("secret", "p1") {
 			t.Error("another area lost its data")
 		}
-		if err := a.Put("secret", "p2", []byte("late")); !errors.Is(err, ErrNotRetained) || a.Has("secret", "p2") {
+		if err := a.PutDocumentPart("secret", "p2", []byte("late")); !errors.Is(err, ErrNotRetained) || a.HasDocumentPart("secret", "p2") {
 			t.Errorf("a late write was stored: %v", err)
 		}
 		if err := a.Wipe(); err != nil {
 			t.Fatal(err)
 		}
-		if a.Has("kept", "p1") {
+		if a.HasDocumentPart("kept", "p1") {
 			t.Error("wiped, and there")
 		}
 	})
 }
 
-// fullBackend rejects writes beyond a total size.
-type fullBackend struct {
+// sizeLimitedBackend rejects writes beyond a total size.
+type sizeLimitedBackend struct {
 	memoryBackend
 	maxBytes int
 }
 
-func (f *fullBackend) write(name string, data []byte, durable bool) error {
+func (f *sizeLimitedBackend) write(name string, data []byte, durable bool) error {
 	f.mu.Lock()
 	used := len(data) - len(f.files[name])
 	for _, d := range f.files {
@@ -173,20 +173,20 @@ func (f *fullBackend) write(name string, data []byte, durable bool) error {
 }
 
 func TestFullDiskEvictsPagesForRecords(t *testing.T) {
-	s := newStore(&fullBackend{memoryBackend{files: map[string][]byte{}}, 10_000}, 1<<20, time.Now)
+	s := newStore(&sizeLimitedBackend{memoryBackend{files: map[string][]byte{}}, 10_000}, 1<<20, time.Now)
 	a := s.Area("x")
 	for n := 0; ; n++ {
-		if err := a.Put("doc", fmt.Sprint(n), make([]byte, 1000)); err != nil {
+		if err := a.PutDocumentPart("doc", fmt.Sprint(n), make([]byte, 1000)); err != nil {
 			t.Fatal(err)
 		}
-		if s.Evictions() > 0 {
+		if s.EvictionCount() > 0 {
 			break
 		}
 	}
 	if err := a.Save("outbox", make([]byte, 5000)); err != nil {
 		t.Errorf("cannot save a record in a cache full of pages: %v", err)
 	}
-	a.Protect([]string{"doc"})
+	a.ProtectFromEviction([]string{"doc"})
 	if err := a.Save("outbox", make([]byte, 20_000)); err == nil {
 		t.Error("the size limit is exceeded")
 	}
@@ -209,7 +209,7 @@ func checkAgainstMap(t *rapid.T, open storeOpener) {
 	t.Repeat(map[string]func(*rapid.T){
 		"put": func(t *rapid.T) {
 			d, n, v := docs.Draw(t, "doc"), names.Draw(t, "name"), rapid.String().Draw(t, "value")
-			if err := a.Put(d, n, []byte(v)); err != nil {
+			if err := a.PutDocumentPart(d, n, []byte(v)); err != nil {
 				t.Fatal(err)
 			}
 			want[d+"/"+n] = v
@@ -230,9 +230,9 @@ func checkAgainstMap(t *rapid.T, open storeOpener) {
 		"": func(t *rapid.T) {
 			for _, d := range []string{"d", "D", "e"} {
 				for _, n := range []string{"p1", "p2", "info"} {
-					got, ok := a.Get(d, n)
+					got, ok := a.GetDocumentPart(d, n)
 					v, exists := want[d+"/"+n]
-					if ok != exists || string(got) != v || a.Has(d, n) != exists {
+					if ok != exists || string(got) != v || a.HasDocumentPart(d, n) != exists {
 						t.Fatalf("%s/%s: %q %v, want %q %v", d, n, got, ok, v, exists)
 					}
 				}
@@ -249,14 +249,14 @@ func TestConcurrentAccess(t *testing.T) {
 				a := s.Area(fmt.Sprint(g % 2))
 				for i := range 60 {
 					name, text := fmt.Sprint("p", i%7), strings.Repeat(fmt.Sprint(i%7), 500)
-					if err := a.Put(fmt.Sprint(i%3), name, []byte(text)); err != nil && !errors.Is(err, ErrNotRetained) {
+					if err := a.PutDocumentPart(fmt.Sprint(i%3), name, []byte(text)); err != nil && !errors.Is(err, ErrNotRetained) {
 						t.Error(err)
 					}
-					if got, ok := a.Get(fmt.Sprint(i%3), name); ok && string(got) != text {
+					if got, ok := a.GetDocumentPart(fmt.Sprint(i%3), name); ok && string(got) != text {
 						t.Errorf("another's text: %q", got[:1])
 					}
 					if i%20 == 19 {
-						if err := a.Retain([]string{"0", fmt.Sprint(g % 3)}); err != nil {
+						if err := a.RetainOnlyDocuments([]string{"0", fmt.Sprint(g % 3)}); err != nil {
 							t.Error(err)
 						}
 					}
@@ -264,8 +264,8 @@ func TestConcurrentAccess(t *testing.T) {
 			})
 		}
 		all.Wait()
-		if s.Bytes() < 0 || s.Bytes() > 20_000 {
-			t.Errorf("%d bytes", s.Bytes())
+		if s.CachedPageBytes() < 0 || s.CachedPageBytes() > 20_000 {
+			t.Errorf("%d bytes", s.CachedPageBytes())
 		}
 	})
 }
@@ -278,7 +278,7 @@ func TestDataSurvivesReopen(t *testing.T) {
 		if !s.IsPersistent() {
 			t.Error("the store is not persistent")
 		}
-		if err := errors.Join(a.Put("doc", "p1", []byte("page")), a.Put("doc", "info", []byte("about")), a.SaveAsync("s", []byte("soon")), a.Save("r", []byte("record"))); err != nil {
+		if err := errors.Join(a.PutDocumentPart("doc", "p1", []byte("page")), a.PutDocumentPart("doc", "info", []byte("about")), a.SaveAsync("s", []byte("soon")), a.Save("r", []byte("record"))); err != nil {
 			t.Fatal(err)
 		}
 		s2 := open(1 << 20)
@@ -289,19 +289,19 @@ func TestDataSurvivesReopen(t *testing.T) {
 			}
 		}
 		for name, want := range map[string]string{"p1": "page", "info": "about"} {
-			if got, ok := b.Get("doc", name); !ok || string(got) != want || !b.Has("doc", name) {
+			if got, ok := b.GetDocumentPart("doc", name); !ok || string(got) != want || !b.HasDocumentPart("doc", name) {
 				t.Errorf("page %s: %q %v", name, got, ok)
 			}
 		}
-		if s.Bytes() != s2.Bytes() || s.Bytes() == 0 {
-			t.Errorf("%d bytes, then %d", s.Bytes(), s2.Bytes())
+		if s.CachedPageBytes() != s2.CachedPageBytes() || s.CachedPageBytes() == 0 {
+			t.Errorf("%d bytes, then %d", s.CachedPageBytes(), s2.CachedPageBytes())
 		}
 		if err := errors.Join(b.Wipe("r")); err != nil {
 			t.Fatal(err)
 		}
 		c := open(1 << 20).Area("x")
-		if _, ok := c.Load("r"); !ok || c.Has("doc", "p1") || c.Has("doc", "info") || len(c.Records("")) != 1 {
-			t.Errorf("after a wipe: the record %v, records %v", ok, c.Records(""))
+		if _, ok := c.Load("r"); !ok || c.HasDocumentPart("doc", "p1") || c.HasDocumentPart("doc", "info") || len(c.RecordNames("")) != 1 {
+			t.Errorf("after a wipe: the record %v, records %v", ok, c.RecordNames(""))
 		}
 	})
 }
@@ -316,7 +316,7 @@ func TestCreateDoesNotOverwrite(t *testing.T) {
 		if err := two.Create("ballot", []byte("two")); !errors.Is(err, fs.ErrExist) {
 			t.Errorf("the second one: %v", err)
 		}
-		two.Refresh()
+		two.ReloadRecords()
 		if got, ok := two.Load("ballot"); !ok || string(got) != "one" {
 			t.Errorf("the second one reads %q %v", got, ok)
 		}
@@ -340,7 +340,7 @@ func (c *noKeySpaceBackend) seal(_, name string, data []byte) ([]byte, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for exists := range c.files {
-		if isPage(exists) && !isPage(name) {
+		if isPageFileName(exists) && !isPageFileName(name) {
 			return nil, errNoKey
 		}
 	}
@@ -351,7 +351,7 @@ func (c *noKeySpaceBackend) rotateKey(string, func() error) error          { ret
 
 func TestEvictsPagesToStoreKey(t *testing.T) {
 	s := newStore(&noKeySpaceBackend{memoryBackend{files: map[string][]byte{}}}, 1<<20, time.Now)
-	if err := errors.Join(s.Area("x").Put("doc", "p1", nil), s.Area("y").Save("outbox", nil)); err != nil {
+	if err := errors.Join(s.Area("x").PutDocumentPart("doc", "p1", nil), s.Area("y").Save("outbox", nil)); err != nil {
 		t.Error(err)
 	}
 }

@@ -13,9 +13,9 @@ import (
 // The database has three object stores: small files, which are loaded into memory at start; pages; and each file's
 // size and last use time, so that pages need not be read at start.
 const (
-	smallFileStore = "small"
-	pageStore      = "pages"
-	usageStore     = "used"
+	smallFileObjectStore = "small"
+	pageObjectStore      = "pages"
+	lastUseObjectStore   = "used"
 )
 
 const (
@@ -35,30 +35,30 @@ type database struct {
 	db            js.Value
 	pageCache     *lruCache
 	onWriteFailed func(name string) // called when an asynchronous write fails
-	wake          chan struct{}
+	writeQueued   chan struct{}
 
 	mu              sync.Mutex
 	queueShrunk     sync.Cond // signalled when queuedBytes decreases
 	smallFiles      map[string][]byte
-	sizes           map[string]int64
+	sizeByFileName  map[string]int64
 	queue           []*dbOp
 	unwrittenPages  map[string][]byte // pages not yet written
 	queuedBytes     int               // size of the queued pages
 	lastWriteFailed bool              // the last page write failed
-	// changeSeqs maps locally changed small files to the sequence number of their change. lastSeq is the latest
-	// sequence number, and committedSeq the latest committed one.
-	changeSeqs            map[string]uint64
+	// changeSeqByFileName maps locally changed small files to the sequence number of their change. lastSeq is the
+	// latest sequence number, and committedSeq the latest committed one.
+	changeSeqByFileName   map[string]uint64
 	lastSeq, committedSeq uint64
 }
 
 // dbOp is one queued change to the database.
 type dbOp struct {
-	name   string
-	kind   opKind
-	data   []byte
-	usedAt time.Time
-	except map[string]bool
-	result chan error // nil if nobody waits
+	name        string
+	kind        opKind
+	data        []byte
+	usedAt      time.Time
+	namesToKeep map[string]bool
+	result      chan error // nil if nobody waits
 }
 
 type opKind int
@@ -78,7 +78,7 @@ func openDatabase(name string) (d *database, err error) {
 		return nil, err
 	}
 	upgrade := js.FuncOf(func(js.Value, []js.Value) any {
-		for _, part := range []string{smallFileStore, pageStore, usageStore} {
+		for _, part := range []string{smallFileObjectStore, pageObjectStore, lastUseObjectStore} {
 			request.Get("result").Call("createObjectStore", part)
 		}
 		return nil
@@ -90,9 +90,9 @@ func openDatabase(name string) (d *database, err error) {
 		return nil, err
 	}
 	d = &database{
-		db: db, pageCache: newLRUCache(memoryCacheBytes), wake: make(chan struct{}, 1), onWriteFailed: func(string) {},
-		smallFiles: map[string][]byte{}, sizes: map[string]int64{}, unwrittenPages: map[string][]byte{},
-		changeSeqs: map[string]uint64{},
+		db: db, pageCache: newLRUCache(memoryCacheBytes), writeQueued: make(chan struct{}, 1), onWriteFailed: func(string) {},
+		smallFiles: map[string][]byte{}, sizeByFileName: map[string]int64{}, unwrittenPages: map[string][]byte{},
+		changeSeqByFileName: map[string]uint64{},
 	}
 	d.queueShrunk.L = &d.mu
 	return d, nil
@@ -105,8 +105,8 @@ func (d *database) list() ([]fileInfo, error) {
 	before := d.committedSeq
 	d.mu.Unlock()
 	err := d.transact("readonly", false, func(part func(string) js.Value) {
-		names, used = part(usageStore).Call("getAllKeys"), part(usageStore).Call("getAll")
-		smallNames, smalls = part(smallFileStore).Call("getAllKeys"), part(smallFileStore).Call("getAll")
+		names, used = part(lastUseObjectStore).Call("getAllKeys"), part(lastUseObjectStore).Call("getAll")
+		smallNames, smalls = part(smallFileObjectStore).Call("getAllKeys"), part(smallFileObjectStore).Call("getAll")
 	})
 	if err != nil {
 		return nil, err
@@ -114,7 +114,7 @@ func (d *database) list() ([]fileInfo, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	names, used, smallNames, smalls = names.Get("result"), used.Get("result"), smallNames.Get("result"), smalls.Get("result")
-	newer := func(name string) bool { return d.changeSeqs[name] > before } // changed locally since the read began
+	newer := func(name string) bool { return d.changeSeqByFileName[name] > before } // changed locally since the read began
 	maps.DeleteFunc(d.smallFiles, func(name string, _ []byte) bool { return !newer(name) })
 	for i := range smallNames.Length() {
 		if name := smallNames.Index(i).String(); !newer(name) {
@@ -128,7 +128,7 @@ func (d *database) list() ([]fileInfo, error) {
 			continue
 		}
 		e := fileInfo{name, int64(of.Index(0).Float()), time.UnixMilli(int64(of.Index(1).Float()))}
-		d.sizes[name] = e.size
+		d.sizeByFileName[name] = e.size
 		all = append(all, e)
 	}
 	return all, nil
@@ -142,7 +142,7 @@ func (d *database) transact(mode string, strict bool, run func(objectStore func(
 		if strict {
 			options["durability"] = "strict"
 		}
-		tx = d.db.Call("transaction", []any{smallFileStore, pageStore, usageStore}, mode, options)
+		tx = d.db.Call("transaction", []any{smallFileObjectStore, pageObjectStore, lastUseObjectStore}, mode, options)
 		run(func(name string) js.Value { return tx.Call("objectStore", name) })
 	})
 	if err != nil {
@@ -172,9 +172,9 @@ func bytesToJS(data []byte) js.Value {
 
 func objectStoreFor(name string) string {
 	if isHeldInMemory(name) {
-		return smallFileStore
+		return smallFileObjectStore
 	}
-	return pageStore
+	return pageObjectStore
 }
 
 // read implements backend.
@@ -195,7 +195,7 @@ func (d *database) read(name string) ([]byte, error) {
 		return nil, fs.ErrNotExist
 	}
 	var request js.Value
-	err := d.transact("readonly", false, func(part func(string) js.Value) { request = part(pageStore).Call("get", name) })
+	err := d.transact("readonly", false, func(part func(string) js.Value) { request = part(pageObjectStore).Call("get", name) })
 	if err != nil {
 		return nil, err
 	}
@@ -207,8 +207,8 @@ func (d *database) read(name string) ([]byte, error) {
 	return data, nil
 }
 
-// write implements backend. Non-durable writes are asynchronous, except after a failure: then they block until one
-// succeeds.
+// write implements backend. Non-durable writes are asynchronous. After a write has failed, all writes are synchronous
+// until one succeeds.
 func (d *database) write(name string, data []byte, durable bool) error {
 	s := &dbOp{name: name, kind: opWrite, data: data, usedAt: time.Now()}
 	d.mu.Lock()
@@ -217,7 +217,7 @@ func (d *database) write(name string, data []byte, durable bool) error {
 	}
 	if durable || d.lastWriteFailed {
 		d.mu.Unlock()
-		return d.await(s)
+		return d.enqueueAndWait(s)
 	}
 	defer d.mu.Unlock()
 	d.enqueue(s)
@@ -226,7 +226,7 @@ func (d *database) write(name string, data []byte, durable bool) error {
 
 // create implements backend. It also detects files written by other tabs.
 func (d *database) create(name string, data []byte) error {
-	err := d.await(&dbOp{name: name, kind: opCreate, data: data, usedAt: time.Now()})
+	err := d.enqueueAndWait(&dbOp{name: name, kind: opCreate, data: data, usedAt: time.Now()})
 	if err != nil && strings.Contains(err.Error(), "ConstraintError") {
 		return fs.ErrExist
 	}
@@ -246,7 +246,7 @@ func (d *database) touch(name string, at time.Time) {
 func (d *database) remove(name string) error {
 	s := &dbOp{name: name, kind: opRemove}
 	if isHeldInMemory(name) {
-		return d.await(s)
+		return d.enqueueAndWait(s)
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -256,10 +256,10 @@ func (d *database) remove(name string) error {
 
 // removePrefix implements sharedBackend.
 func (d *database) removePrefix(prefix string, except map[string]bool) error {
-	return d.await(&dbOp{name: prefix, kind: opRemovePrefix, except: except})
+	return d.enqueueAndWait(&dbOp{name: prefix, kind: opRemovePrefix, namesToKeep: except})
 }
 
-func (d *database) await(op *dbOp) error {
+func (d *database) enqueueAndWait(op *dbOp) error {
 	op.result = make(chan error, 1)
 	d.mu.Lock()
 	d.enqueue(op)
@@ -271,7 +271,7 @@ func (d *database) await(op *dbOp) error {
 func (d *database) enqueue(op *dbOp) {
 	d.queue = append(d.queue, op)
 	if d.lastSeq++; isHeldInMemory(op.name) {
-		d.changeSeqs[op.name] = d.lastSeq
+		d.changeSeqByFileName[op.name] = d.lastSeq
 	}
 	switch {
 	case op.kind == opWrite && !isHeldInMemory(op.name):
@@ -285,14 +285,14 @@ func (d *database) enqueue(op *dbOp) {
 		d.pageCache.remove(op.name)
 	}
 	select {
-	case d.wake <- struct{}{}:
+	case d.writeQueued <- struct{}{}:
 	default:
 	}
 }
 
 // run commits queued operations for the lifetime of the page.
 func (d *database) run() {
-	for range d.wake {
+	for range d.writeQueued {
 		for d.flush() {
 		}
 	}
@@ -346,7 +346,7 @@ func (d *database) commit(batch []*dbOp) error {
 
 func (d *database) apply(op *dbOp, objectStore func(string) js.Value) {
 	used := func(size int64) {
-		objectStore(usageStore).Call("put", []any{float64(size), float64(op.usedAt.UnixMilli())}, op.name)
+		objectStore(lastUseObjectStore).Call("put", []any{float64(size), float64(op.usedAt.UnixMilli())}, op.name)
 	}
 	switch op.kind {
 	case opWrite:
@@ -357,14 +357,14 @@ func (d *database) apply(op *dbOp, objectStore func(string) js.Value) {
 		used(int64(len(op.data)))
 	case opTouch:
 		d.mu.Lock()
-		size, known := d.sizes[op.name]
+		size, known := d.sizeByFileName[op.name]
 		d.mu.Unlock()
 		if known {
 			used(size)
 		}
 	case opRemove:
 		objectStore(objectStoreFor(op.name)).Call("delete", op.name)
-		objectStore(usageStore).Call("delete", op.name)
+		objectStore(lastUseObjectStore).Call("delete", op.name)
 	case opRemovePrefix:
 		d.applyRemovePrefix(op, objectStore)
 	}
@@ -374,9 +374,9 @@ func (d *database) apply(op *dbOp, objectStore func(string) js.Value) {
 // few excepted names.
 func (d *database) applyRemovePrefix(op *dbOp, objectStore func(string) js.Value) {
 	bounds := js.Global().Get("IDBKeyRange")
-	for _, p := range []string{pageStore, smallFileStore, usageStore} {
+	for _, p := range []string{pageObjectStore, smallFileObjectStore, lastUseObjectStore} {
 		from := op.name
-		for _, stays := range append(slices.Sorted(maps.Keys(op.except)), op.name+"\uffff") {
+		for _, stays := range append(slices.Sorted(maps.Keys(op.namesToKeep)), op.name+"\uffff") {
 			if !strings.HasPrefix(stays, op.name) {
 				continue
 			}
@@ -424,16 +424,16 @@ func (d *database) finishBatch(batch []*dbOp, err error) {
 func (d *database) recordCommitted(op *dbOp) {
 	switch op.kind {
 	case opWrite, opCreate:
-		d.sizes[op.name] = int64(len(op.data))
+		d.sizeByFileName[op.name] = int64(len(op.data))
 		if op.kind == opCreate && isHeldInMemory(op.name) {
 			d.smallFiles[op.name] = op.data
 		}
 	case opRemove:
-		delete(d.sizes, op.name)
+		delete(d.sizeByFileName, op.name)
 	case opRemovePrefix:
-		for name := range d.sizes {
-			if strings.HasPrefix(name, op.name) && !op.except[name] {
-				delete(d.sizes, name)
+		for name := range d.sizeByFileName {
+			if strings.HasPrefix(name, op.name) && !op.namesToKeep[name] {
+				delete(d.sizeByFileName, name)
 				delete(d.smallFiles, name)
 				delete(d.unwrittenPages, name)
 				d.pageCache.remove(name)

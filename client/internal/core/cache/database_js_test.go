@@ -23,18 +23,18 @@ func freshDatabase() storeOpener {
 	return func(limit int64) *Store { return openBrowser(name, limit) }
 }
 
-// Another tab's records are visible after Refresh, and Wipe deletes them too.
+// Another tab's records are visible after ReloadRecords, and Wipe deletes them too.
 func TestTabsShareTheDatabase(t *testing.T) {
 	open := freshDatabase()
 	one, two := open(1<<20), open(1<<20)
 	a, b := one.Area("x"), two.Area("x")
 	other := two.Area("y")
-	err := errors.Join(a.Save("outbox/1", []byte("1")), b.Put("doc", "p1", []byte("page")), other.Put("doc", "p1", []byte("page")), b.Save("outbox/2", []byte("2")), other.Save("r", nil))
+	err := errors.Join(a.Save("outbox/1", []byte("1")), b.PutDocumentPart("doc", "p1", []byte("page")), other.PutDocumentPart("doc", "p1", []byte("page")), b.Save("outbox/2", []byte("2")), other.Save("r", nil))
 	if err != nil {
 		t.Fatal(err)
 	}
-	a.Refresh()
-	if got := a.Records("outbox/"); len(got) != 2 {
+	a.ReloadRecords()
+	if got := a.RecordNames("outbox/"); len(got) != 2 {
 		t.Errorf("one tab knows %v", got)
 	}
 	if got, ok := a.Load("outbox/2"); !ok || string(got) != "2" {
@@ -44,10 +44,10 @@ func TestTabsShareTheDatabase(t *testing.T) {
 		t.Fatal(err)
 	}
 	late := open(1 << 20)
-	if got := late.Area("x").Records(""); len(got) != 1 || got[0] != "outbox/2" || late.Area("x").Has("doc", "p1") {
-		t.Errorf("left behind: %v, the page %v", got, late.Area("x").Has("doc", "p1"))
+	if got := late.Area("x").RecordNames(""); len(got) != 1 || got[0] != "outbox/2" || late.Area("x").HasDocumentPart("doc", "p1") {
+		t.Errorf("left behind: %v, the page %v", got, late.Area("x").HasDocumentPart("doc", "p1"))
 	}
-	if !late.Area("y").Has("doc", "p1") || len(late.Area("y").Records("")) != 1 {
+	if !late.Area("y").HasDocumentPart("doc", "p1") || len(late.Area("y").RecordNames("")) != 1 {
 		t.Error("another person's data was deleted too")
 	}
 }
@@ -64,10 +64,10 @@ func TestStoreFallsBackToMemoryWithoutDatabase(t *testing.T) {
 		t.Error("the store claims to be persistent")
 	}
 	a := s.Area("x")
-	if err := errors.Join(a.Save("r", []byte("record")), a.Put("doc", "p1", []byte("page"))); err != nil {
+	if err := errors.Join(a.Save("r", []byte("record")), a.PutDocumentPart("doc", "p1", []byte("page"))); err != nil {
 		t.Fatal(err)
 	}
-	if _, ok := a.Load("r"); !ok || !a.Has("doc", "p1") {
+	if _, ok := a.Load("r"); !ok || !a.HasDocumentPart("doc", "p1") {
 		t.Error("it is not even in memory")
 	}
 	s.RequestPersistence()
@@ -84,29 +84,29 @@ func TestFullDatabase(t *testing.T) {
 		return was.call(this, value, key);
 	}`).Invoke(was))
 	a := s.Area("x")
-	if err := a.Put("doc", "p1", make([]byte, 200_000)); err != nil {
+	if err := a.PutDocumentPart("doc", "p1", make([]byte, 200_000)); err != nil {
 		t.Fatalf("the call blocked: %v", err)
 	}
 	if err := a.Save("r", []byte("record")); err != nil {
 		t.Errorf("a record: %v", err)
 	}
-	for deadline := time.Now().Add(time.Minute); a.Has("doc", "p1"); time.Sleep(time.Millisecond) {
+	for deadline := time.Now().Add(time.Minute); a.HasDocumentPart("doc", "p1"); time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatal("it is reported as cached")
 		}
 	}
-	if err := a.Put("doc", "p2", make([]byte, 200_000)); err == nil {
+	if err := a.PutDocumentPart("doc", "p2", make([]byte, 200_000)); err == nil {
 		t.Error("the next one is reported as cached")
 	}
-	if err := a.Put("doc", "p3", make([]byte, 1000)); err != nil || !a.Has("doc", "p3") {
+	if err := a.PutDocumentPart("doc", "p3", make([]byte, 1000)); err != nil || !a.HasDocumentPart("doc", "p3") {
 		t.Errorf("one that fits: %v", err)
 	}
-	if s.Bytes() > 2000 {
-		t.Errorf("%d bytes are counted", s.Bytes())
+	if s.CachedPageBytes() > 2000 {
+		t.Errorf("%d bytes are counted", s.CachedPageBytes())
 	}
 }
 
-func TestLimitIsFractionOfQuota(t *testing.T) {
+func TestCacheLimitIsFractionOfBrowserQuota(t *testing.T) {
 	m, ok := storageManager()
 	if !ok {
 		t.Skip("there is no storage manager")
@@ -117,12 +117,12 @@ func TestLimitIsFractionOfQuota(t *testing.T) {
 	t.Cleanup(func() { m.Delete("estimate") })
 	for quota, want := range map[any]int64{4e9: 500 << 20, 4e6: 1e6, 0: 0, "much": DefaultMemoryBytes} {
 		estimate(quota)
-		if got := pageQuota(); got != want {
+		if got := defaultPageLimitBytes(); got != want {
 			t.Errorf("of %v: %d, want %d", quota, got, want)
 		}
 	}
 	m.Set("estimate", js.Global().Get("Function").New("return Promise.reject(new TypeError('no'))"))
-	if got := pageQuota(); got != DefaultMemoryBytes {
+	if got := defaultPageLimitBytes(); got != DefaultMemoryBytes {
 		t.Errorf("refused: %d", got)
 	}
 }
@@ -141,7 +141,7 @@ func TestLRUKeepsRecentFiles(t *testing.T) {
 			t.Errorf("%s: %v", name, ok)
 		}
 	}
-	if r.totalBytes != 200 || r.order.Len() != 2 {
-		t.Errorf("%d bytes, %d files", r.totalBytes, r.order.Len())
+	if r.totalBytes != 200 || r.entriesByRecency.Len() != 2 {
+		t.Errorf("%d bytes, %d files", r.totalBytes, r.entriesByRecency.Len())
 	}
 }

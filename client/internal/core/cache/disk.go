@@ -16,7 +16,7 @@ import (
 const DefaultMemoryBytes = 256 << 20
 
 // Open opens the store in dir, creating the directory if needed. maxBytes caps the cached pages in bytes; 0 means
-// DefaultBytes. If dir is empty, the store is in memory. If dir is unusable, only the writes fail.
+// DefaultDiskBytes. If dir is empty, the store is in memory. If dir is unusable, only the writes fail.
 func Open(dir string, maxBytes int64) *Store {
 	if dir == "" {
 		if maxBytes == 0 {
@@ -25,7 +25,7 @@ func Open(dir string, maxBytes int64) *Store {
 		return NewMemory(maxBytes)
 	}
 	if maxBytes == 0 {
-		maxBytes = DefaultBytes
+		maxBytes = DefaultDiskBytes
 	}
 	s := newStore(disk{dir, newKeyStore(dir)}, maxBytes, time.Now)
 	go s.encryptLegacyFiles()

@@ -46,7 +46,7 @@ func TestCorruptFilesAreDeleted(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
 			a := Open(dir, 1<<20).Area("x")
-			if err := errors.Join(a.Save("r", []byte("record")), a.Put("doc", "p1", []byte("page"))); err != nil {
+			if err := errors.Join(a.Save("r", []byte("record")), a.PutDocumentPart("doc", "p1", []byte("page"))); err != nil {
 				t.Fatal(err)
 			}
 			err := filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
@@ -65,13 +65,13 @@ func TestCorruptFilesAreDeleted(t *testing.T) {
 			if _, ok := a.Load("r"); ok {
 				t.Error("a corrupt record was returned")
 			}
-			if _, ok := a.Get("doc", "p1"); ok || a.Has("doc", "p1") {
+			if _, ok := a.GetDocumentPart("doc", "p1"); ok || a.HasDocumentPart("doc", "p1") {
 				t.Error("a corrupt page was returned")
 			}
-			if err := a.Put("doc", "p1", []byte("again")); err != nil {
+			if err := a.PutDocumentPart("doc", "p1", []byte("again")); err != nil {
 				t.Fatal(err)
 			}
-			if got, ok := a.Get("doc", "p1"); !ok || string(got) != "again" {
+			if got, ok := a.GetDocumentPart("doc", "p1"); !ok || string(got) != "again" {
 				t.Errorf("fetched again: %q %v", got, ok)
 			}
 		})
@@ -100,7 +100,7 @@ func TestRenamedRecordIsRejected(t *testing.T) {
 func TestNothingRemainsInTheDirectoryAfterAWipe(t *testing.T) {
 	dir := t.TempDir()
 	a := Open(dir, 1<<20).Area("x")
-	if err := errors.Join(a.Save("r", []byte("tối mật")), a.Put("doc", "p1", []byte("tối mật"))); err != nil {
+	if err := errors.Join(a.Save("r", []byte("tối mật")), a.PutDocumentPart("doc", "p1", []byte("tối mật"))); err != nil {
 		t.Fatal(err)
 	}
 	if err := Open(dir, 1<<20).Area("x").Wipe(); err != nil {

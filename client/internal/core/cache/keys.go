@@ -16,13 +16,13 @@ import (
 	"sync"
 )
 
-// An encrypted file starts with sealedMagic and the key ID. AES-GCM replaces the checksum and binds the content to the
-// file name.
+// An encrypted file starts with encryptedFileMagic and the key ID. It needs no checksum, because AES-GCM authenticates
+// both the content and the file name.
 const (
-	sealedMagic     = "PHC2"
-	keyBytes        = 32
-	keyIDBytes      = 8
-	sealedHeaderLen = len(sealedMagic) + keyIDBytes
+	encryptedFileMagic = "PHC2"
+	keySizeBytes       = 32
+	keyIDSizeBytes     = 8
+	encryptedHeaderLen = len(encryptedFileMagic) + keyIDSizeBytes
 )
 
 // keysDir is the directory of the keys, separate from the encrypted files.
@@ -39,7 +39,7 @@ type keyStore struct {
 }
 
 type key struct {
-	id   [keyIDBytes]byte
+	id   [keyIDSizeBytes]byte
 	aead cipher.AEAD
 }
 
@@ -47,7 +47,7 @@ func newKeyStore(dir string) *keyStore {
 	return &keyStore{disk: disk{dir: filepath.Join(dir, keysDir)}, keyByArea: map[string]*key{}, keyByFile: map[string]*key{}}
 }
 
-// newKey creates a key from its secret. The ID is a hash of the secret, which detects corruption.
+// newKey creates a key from its secret. The key's ID is a hash of the secret, so a corrupt secret can be detected.
 func newKey(secret []byte) (*key, error) {
 	block, err := aes.NewCipher(secret)
 	if err != nil {
@@ -60,7 +60,7 @@ func newKey(secret []byte) (*key, error) {
 	return k, err
 }
 
-func keyFile(area string, id []byte) string { return area + "/" + hex.EncodeToString(id) }
+func keyFileName(area string, id []byte) string { return area + "/" + hex.EncodeToString(id) }
 
 // find loads the key stored in file. It returns fs.ErrNotExist if the key is destroyed or corrupt; other errors may be
 // temporary. The caller holds s.mu.
@@ -72,7 +72,7 @@ func (s *keyStore) find(file string) (*key, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(secret) != keyBytes {
+	if len(secret) != keySizeBytes {
 		return nil, fs.ErrNotExist
 	}
 	k, err := newKey(secret)
@@ -91,7 +91,7 @@ func (s *keyStore) currentKey(area string) (*key, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if k := s.keyByArea[area]; k != nil {
-		_, err := os.Lstat(s.disk.path(keyFile(area, k.id[:])))
+		_, err := os.Lstat(s.disk.path(keyFileName(area, k.id[:])))
 		if !errors.Is(err, fs.ErrNotExist) { // another instance may have destroyed it
 			return k, nil
 		}
@@ -110,12 +110,12 @@ func (s *keyStore) currentKey(area string) (*key, error) {
 			return nil, err
 		}
 	}
-	return s.add(area)
+	return s.generateKey(area)
 }
 
-// add creates a new key for an area. The caller holds s.mu.
-func (s *keyStore) add(area string) (*key, error) {
-	secret := make([]byte, keyBytes)
+// generateKey creates a new key for an area. The caller holds s.mu.
+func (s *keyStore) generateKey(area string) (*key, error) {
+	secret := make([]byte, keySizeBytes)
 	if _, err := rand.Read(secret); err != nil {
 		return nil, err
 	}
@@ -123,7 +123,7 @@ func (s *keyStore) add(area string) (*key, error) {
 	if err != nil {
 		return nil, err
 	}
-	file := keyFile(area, k.id[:])
+	file := keyFileName(area, k.id[:])
 	if err := s.disk.create(file, secret); err != nil {
 		return nil, errors.Join(errNoKey, err)
 	}
@@ -143,8 +143,8 @@ func (s *keyStore) keyFiles(area string) (out []string, err error) {
 	return out, err
 }
 
-// destroy overwrites and deletes keys, which makes their files unreadable. Flash storage may retain the old blocks for
-// a while.
+// destroy overwrites and deletes key files. The files that were encrypted with those keys become unreadable. Flash
+// storage may retain the old blocks for a while.
 func (s *keyStore) destroy(files []string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -156,12 +156,12 @@ func (s *keyStore) destroy(files []string) error {
 				delete(s.keyByArea, area)
 			}
 		}
-		errs = append(errs, overwrite(s.disk.path(file)), s.disk.remove(file))
+		errs = append(errs, overwriteFile(s.disk.path(file)), s.disk.remove(file))
 	}
 	return errors.Join(errs...)
 }
 
-func overwrite(path string) error {
+func overwriteFile(path string) error {
 	f, err := os.OpenFile(path, os.O_WRONLY, 0)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -169,7 +169,7 @@ func overwrite(path string) error {
 	if err != nil {
 		return fmt.Errorf("cannot destroy key: %w", err)
 	}
-	_, err = f.Write(make([]byte, keyBytes))
+	_, err = f.Write(make([]byte, keySizeBytes))
 	return errors.Join(err, f.Sync(), f.Close())
 }
 
@@ -179,18 +179,18 @@ func (d disk) seal(area, name string, data []byte) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot write cache file: %w", err)
 	}
-	out := make([]byte, 0, sealedHeaderLen+len(data)+k.aead.Overhead())
-	out = append(append(out, sealedMagic...), k.id[:]...)
+	out := make([]byte, 0, encryptedHeaderLen+len(data)+k.aead.Overhead())
+	out = append(append(out, encryptedFileMagic...), k.id[:]...)
 	return k.aead.Seal(out, nil, data, []byte(name)), nil //nolint:gosec // the AEAD generates a random nonce
 }
 
 // unseal implements sealer.
 func (d disk) unseal(area, name string, raw []byte) ([]byte, error) {
-	if len(raw) < sealedHeaderLen || string(raw[:len(sealedMagic)]) != sealedMagic {
+	if len(raw) < encryptedHeaderLen || string(raw[:len(encryptedFileMagic)]) != encryptedFileMagic {
 		return nil, errCorrupt
 	}
 	d.keys.mu.Lock()
-	k, err := d.keys.find(keyFile(area, raw[len(sealedMagic):sealedHeaderLen]))
+	k, err := d.keys.find(keyFileName(area, raw[len(encryptedFileMagic):encryptedHeaderLen]))
 	d.keys.mu.Unlock()
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, errCorrupt
@@ -198,7 +198,7 @@ func (d disk) unseal(area, name string, raw []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	box := raw[sealedHeaderLen:]
+	box := raw[encryptedHeaderLen:]
 	data, err := k.aead.Open(box[:0], nil, box, []byte(name))
 	if err != nil {
 		return nil, errCorrupt
@@ -211,7 +211,7 @@ func (d disk) rotateKey(area string, reencrypt func() error) error {
 	d.keys.mu.Lock()
 	old, err := d.keys.keyFiles(area)
 	if err == nil && reencrypt != nil {
-		_, err = d.keys.add(area)
+		_, err = d.keys.generateKey(area)
 	}
 	d.keys.mu.Unlock()
 	if err == nil && reencrypt != nil {

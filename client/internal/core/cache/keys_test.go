@@ -55,18 +55,18 @@ func assertReadable(t *testing.T, a *Area, wantRecord, wantPage bool) {
 	if got, ok := a.Load("r"); ok != wantRecord || ok && string(got) != secretText {
 		t.Errorf("the record: %q %v, want it: %v", got, ok, wantRecord)
 	}
-	if got, ok := a.Get("doc", "p1"); ok != wantPage || ok && string(got) != secretText {
+	if got, ok := a.GetDocumentPart("doc", "p1"); ok != wantPage || ok && string(got) != secretText {
 		t.Errorf("the page: %q %v, want it: %v", got, ok, wantPage)
 	}
 }
 
-// Wipe destroys the key, so recovered files are useless.
+// Wipe destroys the key, so files that someone recovers from the disk cannot be decrypted.
 func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 	dir := t.TempDir()
 	s := Open(dir, 1<<20)
 	a, other := s.Area("x"), s.Area("y")
 	for _, a := range []*Area{a, other} {
-		if err := errors.Join(a.Save("r", []byte(secretText)), a.Put("doc", "p1", []byte(secretText))); err != nil {
+		if err := errors.Join(a.Save("r", []byte(secretText)), a.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -100,7 +100,7 @@ func TestWipeRotatesKeyOfSurvivingRecords(t *testing.T) {
 	dir := t.TempDir()
 	a, window := Open(dir, 1<<20).Area("x"), Open(dir, 1<<20).Area("x")
 	for _, a := range []*Area{a, window} {
-		if err := errors.Join(a.Save("r", []byte(secretText)), a.Put("doc", "p1", []byte(secretText))); err != nil {
+		if err := errors.Join(a.Save("r", []byte(secretText)), a.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -124,7 +124,7 @@ func TestWipeRotatesKeyOfSurvivingRecords(t *testing.T) {
 func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 	dir := t.TempDir()
 	a := Open(dir, 1<<20).Area("x")
-	if err := errors.Join(a.Save("r", []byte(secretText)), a.Put("doc", "p1", []byte(secretText))); err != nil {
+	if err := errors.Join(a.Save("r", []byte(secretText)), a.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
 		t.Fatal(err)
 	}
 	place := filepath.Join(dir, keysDir, a.dir)
@@ -188,7 +188,7 @@ func BenchmarkEncryption(b *testing.B) {
 		b.Run(fmt.Sprint("put/sealed=", sealed), func(b *testing.B) {
 			b.SetBytes(int64(len(page)))
 			for b.Loop() {
-				if err := a.Put("doc", "p1", page); err != nil {
+				if err := a.PutDocumentPart("doc", "p1", page); err != nil {
 					b.Fatal(err)
 				}
 			}
@@ -196,7 +196,7 @@ func BenchmarkEncryption(b *testing.B) {
 		b.Run(fmt.Sprint("get/sealed=", sealed), func(b *testing.B) {
 			b.SetBytes(int64(len(page)))
 			for b.Loop() {
-				if _, ok := a.Get("doc", "p1"); !ok {
+				if _, ok := a.GetDocumentPart("doc", "p1"); !ok {
 					b.Fatal("not there")
 				}
 			}

@@ -10,10 +10,10 @@ import (
 type lruCache struct {
 	maxBytes int
 
-	mu         sync.Mutex
-	order      list.List // of *lruEntry, most recent first
-	files      map[string]*list.Element
-	totalBytes int
+	mu               sync.Mutex
+	entriesByRecency list.List // of *lruEntry, most recent first
+	files            map[string]*list.Element
+	totalBytes       int
 }
 
 type lruEntry struct {
@@ -32,7 +32,7 @@ func (r *lruCache) get(name string) ([]byte, bool) {
 	if !ok {
 		return nil, false
 	}
-	r.order.MoveToFront(e)
+	r.entriesByRecency.MoveToFront(e)
 	f, _ := e.Value.(*lruEntry)
 	return f.data, true
 }
@@ -45,10 +45,10 @@ func (r *lruCache) put(name string, data []byte) {
 	if len(data) > r.maxBytes {
 		return
 	}
-	r.files[name] = r.order.PushFront(&lruEntry{name, data})
+	r.files[name] = r.entriesByRecency.PushFront(&lruEntry{name, data})
 	r.totalBytes += len(data)
 	for r.totalBytes > r.maxBytes {
-		if f, ok := r.order.Back().Value.(*lruEntry); ok {
+		if f, ok := r.entriesByRecency.Back().Value.(*lruEntry); ok {
 			r.removeLocked(f.name)
 		}
 	}
@@ -68,6 +68,6 @@ func (r *lruCache) removeLocked(name string) {
 	if f, ok := e.Value.(*lruEntry); ok {
 		r.totalBytes -= len(f.data)
 	}
-	r.order.Remove(e)
+	r.entriesByRecency.Remove(e)
 	delete(r.files, name)
 }

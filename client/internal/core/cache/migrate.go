@@ -7,12 +7,12 @@ import (
 	"time"
 )
 
-// encryptLegacyFiles encrypts the files that earlier versions stored unencrypted. Records go last, so an unencrypted
-// record shows the next start that the migration is incomplete.
+// encryptLegacyFiles encrypts the files that earlier versions stored unencrypted. It encrypts the records last. If the
+// next start finds an unencrypted record, the migration was interrupted.
 func (s *Store) encryptLegacyFiles() {
 	var pages, records []string
 	s.mu.Lock()
-	for name, f := range s.files {
+	for name, f := range s.indexByFileName {
 		if f.evictable {
 			pages = append(pages, name)
 		} else {
@@ -39,11 +39,11 @@ func (s *Store) isUnencrypted(name string) bool {
 }
 
 func (s *Store) encryptFile(name string) error {
-	l := s.lock(name)
+	l := s.mutexForName(name)
 	l.Lock()
 	defer l.Unlock()
 	s.mu.Lock()
-	f := s.files[name]
+	f := s.indexByFileName[name]
 	s.mu.Unlock()
 	raw, err := s.backend.read(name)
 	data, ok := verifyChecksum(raw)

@@ -15,18 +15,18 @@ import (
 
 func TestBackgroundMeetings(t *testing.T) {
 	v := session.View{MeetingList: []protocol.MeetingSummary{
-		{ID: "runs", Phase: "open"}, {ID: "tomorrow", Phase: "published", Starts: agendatest.Noon.Add(20 * time.Hour)},
-		{ID: "later", Phase: "published", Starts: agendatest.Noon.Add(15 * 24 * time.Hour)}, {ID: "past", Phase: "published", Starts: agendatest.Noon.Add(-49 * time.Hour)}, {ID: "draft", Phase: "draft", Starts: agendatest.Noon},
+		{ID: "runs", Phase: "open"}, {ID: "tomorrow", Phase: "published", Starts: agendatest.CommandTime.Add(20 * time.Hour)},
+		{ID: "later", Phase: "published", Starts: agendatest.CommandTime.Add(15 * 24 * time.Hour)}, {ID: "past", Phase: "published", Starts: agendatest.CommandTime.Add(-49 * time.Hour)}, {ID: "draft", Phase: "draft", Starts: agendatest.CommandTime},
 		{ID: "was closed", Phase: "closed"}, {ID: "is closed", Phase: "closed"},
 	}}
 	held := map[string]meeting.Phase{"was closed": meeting.Open, "is closed": meeting.Closed}
-	if got := backgroundMeetings(v, held, agendatest.Noon); !slices.Equal(got, []string{"runs", "was closed", "tomorrow"}) {
+	if got := selectBackgroundMeetingIDs(v, held, agendatest.CommandTime); !slices.Equal(got, []string{"runs", "was closed", "tomorrow"}) {
 		t.Errorf("followed: %v", got)
 	}
 	for range 50 {
 		v.MeetingList = append(v.MeetingList, protocol.MeetingSummary{ID: "x", Phase: "open"})
 	}
-	if got := backgroundMeetings(v, held, agendatest.Noon); len(got) != maxBackgroundMeetings {
+	if got := selectBackgroundMeetingIDs(v, held, agendatest.CommandTime); len(got) != maxBackgroundMeetings {
 		t.Errorf("%d meetings are subscribed", len(got))
 	}
 }

@@ -8,13 +8,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// CodeTemplateTooLarge is the code for a template over protocol.MaxTemplate. It has its own code because
-// protocol.CodeTooLarge is shown with the much higher limit for documents.
+// CodeTemplateTooLarge is the error code for a template that is larger than protocol.MaxTemplate. protocol.CodeTooLarge
+// cannot be used, because its message names the much higher limit for documents.
 const CodeTemplateTooLarge = "template_too_large"
 
-// uiCodes maps protocol and session error codes to codes that the UI can translate. Other codes pass through
+// uiCodeByErrorCode maps protocol and session error codes to codes that the UI can translate. Other codes pass through
 // unchanged.
-var uiCodes = map[string]string{
+var uiCodeByErrorCode = map[string]string{
 	protocol.CodeSignInRequired: "signed_out",
 	protocol.CodeTooLarge:       "pdf_too_large",
 	"upload_too_large":          "pdf_too_large",
@@ -29,7 +29,7 @@ var uiCodes = map[string]string{
 
 // UICode converts a protocol or session error code to one that the UI can translate.
 func UICode(code string) string {
-	if c, ok := uiCodes[code]; ok {
+	if c, ok := uiCodeByErrorCode[code]; ok {
 		return c
 	}
 	return code

@@ -23,7 +23,7 @@ type Stage string
 
 // Stages of a device, from choosing a room to being signed in.
 const (
-	StageRooms    Stage = "rooms"   // show the room list
+	StageRoomList Stage = "rooms"   // show the room list
 	StageSignIn   Stage = "sign_in" // show the sign-in screen
 	StageSignedIn Stage = "inside"  // show the meeting list and its screens
 )
@@ -45,12 +45,13 @@ type Options struct {
 	ClientVersion string
 	// DeviceName is the name that the server records for this device, e.g. "Tablet 12".
 	DeviceName string
-	// HomeURL is the address of the only room, such as the origin of the web client. If set, StageRooms is skipped.
+	// HomeURL is the address of the only room, such as the origin of the web client. If set, StageRoomList is skipped.
 	HomeURL string
-	// Resumed means that this start continues the previous one, as after a page reload, so nobody else used the device
-	// in between.
-	Resumed bool
-	// SharedDevice means that an existing sign-in found at HomeURL is on a shared device.
+	// IsResumedTab is true if this start continues the previous run, as after a page reload. Nobody else can have used
+	// the device in between.
+	IsResumedTab bool
+	// SharedDevice is true if several people use this device. It applies to an existing sign-in that the device finds
+	// at HomeURL.
 	SharedDevice bool
 	// OpenRoomPage navigates the web client to a meeting in another room. It is nil in native clients, which switch
 	// rooms in process.
@@ -73,18 +74,20 @@ type Notice struct {
 
 // Hooks are the callbacks through which a feature observes the device. All are optional.
 type Hooks struct {
-	// OnEnter is called when a user signs in, before anything is shown. The feature must discard the previous user's
-	// state.
-	OnEnter func(login *Login)
+	// OnLoginStart is called when a user signs in, before anything is shown. The feature must discard the previous
+	// user's state.
+	OnLoginStart func(login *Login)
 	// OnChange is called when the session's view changes or RefreshFeatures is called.
 	OnChange func(login *Login)
-	// Reconcile does follow-up work after changes, including reconnections. Calls never overlap.
+	// Reconcile is called after every change and reconnection, so that the feature can start background work such as
+	// uploads. Calls never overlap.
 	Reconcile func(login *Login, v session.View)
-	// OnRefused is called when the server rejects a command. Returning true suppresses the notice to the user.
-	OnRefused func(r replica.RefusedCommand) (handled bool)
-	// OnLeave is called when the user leaves the room, while the session still accepts commands.
-	OnLeave func(login *Login)
-	// UnsentRecords lists cache records that exist only on this device. They survive a wipe on sign-out.
+	// OnCommandRefused is called when the server rejects a command. Returning true suppresses the notice to the user.
+	OnCommandRefused func(r replica.RefusedCommand) (handled bool)
+	// OnLoginEnd is called when the user leaves the room, while the session still accepts commands.
+	OnLoginEnd func(login *Login)
+	// UnsentRecords returns the names of the cache records that the server has not received yet. A sign-out does not
+	// delete these records.
 	UnsentRecords func(area *cache.Area) []string
 }
 
@@ -98,7 +101,7 @@ type Device struct {
 	pinResets       []protocol.PINReset // PIN resets reported at the last sign-in, until they are shown
 	outboxName      string              // this instance's outbox name; see session.Options
 	warnedNoStorage bool                // the user was told that storage is not persistent
-	finder          RoomFinder
+	roomFinder      RoomFinder
 	hooks           []Hooks // not modified after Start
 	ctx             context.Context
 	cancel          context.CancelFunc
@@ -107,10 +110,10 @@ type Device struct {
 	// changeSignal is signalled when the views may have changed, and noticeReady when a notice is queued.
 	changeSignal, noticeReady chan struct{}
 
-	enterMu          sync.Mutex // held while a user enters a room
+	loginStartMu     sync.Mutex // held while a user enters a room
 	mu               sync.Mutex
 	closed           bool
-	rooms            []knownRoom
+	knownRooms       []knownRoom
 	roomStatus       map[string]RoomStatus // status of the known rooms, by address
 	signIn           signInState
 	login            *Login
@@ -124,14 +127,15 @@ type Device struct {
 
 // Login is the state of one user signed in to one room.
 type Login struct {
-	device  *Device
-	Session *session.Session
-	room    knownRoom
-	Area    *cache.Area     // the user's cache area
-	Context context.Context // cancelled when the user leaves
-	cancel  context.CancelFunc
-	// displayed holds the meetings shown on a screen. subscribed holds those that the session is subscribed to.
-	displayed, subscribed map[string]bool
+	device    *Device
+	Session   *session.Session
+	room      knownRoom
+	UserCache *cache.Area     // the user's cache area
+	Context   context.Context // cancelled when the user leaves
+	cancel    context.CancelFunc
+	// displayedMeetings holds the IDs of the meetings that a screen shows. subscribed holds the IDs of the meetings
+	// that the session is subscribed to.
+	displayedMeetings, subscribedMeetings map[string]bool
 }
 
 // New creates a device. Features must call AddHooks before Start is called.
@@ -147,9 +151,9 @@ func New(opt Options) *Device {
 	}
 	d.store = cache.Open(opt.CacheDir, opt.CacheBytes)
 	d.deviceArea = d.store.Area()
-	d.id, d.secretKey = loadOrCreateDeviceID(d.deviceArea, recordDeviceID), loadOrCreateDeviceID(d.deviceArea, recordDeviceKey)
+	d.id, d.secretKey = loadOrCreateDeviceID(d.deviceArea, deviceIDRecordName), loadOrCreateDeviceID(d.deviceArea, deviceKeyRecordName)
 	d.outboxName = instanceOutboxName()
-	d.rooms = loadKnownRooms(d.deviceArea)
+	d.knownRooms = loadKnownRooms(d.deviceArea)
 	return d
 }
 
@@ -164,8 +168,8 @@ func (d *Device) Start() {
 	switch {
 	case d.opt.HomeURL != "":
 		d.resumeHomeRoom()
-	case len(d.rooms) > 0 && d.rooms[0].Token != "":
-		d.startLogin(d.rooms[0], nil)
+	case len(d.knownRooms) > 0 && d.knownRooms[0].Token != "":
+		d.startLogin(d.knownRooms[0], nil)
 	}
 }
 
@@ -182,8 +186,8 @@ func (d *Device) Close() {
 	d.cancel()
 	d.endLogin(login)
 	d.wipeSharedDeviceData()
-	if d.finder != nil {
-		d.finder.Stop()
+	if d.roomFinder != nil {
+		d.roomFinder.Stop()
 	}
 	d.wg.Wait()
 }
@@ -227,14 +231,14 @@ func (d *Device) Stage() Stage {
 	case d.signIn.connected || d.opt.HomeURL != "":
 		return StageSignIn
 	}
-	return StageRooms
+	return StageRoomList
 }
 
-// Wake reconnects immediately. Call it when the device wakes from sleep, the app returns to the foreground, or the
-// network comes back.
-func (d *Device) Wake() {
+// CheckConnection reconnects immediately. Call it when the device wakes from sleep, the app returns to the foreground,
+// or the network comes back.
+func (d *Device) CheckConnection() {
 	if login := d.CurrentLogin(); login != nil {
-		login.Session.Wake()
+		login.Session.CheckConnection()
 	}
 }
 
@@ -277,7 +281,7 @@ func (d *Device) PostNotice(n Notice) {
 	}
 }
 
-// dispatchLoop reconciles after changes and calls the subscribers and notice handlers.
+// dispatchLoop runs after each change: it calls reconcile, the subscribers and the notice handlers.
 func (d *Device) dispatchLoop() {
 	for {
 		select {
@@ -285,7 +289,7 @@ func (d *Device) dispatchLoop() {
 			return
 		case <-d.changeSignal:
 			d.reconcile()
-			for _, f := range snapshotValues(&d.mu, d.subscribers) {
+			for _, f := range copyMapValues(&d.mu, d.subscribers) {
 				f()
 			}
 		case <-d.noticeReady:
@@ -294,7 +298,7 @@ func (d *Device) dispatchLoop() {
 			d.notices = nil
 			d.mu.Unlock()
 			for _, n := range all {
-				for _, f := range snapshotValues(&d.mu, d.noticeHandlers) {
+				for _, f := range copyMapValues(&d.mu, d.noticeHandlers) {
 					f(n)
 				}
 			}
@@ -302,8 +306,9 @@ func (d *Device) dispatchLoop() {
 	}
 }
 
-// snapshotValues copies a map's values in key order, so that they can be called without the lock.
-func snapshotValues[F any](mu *sync.Mutex, m map[int]F) []F {
+// copyMapValues returns a copy of a map's values in key order. The values are callbacks, which the caller can then run
+// without the lock.
+func copyMapValues[F any](mu *sync.Mutex, m map[int]F) []F {
 	mu.Lock()
 	defer mu.Unlock()
 	var out []F

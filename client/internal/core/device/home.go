@@ -13,15 +13,16 @@ import (
 // remembers that the cookie exists, so a reloaded page is signed in immediately, even offline. The server's first
 // response shows whether the sign-in is still valid.
 
-// resumeHomeRoom enters the home room directly if the user is still signed in, and starts the sign-in otherwise.
+// resumeHomeRoom enters the room that served the web page if the user is still signed in. Otherwise it starts the
+// sign-in.
 func (d *Device) resumeHomeRoom() {
 	d.mu.Lock()
-	i := slices.IndexFunc(d.rooms, func(r knownRoom) bool {
-		return r.Address == d.opt.HomeURL && r.UsesCookie && !r.SignOutPending && r.LastUser.ID != "" && (!r.SharedDevice || d.opt.Resumed)
+	i := slices.IndexFunc(d.knownRooms, func(r knownRoom) bool {
+		return r.Address == d.opt.HomeURL && r.UsesCookie && !r.SignOutPending && r.LastUser.ID != "" && (!r.SharedDevice || d.opt.IsResumedTab)
 	})
 	var room knownRoom
 	if i >= 0 {
-		room = d.rooms[i]
+		room = d.knownRooms[i]
 	}
 	d.mu.Unlock()
 	if i < 0 {
@@ -31,8 +32,8 @@ func (d *Device) resumeHomeRoom() {
 	d.startLogin(room, nil)
 }
 
-// resumeCookieLogin enters the home room if the browser's cookie is valid and reports whether it did. It first
-// completes a sign-out that was made offline.
+// resumeCookieLogin enters the room that served the web page if the browser's cookie is valid, and reports whether it
+// entered. If the user signed out while offline, it first sends that sign-out to the server.
 func (d *Device) resumeCookieLogin(ctx context.Context, target roomTarget, server *session.Server, info protocol.RoomInfo) (resumed bool) {
 	d.mu.Lock()
 	room, _ := d.findKnownRoom(info.Room, server.Fingerprint())
@@ -45,7 +46,7 @@ func (d *Device) resumeCookieLogin(ctx context.Context, target roomTarget, serve
 		d.clearSignIn(room)
 		return false
 	}
-	me, err := server.Me(ctx)
+	me, err := server.SignedInUser(ctx)
 	if err != nil {
 		return false
 	}
@@ -71,11 +72,11 @@ func (d *Device) signedOutInOtherTab(room knownRoom) (signedOut, reportedLost bo
 	if d.opt.HomeURL == "" {
 		return false, false
 	}
-	d.store.Refresh()
+	d.store.ReloadRecords()
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if now := loadKnownRooms(d.deviceArea); now != nil {
-		d.rooms = now
+		d.knownRooms = now
 	}
 	r, ok := d.findKnownRoom(room.ID, room.Key)
 	signedOut = ok && (!r.UsesCookie || r.LastUser.ID != room.LastUser.ID)
@@ -92,12 +93,12 @@ func (d *Device) confirmSignOut(room knownRoom) {
 	}
 }
 
-// unsentRecords lists the user's records that exist only on this device: the outboxes of all tabs with unanswered
-// commands, and the records that features name.
+// unsentRecords lists the user's cache records that exist only on this device. These are the outboxes of all tabs with
+// unanswered commands, and the records that the UnsentRecords hooks return.
 func (d *Device) unsentRecords(r knownRoom) []string {
-	area := d.userArea(r, r.LastUser.ID)
-	area.Refresh()
-	names := slices.DeleteFunc(area.Records(session.RecordOutbox), func(name string) bool {
+	area := d.userCacheArea(r, r.LastUser.ID)
+	area.ReloadRecords()
+	names := slices.DeleteFunc(area.RecordNames(session.OutboxRecordName), func(name string) bool {
 		outbox, ok := area.Load(name)
 		return ok && !replica.HasUnacknowledged(outbox)
 	})

@@ -9,7 +9,7 @@ import (
 
 // JoinInfo is what other devices need to join the room.
 type JoinInfo struct {
-	RoomName string // room name
+	RoomName string
 	URL      string // the address to type
 	QRLink   string // content of the QR code
 	KeyCode  string // short key fingerprint for users to compare
@@ -27,8 +27,8 @@ func (d *Device) JoinInfo() (out JoinInfo) {
 	a := parseBaseURL(login.Session.Server().BaseURL())
 	if others, err := discovery.ParseAddress(elsewhere); err == nil {
 		a = others
-	} else if (isLoopback(a.Host) || strings.Contains(a.Host, ":")) && d.finder != nil {
-		for _, r := range d.finder.Rooms() {
+	} else if (isLoopback(a.Host) || strings.Contains(a.Host, ":")) && d.roomFinder != nil {
+		for _, r := range d.roomFinder.Rooms() {
 			if isSameRoom(login.room, r.ID, r.Fingerprint) {
 				to := preferIPv4(r)
 				a = discovery.Address{Host: to.Addr().String(), Port: to.Port()}

@@ -17,17 +17,17 @@ import (
 
 // Record names in the device-wide cache area.
 const (
-	recordDeviceID  = "device"
-	recordDeviceKey = "device-key"
-	recordRooms     = "rooms"
+	deviceIDRecordName  = "device"
+	deviceKeyRecordName = "device-key"
+	roomsRecordName     = "rooms"
 )
 
-// maxRooms limits the number of remembered rooms.
-const maxRooms = 50
+// maxKnownRooms limits the number of remembered rooms.
+const maxKnownRooms = 50
 
 // knownRoom is a room that the device remembers.
 type knownRoom struct {
-	ID             string             `json:"id"` // room ID
+	ID             string             `json:"id"`
 	Name           string             `json:"name"`
 	Address        string             `json:"address"` // https://host:port
 	Key            keypin.Fingerprint `json:"key"`
@@ -47,7 +47,7 @@ type knownRoom struct {
 	LastUsed    time.Time          `json:"used"`
 }
 
-// forStorage returns the room as it is saved: without the token on a shared device.
+// forStorage returns the copy of the room that is saved. On a shared device the copy has no token.
 func (r knownRoom) forStorage() knownRoom {
 	if r.SharedDevice {
 		r.Token = ""
@@ -66,7 +66,7 @@ func loadOrCreateDeviceID(a *cache.Area, record string) string {
 
 // loadKnownRooms reads the remembered rooms, most recent first.
 func loadKnownRooms(a *cache.Area) []knownRoom {
-	data, ok := a.Load(recordRooms)
+	data, ok := a.Load(roomsRecordName)
 	var out []knownRoom
 	if !ok || json.Unmarshal(data, &out) != nil {
 		return nil
@@ -84,18 +84,18 @@ func (d *Device) rememberRoom(r knownRoom) {
 			}
 		}
 	}
-	d.rooms = slices.DeleteFunc(d.rooms, func(o knownRoom) bool { return isSameRoom(o, r.ID, r.Key) })
-	d.rooms = slices.Insert(d.rooms, 0, r)
-	d.rooms = d.rooms[:min(len(d.rooms), maxRooms)]
+	d.knownRooms = slices.DeleteFunc(d.knownRooms, func(o knownRoom) bool { return isSameRoom(o, r.ID, r.Key) })
+	d.knownRooms = slices.Insert(d.knownRooms, 0, r)
+	d.knownRooms = d.knownRooms[:min(len(d.knownRooms), maxKnownRooms)]
 	d.saveRooms()
 }
 
 // saveRoomAddresses saves the current room's address and standby address if they changed. The caller holds d.mu.
 func (d *Device) saveRoomAddresses(login *Login) {
 	at := login.Session.Server().BaseURL()
-	for i, r := range d.rooms {
+	for i, r := range d.knownRooms {
 		if isSameRoom(r, login.room.ID, login.room.Key) && d.view.ConnState == session.Live && (r.Address != at || r.StandbyAddress != d.view.StandbyAddress) {
-			d.rooms[i].Address, d.rooms[i].StandbyAddress = at, d.view.StandbyAddress
+			d.knownRooms[i].Address, d.knownRooms[i].StandbyAddress = at, d.view.StandbyAddress
 			d.saveRooms()
 		}
 	}
@@ -103,24 +103,25 @@ func (d *Device) saveRoomAddresses(login *Login) {
 
 // saveRooms writes the room list to the cache. The caller holds d.mu.
 func (d *Device) saveRooms() {
-	saved := make([]knownRoom, len(d.rooms))
-	for i, r := range d.rooms {
+	saved := make([]knownRoom, len(d.knownRooms))
+	for i, r := range d.knownRooms {
 		saved[i] = r.forStorage()
 	}
 	data, err := json.Marshal(saved)
 	if err == nil {
-		_ = d.deviceArea.SaveAsync(recordRooms, data) // the session reports a full disk
+		_ = d.deviceArea.SaveAsync(roomsRecordName, data) // the session reports a full disk
 	}
 }
 
-// isSameRoom compares both ID and key, because any server can claim an ID.
+// isSameRoom reports whether r has the given room ID and server key. The ID alone is not enough, because any server can
+// claim an ID.
 func isSameRoom(r knownRoom, id string, key keypin.Fingerprint) bool {
 	return r.ID == id && r.Key.Equal(key)
 }
 
 // findKnownRoom looks up a remembered room. The caller holds d.mu.
 func (d *Device) findKnownRoom(id string, key keypin.Fingerprint) (knownRoom, bool) {
-	for _, r := range d.rooms {
+	for _, r := range d.knownRooms {
 		if isSameRoom(r, id, key) {
 			return r, true
 		}
@@ -128,21 +129,21 @@ func (d *Device) findKnownRoom(id string, key keypin.Fingerprint) (knownRoom, bo
 	return knownRoom{}, false
 }
 
-// userArea returns the cache area of one user in one room.
-func (d *Device) userArea(r knownRoom, person meeting.PersonID) *cache.Area {
+// userCacheArea returns the cache area of one user in one room.
+func (d *Device) userCacheArea(r knownRoom, person meeting.PersonID) *cache.Area {
 	return d.store.Area("person", r.ID, r.Key.String(), string(person))
 }
 
-// wipeSharedDeviceData deletes the data of users who signed in on this device as a shared one. Unsent commands and
-// ballots exist nowhere else, so they stay, hidden from other users, until their owner signs in again. A page reload
-// does not trigger the wipe.
+// wipeSharedDeviceData deletes the data of the users who chose "shared device" at sign-in. Unsent commands and ballots
+// exist nowhere else, so they are kept, hidden from other users, until their owner signs in again. A page reload does
+// not trigger the wipe.
 func (d *Device) wipeSharedDeviceData() {
 	d.mu.Lock()
-	rooms := slices.Clone(d.rooms)
+	rooms := slices.Clone(d.knownRooms)
 	d.mu.Unlock()
 	for _, r := range rooms {
-		if r.SharedDevice && r.LastUser.ID != "" && !(r.UsesCookie && d.opt.Resumed) {
-			_ = d.userArea(r, r.LastUser.ID).Wipe(d.unsentRecords(r)...) // retried at the next start
+		if r.SharedDevice && r.LastUser.ID != "" && !(r.UsesCookie && d.opt.IsResumedTab) {
+			_ = d.userCacheArea(r, r.LastUser.ID).Wipe(d.unsentRecords(r)...) // retried at the next start
 		}
 	}
 }

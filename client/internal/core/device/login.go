@@ -14,7 +14,8 @@ import (
 	"phonghop/shared/replica"
 )
 
-// startLogin starts a session for the room's signed-in user. If server is nil, it creates a client.
+// startLogin starts a session for the room's signed-in user. If server is nil, it creates a new HTTP client for the
+// room.
 func (d *Device) startLogin(room knownRoom, server *session.Server) {
 	if server == nil {
 		server = session.NewServer(room.Address, keypin.New(room.Key))
@@ -25,18 +26,18 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 	if !slices.Contains(room.CachedUsers, room.LastUser.ID) {
 		room.CachedUsers = append(slices.Clone(room.CachedUsers), room.LastUser.ID)
 	}
-	login := &Login{device: d, room: room, Area: d.userArea(room, room.LastUser.ID), displayed: map[string]bool{}, subscribed: map[string]bool{}}
+	login := &Login{device: d, room: room, UserCache: d.userCacheArea(room, room.LastUser.ID), displayedMeetings: map[string]bool{}, subscribedMeetings: map[string]bool{}}
 	login.Context, login.cancel = context.WithCancel(d.ctx)
-	d.enterMu.Lock()
-	defer d.enterMu.Unlock()
+	d.loginStartMu.Lock()
+	defer d.loginStartMu.Unlock()
 	defer d.MarkChanged()
-	if !d.canEnter() {
+	if !d.canStartLogin() {
 		login.cancel()
 		return
 	}
 	for _, hooks := range d.hooks {
-		if hooks.OnEnter != nil {
-			hooks.OnEnter(login)
+		if hooks.OnLoginStart != nil {
+			hooks.OnLoginStart(login)
 		}
 	}
 	d.mu.Lock()
@@ -45,24 +46,24 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 		login.cancel()
 		return
 	}
-	d.signIn.cancelIfAny()
+	d.signIn.cancelPendingRequest()
 	d.signIn = signInState{}
 	d.rememberRoom(room)
 	d.login = login
 	// Callbacks from the starting session block until d.mu is released.
 	login.Session = session.Start(session.Options{
-		Server: server, Me: room.LastUser, Area: login.Area, DeviceID: d.id, ClientVersion: d.opt.ClientVersion, Now: d.Now,
+		Server: server, Me: room.LastUser, UserCache: login.UserCache, DeviceID: d.id, ClientVersion: d.opt.ClientVersion, Now: d.Now,
 		OutboxName: d.outboxName, ClaimOutbox: claimOutbox,
-		OnChange:   func() { d.onSessionChange(login) },
-		OnRefused:  d.onRefused,
-		OnDeferred: d.onDeferred,
+		OnChange:          func() { d.onSessionChange(login) },
+		OnCommandRefused:  d.onCommandRefused,
+		OnCommandDeferred: d.onCommandDeferred,
 	})
 	d.view = login.Session.View()
 	d.wg.Go(func() { d.requestPersistence(room.SharedDevice) })
 }
 
-// canEnter reports whether the device is open and nobody is signed in.
-func (d *Device) canEnter() bool {
+// canStartLogin reports whether the device is open and nobody is signed in.
+func (d *Device) canStartLogin() bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return !d.closed && d.login == nil
@@ -89,8 +90,8 @@ func (d *Device) endLogin(login *Login) {
 		return
 	}
 	for _, hooks := range d.hooks {
-		if hooks.OnLeave != nil {
-			hooks.OnLeave(login)
+		if hooks.OnLoginEnd != nil {
+			hooks.OnLoginEnd(login)
 		}
 	}
 	d.mu.Lock()
@@ -128,9 +129,9 @@ func (d *Device) RefreshFeatures() {
 	}
 }
 
-func (d *Device) onRefused(r replica.RefusedCommand) {
+func (d *Device) onCommandRefused(r replica.RefusedCommand) {
 	for _, hooks := range d.hooks {
-		if hooks.OnRefused != nil && hooks.OnRefused(r) {
+		if hooks.OnCommandRefused != nil && hooks.OnCommandRefused(r) {
 			return
 		}
 	}
@@ -141,9 +142,9 @@ func (d *Device) onRefused(r replica.RefusedCommand) {
 	d.PostNotice(n)
 }
 
-// onDeferred shows a notice only if the server's storage is full, which needs human action. Other deferred commands
-// are retried silently.
-func (d *Device) onDeferred(code string) {
+// onCommandDeferred handles a command that the server cannot execute yet. It shows a notice only if the server's
+// storage is full, because a person must fix that. Other commands are retried silently.
+func (d *Device) onCommandDeferred(code string) {
 	if code == protocol.CodeStorageFull {
 		d.PostNotice(Notice{ErrorCode: UICode(code)})
 	}
@@ -169,21 +170,21 @@ func (d *Device) reconcile() {
 	}
 }
 
-// handleSignedOut returns to the sign-in screen after the server ended the sign-in, and wipes data as instructed.
-// Unsent commands survive unless the device was reported lost. If thisRoomOnly is set, the user was removed from this
-// room only and stays signed in to the others.
+// handleSignedOut returns to the sign-in screen after the server ended the sign-in, and deletes the data that wipeScope
+// names. Unsent commands are kept unless the device was reported lost. If thisRoomOnly is set, the user was removed
+// from this room only and stays signed in to the other rooms.
 func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bool) {
 	d.endLogin(login)
 	room := login.room
 	elsewhere, lost := d.signedOutInOtherTab(room)
 	switch {
 	case lost || wipeScope == protocol.WipeAll:
-		_ = errors.Join(d.wipeAll(room), d.wipeSiblingRooms(room, login.Session.Server().Token()))
+		_ = errors.Join(d.wipeAllRoomData(room), d.wipeSiblingRooms(room, login.Session.Server().Token()))
 		room.ReportedLost = true
 	case thisRoomOnly:
-		_ = d.wipeSynced(room)
+		_ = d.wipeAllButUnsentData(room)
 	case elsewhere || wipeScope != "": // wipe again, because this tab may have saved data since the other one did
-		_ = errors.Join(d.wipeSynced(room), d.signOutOfSiblingRooms(login))
+		_ = errors.Join(d.wipeAllButUnsentData(room), d.signOutOfSiblingRooms(login))
 	}
 	if !elsewhere {
 		d.clearSignIn(room)
@@ -200,38 +201,39 @@ func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bo
 		return
 	}
 	room.Token = ""
-	d.beginSignIn(roomTarget{rowKey: roomKey(room.ID, room.Key), baseURL: login.Session.Server().BaseURL(), id: room.ID, pin: room.Key, keyTrusted: true, room: room}, code)
+	d.beginSignIn(roomTarget{rowKey: roomRowKey(room.ID, room.Key), baseURL: login.Session.Server().BaseURL(), id: room.ID, keyFingerprint: room.Key, keyTrusted: true, room: room}, code)
 }
 
 // maxBackgroundMeetings limits the subscriptions to meetings that no screen shows.
 const maxBackgroundMeetings = 12
 
-// A meeting is subscribed in the background from subscribeBeforeStart before its start, because documents are sent out
-// several working days ahead, until subscribeAfterStart after it.
+// The device subscribes to a meeting in the background from subscribeWindowBeforeMeeting before the meeting starts
+// until subscribeWindowAfterMeetingStart after it starts. The period begins early, because documents are sent out
+// several working days ahead.
 const (
-	subscribeBeforeStart = 14 * 24 * time.Hour
-	subscribeAfterStart  = 48 * time.Hour
+	subscribeWindowBeforeMeeting     = 14 * 24 * time.Hour
+	subscribeWindowAfterMeetingStart = 48 * time.Hour
 )
 
 func (d *Device) updateSubscriptions(login *Login, v session.View) {
 	held := login.Session.CachedMeetingPhases()
 	d.mu.Lock()
-	want := maps.Clone(login.displayed)
-	for _, id := range backgroundMeetings(v, held, v.Now(d.Now())) {
+	want := maps.Clone(login.displayedMeetings)
+	for _, id := range selectBackgroundMeetingIDs(v, held, v.Now(d.Now())) {
 		want[id] = true
 	}
 	var open, end []string
 	for id := range want {
-		if !login.subscribed[id] {
+		if !login.subscribedMeetings[id] {
 			open = append(open, id)
 		}
 	}
-	for id := range login.subscribed {
+	for id := range login.subscribedMeetings {
 		if !want[id] {
 			end = append(end, id)
 		}
 	}
-	login.subscribed = want
+	login.subscribedMeetings = want
 	d.mu.Unlock()
 	if len(open) > 0 {
 		login.Session.SubscribeMeetings(open...)
@@ -241,15 +243,16 @@ func (d *Device) updateSubscriptions(login *Login, v session.View) {
 	}
 }
 
-// backgroundMeetings lists the meetings to subscribe to even if no screen shows them: those in progress or starting
-// soon, and those with stale cached state, so that revoked content is deleted.
-func backgroundMeetings(v session.View, cachedPhases map[string]meeting.Phase, now time.Time) []string {
+// selectBackgroundMeetingIDs lists the meetings to subscribe to even if no screen shows them. These are the meetings
+// that are in progress or start soon. Meetings whose cached state is out of date are included too, so that the device
+// deletes content that the user may no longer read.
+func selectBackgroundMeetingIDs(v session.View, cachedPhases map[string]meeting.Phase, now time.Time) []string {
 	var run, next, old []string
-	// The list is sorted latest first, but the earliest meeting has priority.
+	// The meeting list has the latest meeting first. Iterate backwards, because the earliest meeting has priority.
 	for _, m := range slices.Backward(v.MeetingList) {
 		phase := meeting.Phase(m.Phase)
 		begins := m.Starts.Sub(now)
-		near := begins < subscribeBeforeStart && begins > -subscribeAfterStart
+		near := begins < subscribeWindowBeforeMeeting && begins > -subscribeWindowAfterMeetingStart
 		have, here := cachedPhases[m.ID]
 		switch {
 		case phase == meeting.Open || phase == meeting.Paused:
@@ -260,7 +263,7 @@ func backgroundMeetings(v session.View, cachedPhases map[string]meeting.Phase, n
 			old = append(old, m.ID)
 		}
 	}
-	out := slices.Concat(run, old, next) // stale ones are refreshed quickly
+	out := slices.Concat(run, old, next) // out-of-date meetings need only a short subscription
 	return out[:min(len(out), maxBackgroundMeetings)]
 }
 
@@ -272,8 +275,8 @@ func (d *Device) OpenMeeting(meetingID string) {
 		d.mu.Unlock()
 		return
 	}
-	login.displayed[meetingID] = true
-	login.subscribed[meetingID] = true
+	login.displayedMeetings[meetingID] = true
+	login.subscribedMeetings[meetingID] = true
 	d.mu.Unlock()
 	login.Session.SubscribeMeetings(meetingID)
 }
@@ -283,15 +286,15 @@ func (d *Device) OpenMeeting(meetingID string) {
 func (d *Device) LeaveMeeting(meetingID string) {
 	d.mu.Lock()
 	if d.login != nil {
-		delete(d.login.displayed, meetingID)
+		delete(d.login.displayedMeetings, meetingID)
 	}
 	d.mu.Unlock()
 	d.MarkChanged()
 }
 
-// IsDisplayed reports whether a screen shows the meeting.
-func (login *Login) IsDisplayed(meetingID string) bool {
+// IsMeetingDisplayed reports whether a screen shows the meeting.
+func (login *Login) IsMeetingDisplayed(meetingID string) bool {
 	login.device.mu.Lock()
 	defer login.device.mu.Unlock()
-	return login.displayed[meetingID]
+	return login.displayedMeetings[meetingID]
 }

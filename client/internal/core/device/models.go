@@ -30,8 +30,8 @@ type RoomRow struct {
 	// devices.
 	Remembered   bool
 	LastUserName string
-	// OnNetwork means that discovery currently sees the room.
-	OnNetwork bool
+	// FoundOnNetwork means that discovery currently sees the room.
+	FoundOnNetwork bool
 	// KeyMismatch means that the device knows this room or address with a different key, so the server may be an
 	// impostor.
 	KeyMismatch bool
@@ -42,13 +42,13 @@ type RoomRow struct {
 type RoomsView struct {
 	Rooms     []RoomRow
 	Searching bool
-	// JoiningKey is the key (or typed address) of the room being contacted, or "".
-	JoiningKey string
+	// JoiningRowKey is the key (or typed address) of the room being contacted, or "".
+	JoiningRowKey string
 	// ErrorCode is why the last attempt to enter a room failed, e.g. network, key_changed (nothing was sent) or
 	// version_old. It is "" if there was no error.
 	ErrorCode string
-	// MismatchedRoom is the key, for ForgetRoom, of the remembered room whose server key changed. It is set only if
-	// ErrorCode is key_changed.
+	// MismatchedRoom is the RoomRow.Key of the remembered room whose server key changed; pass it to ForgetRoom. It is
+	// set only if ErrorCode is key_changed.
 	MismatchedRoom string
 }
 
@@ -68,20 +68,20 @@ type PersonRow struct {
 
 // SignInView is the view model of the sign-in screen.
 type SignInView struct {
-	RoomName string // room name
+	RoomName string
 	// IsFirstVisit means that the device does not know the room yet. The user must compare KeyCode with the code on
 	// the room's screen and then call ConfirmKeyCode.
-	IsFirstVisit bool
-	KeyCode      string
-	People       []PersonRow // sorted by order of precedence
-	LastPerson   meeting.PersonID
+	IsFirstVisit       bool
+	KeyCode            string
+	People             []PersonRow // sorted by order of precedence
+	LastSignedInPerson meeting.PersonID
 	// Busy is true while a PIN is being checked.
 	Busy bool
 	// ErrorCode is why the last attempt failed, e.g. wrong_pin, slow_down, network or key_changed, or signed_out if
 	// the server ended the sign-in. It is "" if there was no error.
 	ErrorCode string
-	// WaitUntil is when the next PIN may be tried; zero means now.
-	WaitUntil time.Time
+	// RetryAllowedAt is when the next PIN may be tried; zero means now.
+	RetryAllowedAt time.Time
 }
 
 // NewPersonRow converts a roster entry to a PersonRow.

@@ -51,10 +51,10 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 	room.ID, room.Name, room.Address, room.Key = target.ID, target.Name, base, key
 	room.Token, room.SharedDevice = from.Token(), login.room.SharedDevice
 	// A cached meeting can be opened offline.
-	if me := login.room.LastUser.ID; room.LastUser.ID != me || !session.IsMeetingCached(d.userArea(room, me), meetingID) {
+	if me := login.room.LastUser.ID; room.LastUser.ID != me || !session.IsMeetingCached(d.userCacheArea(room, me), meetingID) {
 		ctx, cancel := context.WithTimeout(login.Context, probeTimeout)
 		defer cancel()
-		if room.LastUser, err = server.Me(ctx); err != nil {
+		if room.LastUser, err = server.SignedInUser(ctx); err != nil {
 			return err
 		}
 	}
@@ -88,15 +88,16 @@ func withPort(baseURL string, port uint16) (string, error) {
 	return u.Scheme + "://" + net.JoinHostPort(u.Hostname(), strconv.Itoa(int(port))), nil
 }
 
-// signOutOfSiblingRooms clears the token of the other rooms that share this sign-in and wipes their synced data.
+// signOutOfSiblingRooms clears the token of the other rooms that share this sign-in, and deletes their cached data
+// except unsent records.
 func (d *Device) signOutOfSiblingRooms(login *Login) (err error) {
 	token := login.Session.Server().Token()
 	d.mu.Lock()
 	var others []knownRoom
-	for i, r := range d.rooms {
+	for i, r := range d.knownRooms {
 		if token != "" && r.Token == token && !isSameRoom(r, login.room.ID, login.room.Key) {
 			others = append(others, r)
-			d.rooms[i].Token = ""
+			d.knownRooms[i].Token = ""
 		}
 	}
 	if len(others) > 0 {
@@ -104,23 +105,23 @@ func (d *Device) signOutOfSiblingRooms(login *Login) (err error) {
 	}
 	d.mu.Unlock()
 	for _, r := range others {
-		err = errors.Join(err, d.wipeSynced(r))
+		err = errors.Join(err, d.wipeAllButUnsentData(r))
 	}
 	return err
 }
 
-// wipeSiblingRooms deletes all the user's data of the installation's other rooms after the device was reported lost.
-// Rooms match by token or by host, because either may have changed.
+// wipeSiblingRooms deletes all the user's data for the server's other rooms, after the device was reported lost. It
+// selects the rooms that have the same token or the same host, because either value may have changed.
 func (d *Device) wipeSiblingRooms(room knownRoom, token string) (err error) {
 	d.mu.Lock()
 	var others []knownRoom
-	for i, r := range d.rooms {
+	for i, r := range d.knownRooms {
 		near := token != "" && r.Token == token || hostOf(r.Address) == hostOf(room.Address)
 		if !near || isSameRoom(r, room.ID, room.Key) {
 			continue
 		}
 		if others = append(others, r); r.LastUser.ID == room.LastUser.ID {
-			d.rooms[i].Token = ""
+			d.knownRooms[i].Token = ""
 		}
 	}
 	if len(others) > 0 {
@@ -128,7 +129,7 @@ func (d *Device) wipeSiblingRooms(room knownRoom, token string) (err error) {
 	}
 	d.mu.Unlock()
 	for _, r := range others {
-		err = errors.Join(err, d.userArea(r, room.LastUser.ID).Wipe())
+		err = errors.Join(err, d.userCacheArea(r, room.LastUser.ID).Wipe())
 	}
 	return err
 }
@@ -141,10 +142,10 @@ func hostOf(baseURL string) string {
 	return baseURL
 }
 
-// wipeSynced deletes the user's cached data of a room, except unsent records.
-func (d *Device) wipeSynced(r knownRoom) error {
-	return d.userArea(r, r.LastUser.ID).Wipe(d.unsentRecords(r)...)
+// wipeAllButUnsentData deletes the user's cached data of a room, except unsent records.
+func (d *Device) wipeAllButUnsentData(r knownRoom) error {
+	return d.userCacheArea(r, r.LastUser.ID).Wipe(d.unsentRecords(r)...)
 }
 
-// wipeAll deletes the user's cached data of a room, including unsent records.
-func (d *Device) wipeAll(r knownRoom) error { return d.userArea(r, r.LastUser.ID).Wipe() }
+// wipeAllRoomData deletes the user's cached data of a room, including unsent records.
+func (d *Device) wipeAllRoomData(r knownRoom) error { return d.userCacheArea(r, r.LastUser.ID).Wipe() }

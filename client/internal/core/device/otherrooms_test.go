@@ -14,23 +14,23 @@ func TestLostDeviceWipesSiblingRooms(t *testing.T) {
 	c := New(Options{CacheDir: t.TempDir()})
 	defer c.Close()
 	me := roster.Person{ID: "p-lam"}
-	c.rooms = []knownRoom{
+	c.knownRooms = []knownRoom{
 		{ID: "here", Address: "https://10.0.0.2:9001", LastUser: me, Token: "now"},
 		{ID: "at-the-dead-server", Address: "https://10.0.0.1:9002", LastUser: me, Token: "now"},
 		{ID: "of-last-month", Address: "https://10.0.0.2:9003", LastUser: me, Token: "old"},
 		{ID: "of-another-office", Address: "https://10.9.9.9:8443", LastUser: me, Token: "other"},
 	}
-	for _, r := range c.rooms {
-		if err := c.userArea(r, me.ID).Save("paper", []byte("words")); err != nil {
+	for _, r := range c.knownRooms {
+		if err := c.userCacheArea(r, me.ID).Save("paper", []byte("words")); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := c.wipeSiblingRooms(c.rooms[0], "now"); err != nil {
+	if err := c.wipeSiblingRooms(c.knownRooms[0], "now"); err != nil {
 		t.Fatal(err)
 	}
-	for _, r := range c.rooms[1:] {
+	for _, r := range c.knownRooms[1:] {
 		stays := r.ID == "of-another-office"
-		if left := c.userArea(r, me.ID).Records(""); (len(left) > 0) != stays || (r.Token != "") != stays {
+		if left := c.userCacheArea(r, me.ID).RecordNames(""); (len(left) > 0) != stays || (r.Token != "") != stays {
 			t.Errorf("%s: %v, signed in as %q", r.ID, left, r.Token)
 		}
 	}

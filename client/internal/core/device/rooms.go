@@ -30,8 +30,8 @@ func (d *Device) startDiscovery() {
 	if find == nil {
 		find = startMDNSBrowser
 	}
-	d.finder = find(probe)
-	if d.finder != nil {
+	d.roomFinder = find(probeRoomAddress)
+	if d.roomFinder != nil {
 		d.wg.Go(d.discoveryLoop)
 	}
 }
@@ -48,7 +48,7 @@ func (d *Device) discoveryLoop() {
 		select {
 		case <-d.ctx.Done():
 			return
-		case <-d.finder.Updates():
+		case <-d.roomFinder.Updates():
 		}
 		d.followAddressChange()
 		d.MarkChanged()
@@ -63,18 +63,18 @@ func (d *Device) followAddressChange() {
 	if login == nil || login.Session == nil || connState == session.Live {
 		return
 	}
-	for _, r := range d.finder.Rooms() {
+	for _, r := range d.roomFinder.Rooms() {
 		server := login.Session.Server()
 		if isSameRoom(login.room, r.ID, r.Fingerprint) && r.Status == discovery.Reachable && roomURL(r) != server.BaseURL() {
 			server.SetBaseURL(roomURL(r))
-			login.Session.Wake()
+			login.Session.CheckConnection()
 		}
 	}
 }
 
-// tryStandby switches a disconnected session to the standby server if that has taken over. Discovery is not enough,
-// because many networks block multicast.
-func (d *Device) tryStandby() {
+// tryStandbyServer switches a disconnected session to the standby server if the standby has replaced the primary. Room
+// discovery may not find the standby, because many networks block multicast.
+func (d *Device) tryStandbyServer() {
 	d.mu.Lock()
 	login, connState := d.login, d.view.ConnState
 	var at string
@@ -91,26 +91,26 @@ func (d *Device) tryStandby() {
 	server, other := login.Session.Server(), "https://"+at
 	if server.BaseURL() != other && session.Probe(ctx, other, login.room.Key, login.room.ID) == nil {
 		server.SetBaseURL(other)
-		login.Session.Wake()
+		login.Session.CheckConnection()
 	}
 }
 
-// probeLoop periodically probes the remembered rooms, because many networks block multicast. In a browser it retries
-// the home room.
+// probeLoop periodically checks whether the remembered rooms are reachable, because many networks block multicast
+// discovery. In a browser it retries the room that served the page.
 func (d *Device) probeLoop() {
 	t := time.NewTicker(probeInterval)
 	defer t.Stop()
 	for {
 		d.mu.Lock()
-		lost := d.opt.HomeURL != "" && d.login == nil && !d.signIn.connected && d.signIn.joiningKey == "" && d.signIn.server != nil
+		lost := d.opt.HomeURL != "" && d.login == nil && !d.signIn.connected && d.signIn.joiningRowKey == "" && d.signIn.server != nil
 		d.mu.Unlock()
 		if lost {
 			d.beginHomeSignIn()
 		}
-		d.tryStandby()
-		if d.Stage() == StageRooms {
+		d.tryStandbyServer()
+		if d.Stage() == StageRoomList {
 			d.mu.Lock()
-			rooms := slices.Clone(d.rooms)
+			rooms := slices.Clone(d.knownRooms)
 			d.mu.Unlock()
 			for _, r := range rooms {
 				d.wg.Go(func() { d.probeKnownRoom(r) })
@@ -146,26 +146,26 @@ func (d *Device) probeKnownRoom(r knownRoom) {
 // Rooms returns the view model of the room list.
 func (d *Device) Rooms() RoomsView {
 	var found []discovery.Room
-	if d.finder != nil {
-		found = d.finder.Rooms()
+	if d.roomFinder != nil {
+		found = d.roomFinder.Rooms()
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	out := RoomsView{Searching: d.finder != nil, JoiningKey: d.signIn.joiningKey, ErrorCode: d.signIn.errorCode, MismatchedRoom: d.signIn.mismatchedRoom}
+	out := RoomsView{Searching: d.roomFinder != nil, JoiningRowKey: d.signIn.joiningRowKey, ErrorCode: d.signIn.errorCode, MismatchedRoom: d.signIn.mismatchedRoom}
 	listed := map[string]bool{}
 	for _, r := range found {
-		key := roomKey(r.ID, r.Fingerprint)
+		key := roomRowKey(r.ID, r.Fingerprint)
 		listed[key] = true
-		row := RoomRow{Key: key, Name: r.Name, Address: r.Addr.String(), Status: discoveryStatuses[r.Status], OnNetwork: true}
+		row := RoomRow{Key: key, Name: r.Name, Address: r.Addr.String(), Status: roomStatusByDiscoveryStatus[r.Status], FoundOnNetwork: true}
 		if k, ok := d.findKnownRoom(r.ID, r.Fingerprint); ok {
 			row.Remembered, row.LastUserName = true, lastUserName(k)
 		} else {
-			row.KeyMismatch = slices.ContainsFunc(d.rooms, func(k knownRoom) bool { return k.ID == r.ID || k.Address == roomURL(r) })
+			row.KeyMismatch = slices.ContainsFunc(d.knownRooms, func(k knownRoom) bool { return k.ID == r.ID || k.Address == roomURL(r) })
 		}
 		out.Rooms = append(out.Rooms, row)
 	}
-	for _, r := range d.rooms {
-		key := roomKey(r.ID, r.Key)
+	for _, r := range d.knownRooms {
+		key := roomRowKey(r.ID, r.Key)
 		if listed[key] {
 			continue
 		}
@@ -174,8 +174,8 @@ func (d *Device) Rooms() RoomsView {
 			Status: cmp.Or(d.roomStatus[r.Address], RoomChecking), KeyMismatch: d.roomStatus[r.Address] == RoomKeyChanged})
 	}
 	slices.SortStableFunc(out.Rooms, func(a, b RoomRow) int {
-		if a.OnNetwork != b.OnNetwork {
-			if a.OnNetwork {
+		if a.FoundOnNetwork != b.FoundOnNetwork {
+			if a.FoundOnNetwork {
 				return -1
 			}
 			return 1
@@ -185,9 +185,9 @@ func (d *Device) Rooms() RoomsView {
 	return out
 }
 
-var discoveryStatuses = map[discovery.Status]RoomStatus{discovery.Checking: RoomChecking, discovery.Reachable: RoomReachable, discovery.Unreachable: RoomUnreachable}
+var roomStatusByDiscoveryStatus = map[discovery.Status]RoomStatus{discovery.Checking: RoomChecking, discovery.Reachable: RoomReachable, discovery.Unreachable: RoomUnreachable}
 
-func roomKey(id string, key keypin.Fingerprint) string { return id + " " + key.String() }
+func roomRowKey(id string, key keypin.Fingerprint) string { return id + " " + key.String() }
 
 func lastUserName(r knownRoom) string {
 	if r.SharedDevice {
@@ -196,23 +196,23 @@ func lastUserName(r knownRoom) string {
 	return r.LastUser.Name
 }
 
-// ChooseRoom starts entering a listed room. The result appears in Rooms (JoiningKey, ErrorCode) and Stage.
+// ChooseRoom starts entering a listed room. The result appears in Rooms (JoiningRowKey, ErrorCode) and Stage.
 func (d *Device) ChooseRoom(rowKey string) {
 	t := roomTarget{rowKey: rowKey}
-	if d.finder != nil {
-		for _, r := range d.finder.Rooms() {
-			if roomKey(r.ID, r.Fingerprint) == rowKey {
-				t.baseURL, t.id, t.pin = roomURL(r), r.ID, r.Fingerprint
+	if d.roomFinder != nil {
+		for _, r := range d.roomFinder.Rooms() {
+			if roomRowKey(r.ID, r.Fingerprint) == rowKey {
+				t.baseURL, t.id, t.keyFingerprint = roomURL(r), r.ID, r.Fingerprint
 			}
 		}
 	}
 	d.mu.Lock()
-	for _, r := range d.rooms {
-		if roomKey(r.ID, r.Key) == rowKey {
+	for _, r := range d.knownRooms {
+		if roomRowKey(r.ID, r.Key) == rowKey {
 			if t.baseURL != "" {
 				r.Address = t.baseURL
 			}
-			t = roomTarget{rowKey: rowKey, baseURL: r.Address, id: r.ID, pin: r.Key, keyTrusted: true, room: r}
+			t = roomTarget{rowKey: rowKey, baseURL: r.Address, id: r.ID, keyFingerprint: r.Key, keyTrusted: true, room: r}
 		}
 	}
 	d.mu.Unlock()
@@ -221,25 +221,25 @@ func (d *Device) ChooseRoom(rowKey string) {
 	}
 }
 
-// EnterAddress is like ChooseRoom for a typed or scanned address. It fails with the code "address" if the text is not a
-// valid address.
-func (d *Device) EnterAddress(text string) error {
+// JoinRoomAtAddress is like ChooseRoom for a typed or scanned address. It fails with the code "address" if the text is
+// not a valid address.
+func (d *Device) JoinRoomAtAddress(text string) error {
 	a, err := discovery.ParseAddress(text)
 	if err != nil {
 		return &session.Error{Code: codeInvalidAddress, Err: err}
 	}
-	// Spaces inside an IP address are a typo, but several words are not a host name.
+	// Ignore spaces inside an IP address, because they are typing errors. Reject any other text with several words.
 	if _, err := netip.ParseAddr(a.Host); err != nil && len(strings.Fields(text)) > 1 {
 		return NewError(codeInvalidAddress)
 	}
-	t := roomTarget{rowKey: a.URL(), baseURL: a.URL(), id: a.Room, pin: a.Fingerprint, keyTrusted: !a.Fingerprint.IsZero()}
+	t := roomTarget{rowKey: a.URL(), baseURL: a.URL(), id: a.Room, keyFingerprint: a.Fingerprint, keyTrusted: !a.Fingerprint.IsZero()}
 	d.mu.Lock()
-	for _, r := range d.rooms {
+	for _, r := range d.knownRooms {
 		// A remembered address must have the remembered key, so that the user is warned if another server responds
 		// there.
-		if r.Address == t.baseURL && (t.pin.IsZero() || t.pin.Equal(r.Key)) || t.keyTrusted && t.pin.Equal(r.Key) && (t.id == "" || t.id == r.ID) {
+		if r.Address == t.baseURL && (t.keyFingerprint.IsZero() || t.keyFingerprint.Equal(r.Key)) || t.keyTrusted && t.keyFingerprint.Equal(r.Key) && (t.id == "" || t.id == r.ID) {
 			r.Address = t.baseURL
-			t.id, t.pin, t.keyTrusted, t.room = r.ID, r.Key, true, r
+			t.id, t.keyFingerprint, t.keyTrusted, t.room = r.ID, r.Key, true, r
 			break
 		}
 	}
@@ -254,8 +254,8 @@ const codeInvalidAddress = "address"
 func (d *Device) ForgetRoom(rowKey string) {
 	d.mu.Lock()
 	var removed []knownRoom
-	d.rooms = slices.DeleteFunc(d.rooms, func(r knownRoom) bool {
-		if roomKey(r.ID, r.Key) == rowKey {
+	d.knownRooms = slices.DeleteFunc(d.knownRooms, func(r knownRoom) bool {
+		if roomRowKey(r.ID, r.Key) == rowKey {
 			removed = append(removed, r)
 			return true
 		}
@@ -265,7 +265,7 @@ func (d *Device) ForgetRoom(rowKey string) {
 	d.mu.Unlock()
 	for _, r := range removed {
 		for _, who := range append(r.CachedUsers, r.LastUser.ID) {
-			if err := d.userArea(r, who).Wipe(); err != nil {
+			if err := d.userCacheArea(r, who).Wipe(); err != nil {
 				d.PostNotice(Notice{ErrorCode: session.CodeOther})
 			}
 		}
@@ -278,10 +278,10 @@ func (d *Device) ForgetRoom(rowKey string) {
 func (d *Device) LeaveRoom() {
 	d.mu.Lock()
 	login := d.login
-	d.signIn.cancelIfAny()
+	d.signIn.cancelPendingRequest()
 	d.signIn = signInState{}
 	if login != nil && d.view.ConnState == session.Ended && d.view.EndErr != nil && d.view.EndErr.Code == session.CodeKeyChanged {
-		d.signIn = signInState{errorCode: session.CodeKeyChanged, mismatchedRoom: roomKey(login.room.ID, login.room.Key)}
+		d.signIn = signInState{errorCode: session.CodeKeyChanged, mismatchedRoom: roomRowKey(login.room.ID, login.room.Key)}
 	}
 	d.mu.Unlock()
 	d.endLogin(login)
@@ -301,8 +301,8 @@ func parseBaseURL(baseURL string) discovery.Address {
 	return a
 }
 
-// probe checks that a discovered room responds with its announced key.
-func probe(ctx context.Context, r discovery.Room, address netip.AddrPort) error {
+// probeRoomAddress checks that a discovered room responds with its announced key.
+func probeRoomAddress(ctx context.Context, r discovery.Room, address netip.AddrPort) error {
 	r.Addr = address
 	return session.Probe(ctx, roomURL(r), r.Fingerprint, r.ID)
 }

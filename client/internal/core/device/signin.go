@@ -14,19 +14,19 @@ import (
 
 // roomTarget is a room to connect to.
 type roomTarget struct {
-	rowKey  string // row key or typed address
-	baseURL string
-	id      string // "" if unknown
-	pin     keypin.Fingerprint
-	// keyTrusted means that the key comes from an earlier visit or the room's QR code, not just from an
-	// unauthenticated announcement.
+	rowKey         string // row key or typed address
+	baseURL        string
+	id             string // "" if unknown
+	keyFingerprint keypin.Fingerprint
+	// keyTrusted is true if the server key comes from an earlier visit or from the room's QR code. It is false if the
+	// key comes only from an unauthenticated network announcement.
 	keyTrusted bool
 	room       knownRoom // zero if unknown
 }
 
 // signInState is the state of connecting and signing in to a room.
 type signInState struct {
-	joiningKey     string
+	joiningRowKey  string
 	cancel         context.CancelFunc
 	connected      bool // the room info has been received
 	server         *session.Server
@@ -36,10 +36,10 @@ type signInState struct {
 	busy           bool
 	errorCode      string
 	mismatchedRoom string // key of the remembered room whose server key changed
-	waitUntil      time.Time
+	retryAllowedAt time.Time
 }
 
-func (e *signInState) cancelIfAny() {
+func (e *signInState) cancelPendingRequest() {
 	if e.cancel != nil {
 		e.cancel()
 	}
@@ -66,15 +66,15 @@ func (d *Device) beginHomeSignIn() {
 // beginSignIn fetches the room info and shows the sign-in screen with the given error code, if any.
 func (d *Device) beginSignIn(target roomTarget, errorCode string) {
 	ctx, cancel := context.WithCancel(d.ctx)
-	server := session.NewServer(target.baseURL, keypin.New(target.pin))
+	server := session.NewServer(target.baseURL, keypin.New(target.keyFingerprint))
 	d.mu.Lock()
 	if d.closed {
 		d.mu.Unlock()
 		cancel()
 		return
 	}
-	d.signIn.cancelIfAny()
-	d.signIn = signInState{joiningKey: target.rowKey, cancel: cancel, server: server, errorCode: errorCode}
+	d.signIn.cancelPendingRequest()
+	d.signIn = signInState{joiningRowKey: target.rowKey, cancel: cancel, server: server, errorCode: errorCode}
 	d.wg.Go(func() {
 		defer cancel()
 		d.loadRoomInfo(ctx, target, server)
@@ -106,11 +106,11 @@ func (d *Device) loadRoomInfo(ctx context.Context, t roomTarget, server *session
 	if ctx.Err() != nil || e.server != server {
 		return
 	}
-	e.joiningKey = ""
+	e.joiningRowKey = ""
 	if err != nil {
 		e.errorCode = ErrorCode(err)
 		if e.errorCode == session.CodeKeyChanged && t.room.ID != "" {
-			e.mismatchedRoom = roomKey(t.room.ID, t.room.Key)
+			e.mismatchedRoom = roomRowKey(t.room.ID, t.room.Key)
 		}
 		return
 	}
@@ -151,7 +151,7 @@ func (d *Device) SignIn() SignInView {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	e := d.signIn
-	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsKeyCheck, Busy: e.busy, ErrorCode: e.errorCode, WaitUntil: e.waitUntil}
+	out := SignInView{RoomName: e.info.Name, IsFirstVisit: e.needsKeyCheck, Busy: e.busy, ErrorCode: e.errorCode, RetryAllowedAt: e.retryAllowedAt}
 	if !e.room.Key.IsZero() {
 		out.KeyCode = e.room.Key.ShortCode()
 	}
@@ -159,7 +159,7 @@ func (d *Device) SignIn() SignInView {
 		out.People = append(out.People, NewPersonRow(p))
 	}
 	if !e.room.SharedDevice {
-		out.LastPerson = e.room.LastUser.ID
+		out.LastSignedInPerson = e.room.LastUser.ID
 	}
 	return out
 }
@@ -176,8 +176,8 @@ func (d *Device) ConfirmKeyCode() {
 	d.MarkChanged()
 }
 
-// SignInAs starts signing a user in with a PIN. The result appears in SignIn (Busy, ErrorCode, WaitUntil) and Stage. On
-// a shared device the token is not saved.
+// SignInAs starts signing a user in with a PIN. The result appears in SignIn (Busy, ErrorCode, RetryAllowedAt) and
+// Stage. On a shared device the token is not saved.
 func (d *Device) SignInAs(person meeting.PersonID, pin string, sharedDevice bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -185,7 +185,7 @@ func (d *Device) SignInAs(person meeting.PersonID, pin string, sharedDevice bool
 	if d.closed || !e.connected || e.needsKeyCheck || e.busy {
 		return
 	}
-	e.busy, e.errorCode, e.waitUntil = true, "", time.Time{}
+	e.busy, e.errorCode, e.retryAllowedAt = true, "", time.Time{}
 	server := e.server
 	ctx, cancel := context.WithCancel(d.ctx)
 	e.cancel = cancel
@@ -212,7 +212,7 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 		if errors.As(err, &p) && p.Code == protocol.CodeSlowDown && p.Detail == protocol.SignInBlocked {
 			e.errorCode = protocol.SignInBlocked // no wait: the keypad is needed for an admission code
 		} else if p != nil && p.RetryAfter > 0 {
-			e.waitUntil = d.Now().Add(p.RetryAfter)
+			e.retryAllowedAt = d.Now().Add(p.RetryAfter)
 		}
 		d.mu.Unlock()
 		d.MarkChanged()
@@ -225,8 +225,8 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 	d.startLogin(room, server)
 }
 
-// TakePINResets returns the PIN resets that the last sign-in reported, once.
-func (d *Device) TakePINResets() (resets []protocol.PINReset) {
+// TakePINResetNotices returns the PIN resets that the server reported at the last sign-in, and then forgets them.
+func (d *Device) TakePINResetNotices() (resets []protocol.PINReset) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	resets, d.pinResets = d.pinResets, nil
@@ -256,12 +256,12 @@ func (d *Device) SignOut() {
 		return
 	}
 	d.endLogin(login)
-	if err := errors.Join(d.wipeSynced(login.room), d.signOutOfSiblingRooms(login)); err != nil {
+	if err := errors.Join(d.wipeAllButUnsentData(login.room), d.signOutOfSiblingRooms(login)); err != nil {
 		d.PostNotice(Notice{ErrorCode: session.CodeOther})
 	}
 	room := login.room
 	room.Token, room.SignOutPending = "", d.opt.HomeURL != ""
 	d.clearSignIn(room)
 	d.sendSignOut(login, room)
-	d.beginSignIn(roomTarget{rowKey: roomKey(room.ID, room.Key), baseURL: room.Address, id: room.ID, pin: room.Key, keyTrusted: true, room: room}, "")
+	d.beginSignIn(roomTarget{rowKey: roomRowKey(room.ID, room.Key), baseURL: room.Address, id: room.ID, keyFingerprint: room.Key, keyTrusted: true, room: room}, "")
 }

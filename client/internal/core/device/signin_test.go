@@ -31,7 +31,7 @@ func TestSignInListShowsNewPeople(t *testing.T) {
 		default:
 		}
 	})
-	if err := d.EnterAddress(r.URL); err != nil {
+	if err := d.JoinRoomAtAddress(r.URL); err != nil {
 		t.Fatal(err)
 	}
 	for d.Stage() != StageSignIn {

@@ -11,20 +11,21 @@ import (
 	"phonghop/client/internal/core/session"
 )
 
-// instanceOutboxName creates this tab's outbox name and locks it for the tab's lifetime. A reloaded tab counts as a
-// new one and adopts the old outbox.
+// instanceOutboxName creates a name for this tab's outbox and locks the name until the tab closes. A reloaded tab gets
+// a new outbox and takes over the commands of the old one.
 func instanceOutboxName() string {
-	name := session.RecordOutbox + "/" + uuid.NewString()
+	name := session.OutboxRecordName + "/" + uuid.NewString()
 	claimOutbox(context.Background(), name, false)
 	return name
 }
 
-// claimTimeout limits how long a non-blocking lock request may take.
-const claimTimeout = 2 * time.Second
+// outboxLockTimeout limits how long a non-blocking lock request may take.
+const outboxLockTimeout = 2 * time.Second
 
-// heldLocks has a channel per requested outbox, closed once this page holds the lock. Locks are never released, so
-// requesting one again would block forever, even if it was granted after the first caller timed out.
-var heldLocks = struct {
+// acquiredWebLocks has one channel for each outbox lock that this page requested. The channel is closed when the lock
+// is granted, even if the requester has already timed out. Locks are never released, so a second request for the same
+// lock would block forever.
+var acquiredWebLocks = struct {
 	sync.Mutex
 	locks map[string]chan struct{}
 }{locks: map[string]chan struct{}{}}
@@ -36,13 +37,13 @@ func claimOutbox(ctx context.Context, name string, wait bool) (acquired bool) {
 	if !locks.Truthy() {
 		return true
 	}
-	heldLocks.Lock()
-	mine, asked := heldLocks.locks[name]
+	acquiredWebLocks.Lock()
+	mine, asked := acquiredWebLocks.locks[name]
 	if !asked {
 		mine = make(chan struct{})
-		heldLocks.locks[name] = mine
+		acquiredWebLocks.locks[name] = mine
 	}
-	heldLocks.Unlock()
+	acquiredWebLocks.Unlock()
 	select {
 	case <-mine:
 		return true
@@ -53,7 +54,7 @@ func claimOutbox(ctx context.Context, name string, wait bool) (acquired bool) {
 			acquired = true
 		}
 	}()
-	options, late := map[string]any{"ifAvailable": true}, time.After(claimTimeout)
+	options, late := map[string]any{"ifAvailable": true}, time.After(outboxLockTimeout)
 	if wait {
 		abort := js.Global().Get("AbortController").New()
 		defer abort.Call("abort")
@@ -93,5 +94,5 @@ func requestLock(locks js.Value, name string, options map[string]any, granted ch
 	return refused
 }
 
-// neverResolve is the executor of a promise that never settles.
+// neverResolve is the executor function of a JavaScript promise that is never resolved or rejected.
 var neverResolve = js.FuncOf(func(js.Value, []js.Value) any { return nil })

@@ -14,13 +14,13 @@ import (
 
 // Health checks that the server responds and returns its room ID.
 func (s *Server) Health(ctx context.Context) (h protocol.Health, err error) {
-	return h, s.call(ctx, http.MethodGet, "/healthz", nil, &h)
+	return h, s.callJSON(ctx, http.MethodGet, "/healthz", nil, &h)
 }
 
 // RoomInfo returns the room details that are public before sign-in. It fails if the server's protocol version differs
 // from the client's.
 func (s *Server) RoomInfo(ctx context.Context) (info protocol.RoomInfo, err error) {
-	if err := s.call(ctx, http.MethodGet, "/v1/room", nil, &info); err != nil {
+	if err := s.callJSON(ctx, http.MethodGet, "/v1/room", nil, &info); err != nil {
 		return info, err
 	}
 	switch what := strconv.Itoa(info.Protocol); {
@@ -35,7 +35,7 @@ func (s *Server) RoomInfo(ctx context.Context) (info protocol.RoomInfo, err erro
 // SignIn authenticates a user and uses the returned token for later requests.
 func (s *Server) SignIn(ctx context.Context, request protocol.SignInRequest) (protocol.Session, error) {
 	var out protocol.Session
-	if err := s.call(ctx, http.MethodPost, "/v1/sessions", request, &out); err != nil {
+	if err := s.callJSON(ctx, http.MethodPost, "/v1/sessions", request, &out); err != nil {
 		return out, err
 	}
 	s.SetToken(out.Token)
@@ -44,17 +44,17 @@ func (s *Server) SignIn(ctx context.Context, request protocol.SignInRequest) (pr
 
 // SignOut ends the current sign-in on the server.
 func (s *Server) SignOut(ctx context.Context) error {
-	return s.call(ctx, http.MethodDelete, "/v1/sessions/current", nil, nil)
+	return s.callJSON(ctx, http.MethodDelete, "/v1/sessions/current", nil, nil)
 }
 
-// Me returns the signed-in user.
-func (s *Server) Me(ctx context.Context) (p roster.Person, err error) {
-	return p, s.call(ctx, http.MethodGet, "/v1/me", nil, &p)
+// SignedInUser returns the signed-in user.
+func (s *Server) SignedInUser(ctx context.Context) (p roster.Person, err error) {
+	return p, s.callJSON(ctx, http.MethodGet, "/v1/me", nil, &p)
 }
 
 // Meetings lists the signed-in user's meetings.
 func (s *Server) Meetings(ctx context.Context) (out protocol.Meetings, err error) {
-	return out, s.call(ctx, http.MethodGet, "/v1/meetings", nil, &out)
+	return out, s.callJSON(ctx, http.MethodGet, "/v1/meetings", nil, &out)
 }
 
 // Search searches a meeting's documents, optionally limited to one item or document hash. offset is 0 or the Next value
@@ -69,7 +69,7 @@ func (s *Server) Search(ctx context.Context, meetingID, item, hash, phrase strin
 	if offset > 0 {
 		query.Set("from", strconv.Itoa(offset))
 	}
-	return found, s.call(ctx, http.MethodGet, "/v1/meetings/"+url.PathEscape(meetingID)+"/search?"+query.Encode(), nil, &found)
+	return found, s.callJSON(ctx, http.MethodGet, "/v1/meetings/"+url.PathEscape(meetingID)+"/search?"+query.Encode(), nil, &found)
 }
 
 // MeetingQuery is a search across all meetings. Kind, Unit (the unit of an agenda item) and the planned start range
@@ -95,59 +95,59 @@ func (s *Server) FindMeetings(ctx context.Context, search MeetingQuery, offset i
 	if offset > 0 {
 		query.Set("from", strconv.Itoa(offset))
 	}
-	return found, s.call(ctx, http.MethodGet, "/v1/search?"+query.Encode(), nil, &found)
+	return found, s.callJSON(ctx, http.MethodGet, "/v1/search?"+query.Encode(), nil, &found)
 }
 
 // AddPerson adds a person to the roster. The caller chooses the ID, which makes retries idempotent.
 func (s *Server) AddPerson(ctx context.Context, p protocol.CreatePersonRequest) error {
-	return s.call(ctx, http.MethodPost, "/v1/people", p, nil)
+	return s.callJSON(ctx, http.MethodPost, "/v1/people", p, nil)
 }
 
 // SearchDirectory searches for people in all rooms of the installation.
 func (s *Server) SearchDirectory(ctx context.Context, phrase string) ([]protocol.DirectoryPerson, error) {
 	var out protocol.Directory
-	err := s.call(ctx, http.MethodGet, "/v1/directory?"+url.Values{"q": {phrase}}.Encode(), nil, &out)
+	err := s.callJSON(ctx, http.MethodGet, "/v1/directory?"+url.Values{"q": {phrase}}.Encode(), nil, &out)
 	return out.People, err
 }
 
 // SetPerson updates a person's roster entry.
 func (s *Server) SetPerson(ctx context.Context, p roster.Person) error {
-	return s.call(ctx, http.MethodPut, personPath(p.ID), p, nil)
+	return s.callJSON(ctx, http.MethodPut, personPath(p.ID), p, nil)
 }
 
 // SetRule creates or updates a committee rule.
 func (s *Server) SetRule(ctx context.Context, r roster.Rule) error {
-	return s.call(ctx, http.MethodPut, "/v1/rules/"+url.PathEscape(string(r.ID)), r, nil)
+	return s.callJSON(ctx, http.MethodPut, "/v1/rules/"+url.PathEscape(string(r.ID)), r, nil)
 }
 
 // RemoveRule deletes a committee rule.
 func (s *Server) RemoveRule(ctx context.Context, id roster.RuleID) error {
-	return s.call(ctx, http.MethodDelete, "/v1/rules/"+url.PathEscape(string(id)), nil, nil)
+	return s.callJSON(ctx, http.MethodDelete, "/v1/rules/"+url.PathEscape(string(id)), nil, nil)
 }
 
 // SetDaysOff stores the official list of days off for a year.
 func (s *Server) SetDaysOff(ctx context.Context, year int, schedule workday.Schedule) error {
-	return s.call(ctx, http.MethodPut, "/v1/days-off/"+strconv.Itoa(year), schedule, nil)
+	return s.callJSON(ctx, http.MethodPut, "/v1/days-off/"+strconv.Itoa(year), schedule, nil)
 }
 
 // RemoveDaysOff deletes the list of days off for a year.
 func (s *Server) RemoveDaysOff(ctx context.Context, year int) error {
-	return s.call(ctx, http.MethodDelete, "/v1/days-off/"+strconv.Itoa(year), nil, nil)
+	return s.callJSON(ctx, http.MethodDelete, "/v1/days-off/"+strconv.Itoa(year), nil, nil)
 }
 
 // RemovePerson removes a person from the roster.
 func (s *Server) RemovePerson(ctx context.Context, id roster.PersonID) error {
-	return s.call(ctx, http.MethodDelete, personPath(id), nil, nil)
+	return s.callJSON(ctx, http.MethodDelete, personPath(id), nil, nil)
 }
 
 // SetPIN sets a person's PIN. The old PIN is required when users change their own.
 func (s *Server) SetPIN(ctx context.Context, id roster.PersonID, oldPIN, newPIN string) error {
-	return s.call(ctx, http.MethodPut, personPath(id)+"/pin", protocol.ChangePINRequest{Old: oldPIN, New: newPIN}, nil)
+	return s.callJSON(ctx, http.MethodPut, personPath(id)+"/pin", protocol.ChangePINRequest{Old: oldPIN, New: newPIN}, nil)
 }
 
 // SetRoomName renames the room.
 func (s *Server) SetRoomName(ctx context.Context, name string) error {
-	return s.call(ctx, http.MethodPut, "/v1/room", struct {
+	return s.callJSON(ctx, http.MethodPut, "/v1/room", struct {
 		Name string `json:"name"`
 	}{name}, nil)
 }
@@ -157,9 +157,9 @@ func (s *Server) PINHandouts(ctx context.Context, request protocol.PINHandoutReq
 	return s.post(ctx, "/v1/slips", request, maxReportBytes)
 }
 
-// SetList replaces one of the room's suggestion lists.
-func (s *Server) SetList(ctx context.Context, list roster.ListName, suggestions protocol.SuggestionList) error {
-	return s.call(ctx, http.MethodPut, "/v1/lists/"+url.PathEscape(string(list)), suggestions, nil)
+// SetSuggestionList replaces one of the room's suggestion lists.
+func (s *Server) SetSuggestionList(ctx context.Context, list roster.ListName, suggestions protocol.SuggestionList) error {
+	return s.callJSON(ctx, http.MethodPut, "/v1/lists/"+url.PathEscape(string(list)), suggestions, nil)
 }
 
 func personPath(id roster.PersonID) string { return "/v1/people/" + url.PathEscape(string(id)) }

@@ -9,9 +9,9 @@ import (
 
 // rebuildView recomputes s.view. The caller holds s.mu.
 func (s *Session) rebuildView() {
-	v := View{ConnState: s.connState, EndErr: s.endErr, RoomID: s.replica.Room(), Me: s.opt.Me, Address: s.address, StandbyAddress: s.standbyAddress, Roster: s.replica.Roster(), MeetingList: s.meetingList, ListLoaded: s.listLoaded, SubmissionsDue: s.submissionsDue, TakeoverCandidates: s.reassignable, OtherRoomMeetings: s.otherRooms, Maintenance: s.maintenance, RestoreReport: s.restoreReport,
-		Meetings: map[string]meeting.State{}, UnavailableMeetings: map[string]string{}, Notes: map[string]notes.State{}, NotesLoaded: map[string]bool{}, LiveStrokes: s.pruneLiveStrokes(), Lasers: s.ink.lasers, Followers: s.followers, Viewports: s.viewports,
-		Outbox: s.replica.Pending(), CacheFailing: len(s.persist.failedSaves) > 0, Documents: s.fetches.progress}
+	v := View{ConnState: s.connState, EndErr: s.endErr, RoomID: s.replica.Room(), Me: s.opt.Me, Address: s.address, StandbyAddress: s.standbyAddress, Roster: s.replica.Roster(), MeetingList: s.meetingList, MeetingListLoaded: s.meetingListLoaded, SubmissionsDue: s.submissionsDue, TakeoverCandidates: s.takeoverCandidates, OtherRoomMeetings: s.otherRoomMeetings, Maintenance: s.maintenance, RestoreReport: s.restoreReport,
+		Meetings: map[string]meeting.State{}, ErrorCodeByDeniedMeeting: map[string]string{}, Notes: map[string]notes.State{}, NotesLoaded: map[string]bool{}, LiveStrokes: s.pruneLiveStrokes(), Lasers: s.ink.lasers, Followers: s.followers, Viewports: s.viewports,
+		Outbox: s.replica.Pending(), CacheFailing: len(s.persist.saveFailedByDataKind) > 0, DownloadProgressByHash: s.fetches.progressByHash}
 	for _, p := range v.Outbox {
 		if p.Settled {
 			continue
@@ -19,7 +19,7 @@ func (s *Session) rebuildView() {
 		switch p.Command.(type) {
 		case meeting.SaveReadingPosition, meeting.MarkMeetingSeen: // background commands are not shown as pending
 		default:
-			v.PendingCommands++
+			v.PendingCommandCount++
 		}
 	}
 	if s.maintenance != nil && s.maintenance.RecoverySheet {
@@ -30,31 +30,31 @@ func (s *Session) rebuildView() {
 	if p, ok := v.Roster.People[s.opt.Me.ID]; ok {
 		v.Me = p
 	}
-	for id := range s.subscribed {
+	for id := range s.subscribedMeetings {
 		if m, ok := s.replica.Meeting(id); ok {
 			v.Meetings[id] = m
 		}
 		v.Notes[id], v.NotesLoaded[id] = s.replica.Notes(id)
 		if st, code := s.replica.Status(protocol.MeetingStream(id)); st == replica.Denied {
-			v.UnavailableMeetings[id] = code
+			v.ErrorCodeByDeniedMeeting[id] = code
 		}
 	}
 	if s.connState == Connecting || s.connState == Offline {
-		if s.replica.IsReady() && s.allStreamsAnswered() {
+		if s.replica.IsReady() && s.allSubscriptionsAnswered() {
 			s.connState = Live
-			s.sendFollowing()
+			s.sendFollowStatus()
 		}
 		v.ConnState = s.connState
 	}
 	s.view = v
 }
 
-// allStreamsAnswered reports whether the server has answered every subscription.
-func (s *Session) allStreamsAnswered() bool {
+// allSubscriptionsAnswered reports whether the server has answered every subscription.
+func (s *Session) allSubscriptionsAnswered() bool {
 	if st, _ := s.replica.Status(protocol.RoomStream); st == replica.Subscribing {
 		return false
 	}
-	for id := range s.subscribed {
+	for id := range s.subscribedMeetings {
 		if st, _ := s.replica.Status(protocol.MeetingStream(id)); st == replica.Subscribing {
 			return false
 		}

@@ -18,18 +18,18 @@ const (
 	minBackoff     = 200 * time.Millisecond
 	maxBackoff     = 2 * time.Second // when the network is down
 	maxBusyBackoff = 5 * time.Second // when the server reports that it is busy
-	// stableConnDuration is how long a connection must last to reset the backoff.
-	stableConnDuration = 3 * time.Second
+	// minStableConnDuration is how long a connection must last to reset the backoff.
+	minStableConnDuration = 3 * time.Second
 )
 
 // backoff computes the delay before the next connection attempt.
 type backoff struct{ attempts int }
 
-// next returns the delay before the next attempt. The first retry is immediate unless the server is busy.
-func (b *backoff) next(retry protocol.ReconnectPolicy) time.Duration {
+// nextDelay returns the delay before the next attempt. The first retry is immediate unless the server is busy.
+func (b *backoff) nextDelay(retry protocol.ReconnectPolicy) time.Duration {
 	b.attempts++
 	limit := maxBackoff
-	if retry == retryBusy {
+	if retry == retryWhenServerBusy {
 		limit = maxBusyBackoff
 	} else if b.attempts == 1 {
 		return 0
@@ -38,25 +38,25 @@ func (b *backoff) next(retry protocol.ReconnectPolicy) time.Duration {
 	return wait/2 + rand.N(wait/2+1) //nolint:gosec // jitter, not security-sensitive
 }
 
-// recordConnection adjusts the backoff after a connection ends. A stable connection resets it. A short one mostly
-// resets it if the network dropped it, but not if the server closed it.
+// recordConnection adjusts the backoff after a connection ends. A stable connection resets the backoff. A short
+// connection reduces it if the network failed, but not if the server closed the connection.
 func (b *backoff) recordConnection(accepted bool, duration time.Duration, err error) {
 	var closed *CloseError
 	switch {
 	case !accepted:
-	case duration >= stableConnDuration:
+	case duration >= minStableConnDuration:
 		b.attempts = 0
 	case !errors.As(err, &closed):
 		b.attempts = min(b.attempts, 1)
 	}
 }
 
-// errOrphanPending aborts a connection attempt during which an orphaned outbox was claimed, so that the next attempt
-// includes its commands.
-var errOrphanPending = errors.New("session: another program's outbox must be adopted before connecting")
+// errOrphanedOutboxPending aborts a connection attempt if the session took over the outbox of a closed tab during the
+// attempt. The next attempt then includes that outbox's commands.
+var errOrphanedOutboxPending = errors.New("session: another program's outbox must be adopted before connecting")
 
-// retryBusy means that the server cannot accept this device right now.
-const retryBusy protocol.ReconnectPolicy = -1
+// retryWhenServerBusy is the retry policy for a server that cannot accept this device right now.
+const retryWhenServerBusy protocol.ReconnectPolicy = -1
 
 // connectLoop keeps reconnecting until the session is closed.
 func (s *Session) connectLoop() {
@@ -70,7 +70,7 @@ func (s *Session) connectLoop() {
 		}
 		wait.recordConnection(welcome, time.Since(start), err)
 		if errors.Is(err, replica.ErrProtocol) {
-			// The cached state may be the cause: discard everything except the pending commands.
+			// The cached state may cause the repeated failures, so discard everything except the pending commands.
 			if broken++; broken >= 3 {
 				s.resetReplica()
 				broken = 0
@@ -83,7 +83,7 @@ func (s *Session) connectLoop() {
 			problem = s.fetchSignOutReason()
 		}
 		if problem != nil {
-			s.setEnded(problem)
+			s.stopReconnecting(problem)
 			if !s.waitToRetry(-1) {
 				return
 			}
@@ -91,7 +91,7 @@ func (s *Session) connectLoop() {
 			continue
 		}
 		s.setOffline()
-		if !s.waitToRetry(wait.next(retry)) {
+		if !s.waitToRetry(wait.nextDelay(retry)) {
 			return
 		}
 	}
@@ -99,10 +99,10 @@ func (s *Session) connectLoop() {
 
 func hasCode(e *Error, code string) bool { return e != nil && e.Code == code }
 
-// fetchSignOutReason asks the server whether the device must wipe its data, which the close code does not convey. It
-// returns nil if the sign-out is not confirmed; the caller then retries.
+// fetchSignOutReason asks the server whether the device must wipe its data; the WebSocket close code does not say so.
+// It returns nil if the server did not confirm the sign-out, and the caller then retries.
 func (s *Session) fetchSignOutReason() *Error {
-	_, err := s.opt.Server.Me(s.ctx)
+	_, err := s.opt.Server.SignedInUser(s.ctx)
 	var e *Error
 	if errors.As(err, &e) && e.Code == protocol.CodeSignInRequired {
 		return e
@@ -110,8 +110,8 @@ func (s *Session) fetchSignOutReason() *Error {
 	return nil
 }
 
-// classifyDisconnect returns the retry policy after a connection ends. A non-nil error means no retry until Wake is
-// called.
+// classifyDisconnect returns the retry policy after a connection ends. If it returns an error, the session does not
+// reconnect until CheckConnection is called.
 func classifyDisconnect(err error) (protocol.ReconnectPolicy, *Error) {
 	var closed *CloseError
 	var e *Error
@@ -122,7 +122,7 @@ func classifyDisconnect(err error) (protocol.ReconnectPolicy, *Error) {
 			return retry, closeCodeError(closed.Code)
 		}
 		if closed.Code == protocol.CloseServerBusy {
-			retry = retryBusy
+			retry = retryWhenServerBusy
 		}
 		return retry, nil
 	case errors.Is(err, replica.ErrOtherRoom):
@@ -132,13 +132,14 @@ func classifyDisconnect(err error) (protocol.ReconnectPolicy, *Error) {
 		case CodeKeyChanged, protocol.CodeSignInRequired, protocol.CodeVersionMismatch, CodeClientTooOld, CodeServerTooOld, protocol.CodeNotAllowed:
 			return protocol.RetryNever, e
 		case protocol.CodeUnavailable, protocol.CodeSlowDown:
-			return retryBusy, nil
+			return retryWhenServerBusy, nil
 		}
 	}
 	return protocol.RetryLater, nil
 }
 
-// waitToRetry sleeps for wait (until Wake if negative) and reports whether the session is still open.
+// waitToRetry sleeps for the given duration and reports whether the session is still open. If wait is negative, it
+// sleeps until CheckConnection is called.
 func (s *Session) waitToRetry(wait time.Duration) bool {
 	if wait == 0 {
 		return s.ctx.Err() == nil
@@ -153,7 +154,7 @@ func (s *Session) waitToRetry(wait time.Duration) bool {
 	case <-s.ctx.Done():
 		return false
 	case <-timer:
-	case <-s.wakeDial:
+	case <-s.wakeConnectLoop:
 	}
 	return true
 }
@@ -169,8 +170,8 @@ func (s *Session) setOffline() {
 	s.notifyChanged()
 }
 
-// setEnded stops automatic reconnection until Wake is called.
-func (s *Session) setEnded(e *Error) {
+// stopReconnecting stops automatic reconnection until CheckConnection is called.
+func (s *Session) stopReconnecting(e *Error) {
 	s.mu.Lock()
 	s.connState, s.endErr = Ended, e
 	s.rebuildView()
@@ -194,15 +195,15 @@ func (s *Session) onUnauthorized() {
 		s.conn.socket.Close()
 	}
 	s.mu.Unlock()
-	trySignal(s.wakeDial)
+	trySignal(s.wakeConnectLoop)
 }
 
 // connect opens one connection and serves it until it ends. accepted reports whether the server sent its welcome
 // message.
 func (s *Session) connect() (accepted bool, err error) {
 	if s.opt.ClaimOutbox != nil {
-		s.claimOrphans()
-		s.adoptOrphans()
+		s.claimOrphanedOutboxes()
+		s.adoptOrphanedOutboxes()
 	}
 	socket, err := s.dial()
 	if err != nil {
@@ -215,10 +216,10 @@ func (s *Session) connect() (accepted bool, err error) {
 		socket.Close()
 		return false, s.ctx.Err()
 	}
-	if len(s.persist.outboxesIn(orphanClaimed)) > 0 { // claimed while dialing, when Redial had no socket to close
+	if len(s.persist.outboxNamesInState(outboxClaimed)) > 0 { // claimed while dialing, when Redial had no socket to close
 		s.mu.Unlock()
 		socket.Close()
-		return false, errOrphanPending
+		return false, errOrphanedOutboxPending
 	}
 	s.conn = c
 	for _, m := range s.replica.Connected(s.opt.Now()) {
@@ -227,13 +228,13 @@ func (s *Session) connect() (accepted bool, err error) {
 	s.mu.Unlock()
 	s.wg.Go(func() { s.writeLoop(c) })
 	for err == nil {
-		err = s.readOne(c)
+		err = s.readOneMessage(c)
 	}
 	s.mu.Lock()
 	accepted = s.replica.IsReady()
 	s.conn = nil
 	s.replica.Disconnected()
-	s.followers = map[string]Followers{}
+	s.followers = map[string]FollowerCounts{}
 	clear(s.ink.unsentSegments)
 	close(c.done)
 	s.mu.Unlock()
@@ -255,7 +256,7 @@ func (s *Session) dial() (Socket, error) {
 	return socket, err
 }
 
-func (s *Session) readOne(c *conn) error {
+func (s *Session) readOneMessage(c *conn) error {
 	data, err := c.socket.Read()
 	if err != nil {
 		return err
@@ -271,13 +272,13 @@ func (s *Session) readOne(c *conn) error {
 		e.add(got)
 		if err == nil && m.Type == protocol.TypeWelcome {
 			s.address, s.standbyAddress = m.Address, m.Standby
-			s.fetches.resetTried() // parts that failed earlier may be available now
-			trySignal(s.wakeList)
-			trySignal(s.wakeFetch)
+			s.fetches.resetPrefetchAttempts() // parts that failed earlier may be available now
+			trySignal(s.wakeMeetingListLoop)
+			trySignal(s.wakePrefetchLoop)
 		}
 	})
 	if err == nil {
-		s.updateEdition(m)
+		s.updateRendererVersion(m)
 	}
 	return err
 }

@@ -11,7 +11,7 @@ type DownloadVariant string
 
 // Download variants.
 const (
-	Original         DownloadVariant = ""       // exactly as uploaded
+	OriginalDocument DownloadVariant = ""       // exactly as uploaded
 	WithPrivateNotes DownloadVariant = "mine"   // with the user's own annotations
 	WithSharedNotes  DownloadVariant = "shared" // with the shared annotations
 )
@@ -46,7 +46,7 @@ func (s *Server) DownloadURL(r DocumentRef, variant DownloadVariant) string {
 }
 
 func (c DownloadVariant) path(r DocumentRef) string {
-	if c == Original {
+	if c == OriginalDocument {
 		return r.path()
 	}
 	return r.path() + "/annotated?layer=" + string(c)

@@ -8,15 +8,15 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// renderEditions tracks the server's page-rendering edition, which increases when rendering or text extraction
-// improves. Document parts are cached forever, here and in proxies, so each edition uses its own names. Parts of the
-// previous edition are used until their replacements arrive.
-type renderEditions struct{ current, previous atomic.Int64 }
+// rendererVersions tracks the version of the server's page renderer (the "edition" in the protocol). The version
+// increases when rendering or text extraction improves. Devices and proxies cache page images and texts forever, so
+// each version uses its own names. The files of the previous version are used until their replacements arrive.
+type rendererVersions struct{ current, previous atomic.Int64 }
 
-const recordEdition = "edition"
+const rendererVersionRecordName = "edition"
 
-// restore loads the editions saved by the previous session.
-func (e *renderEditions) restore(data []byte) {
+// restore loads the renderer versions that the previous session saved.
+func (e *rendererVersions) restore(data []byte) {
 	var now, before int64
 	if n, err := fmt.Sscan(string(data), &now, &before); n == 2 && err == nil {
 		e.current.Store(now)
@@ -24,8 +24,8 @@ func (e *renderEditions) restore(data []byte) {
 	}
 }
 
-// update records the server's edition and reports whether it changed.
-func (e *renderEditions) update(edition int) bool {
+// update records the server's renderer version and reports whether it changed.
+func (e *rendererVersions) update(edition int) bool {
 	before := e.current.Load()
 	if before == int64(edition) {
 		return false
@@ -35,29 +35,30 @@ func (e *renderEditions) update(edition int) bool {
 	return true
 }
 
-// updateEdition saves the rendering edition announced in a welcome message.
-func (s *Session) updateEdition(m protocol.Message) {
-	if m.Type != protocol.TypeWelcome || !s.editions.update(m.RenderVersion) {
+// updateRendererVersion saves the renderer version that the server announced in its welcome message.
+func (s *Session) updateRendererVersion(m protocol.Message) {
+	if m.Type != protocol.TypeWelcome || !s.rendererVersions.update(m.RenderVersion) {
 		return
 	}
-	err := s.opt.Area.Save(recordEdition, fmt.Appendln(nil, s.editions.current.Load(), s.editions.previous.Load()))
+	err := s.opt.UserCache.Save(rendererVersionRecordName, fmt.Appendln(nil, s.rendererVersions.current.Load(), s.rendererVersions.previous.Load()))
 	s.mu.Lock()
-	s.recordSaveResult(recordEdition, err)
-	clear(s.fetches.cachedPages) // forces a recount
+	s.recordSaveResult(rendererVersionRecordName, err)
+	clear(s.fetches.cachedPagesByHash) // forces a recount
 	s.mu.Unlock()
-	trySignal(s.wakeFetch)
+	trySignal(s.wakePrefetchLoop)
 }
 
-// cacheName returns the part's cache name for an edition. Edition 0 is a server that predates editions.
-func (p docPart) cacheName(edition int64) string {
+// cacheName returns the name under which the part is cached for a renderer version. Version 0 means an old server that
+// announces no version.
+func (p documentPart) cacheName(edition int64) string {
 	if edition == 0 {
-		return p.name
+		return p.cacheBaseName
 	}
-	return fmt.Sprintf("%s.%d", p.name, edition)
+	return fmt.Sprintf("%s.%d", p.cacheBaseName, edition)
 }
 
-// urlPath returns the part's request path for an edition.
-func (p docPart) urlPath(edition int64) string {
+// urlPath returns the URL path of the part for a renderer version.
+func (p documentPart) urlPath(edition int64) string {
 	if edition == 0 {
 		return p.path
 	}
@@ -68,27 +69,28 @@ func (p docPart) urlPath(edition int64) string {
 	return fmt.Sprintf("%s%sedition=%d", p.path, mark, edition)
 }
 
-// isCached reports whether the current edition of a part is cached.
-func (s *Session) isCached(p docPart) bool {
-	return s.opt.Area.Has(p.ref.Hash, p.cacheName(s.editions.current.Load()))
+// isPartCached reports whether the cache has the document part from the current renderer version.
+func (s *Session) isPartCached(p documentPart) bool {
+	return s.opt.UserCache.HasDocumentPart(p.ref.Hash, p.cacheName(s.rendererVersions.current.Load()))
 }
 
-// readCurrent reads the current edition of a part from the cache.
-func (s *Session) readCurrent(p docPart) ([]byte, bool) {
-	return s.opt.Area.Get(p.ref.Hash, p.cacheName(s.editions.current.Load()))
+// readPartOfCurrentRenderer reads a document part from the cache, if the current renderer version produced it.
+func (s *Session) readPartOfCurrentRenderer(p documentPart) ([]byte, bool) {
+	return s.opt.UserCache.GetDocumentPart(p.ref.Hash, p.cacheName(s.rendererVersions.current.Load()))
 }
 
-// readCached reads a part from the cache, falling back to the previous edition.
-func (s *Session) readCached(p docPart) ([]byte, bool) {
-	if data, ok := s.readCurrent(p); ok {
+// readCachedPart reads a document part from the cache. If the current renderer version is missing, it reads the
+// previous one.
+func (s *Session) readCachedPart(p documentPart) ([]byte, bool) {
+	if data, ok := s.readPartOfCurrentRenderer(p); ok {
 		return data, true
 	}
-	return s.opt.Area.Get(p.ref.Hash, p.cacheName(s.editions.previous.Load()))
+	return s.opt.UserCache.GetDocumentPart(p.ref.Hash, p.cacheName(s.rendererVersions.previous.Load()))
 }
 
 // evictPart removes a corrupt part from the cache.
-func (s *Session) evictPart(p docPart) {
-	for _, e := range []int64{s.editions.current.Load(), s.editions.previous.Load()} {
-		_ = s.opt.Area.DeletePart(p.ref.Hash, p.cacheName(e))
+func (s *Session) evictPart(p documentPart) {
+	for _, e := range []int64{s.rendererVersions.current.Load(), s.rendererVersions.previous.Load()} {
+		_ = s.opt.UserCache.DeletePart(p.ref.Hash, p.cacheName(e))
 	}
 }

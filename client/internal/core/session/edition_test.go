@@ -11,15 +11,16 @@ import (
 	"phonghop/client/internal/core/cache"
 )
 
-// Cached images stay in use until the new edition has been downloaded from its new URLs.
-func TestNewEditionIsRefetched(t *testing.T) {
+// After the server's renderer version changes, the cached images stay in use until their replacements are downloaded
+// from the new URLs.
+func TestPagesAreRefetchedForNewRendererVersion(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(1 << 20).Area("a")
 		s := startSession(t, f, area, nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
-		ref := DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: fakeHash(1)}
+		ref := DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
 		width := func(s *Session, when string, want int) {
 			t.Helper()
 			data, err := s.PageImage(t.Context(), ref, 1, 800)
@@ -31,7 +32,7 @@ func TestNewEditionIsRefetched(t *testing.T) {
 			}
 		}
 		width(s, "at first", 40)
-		f.configure(func() { f.unreachable, f.renderEdition = true, 2 })
+		f.configure(func() { f.unreachable, f.rendererVersion = true, 2 })
 		f.dropConnections(0)
 		width(s, "while the server is changed", 40)
 
@@ -48,10 +49,10 @@ func TestNewEditionIsRefetched(t *testing.T) {
 			t.Errorf("fetched anew: %v", fetched)
 		}
 		width(s, "then", 42)
-		if !s.View().Documents[fakeHash(1)].Complete() {
-			t.Errorf("loading: %v", s.View().Documents)
+		if !s.View().DownloadProgressByHash[fakeHash(1)].IsComplete() {
+			t.Errorf("loading: %v", s.View().DownloadProgressByHash)
 		}
-		if area.Has(fakeHash(1), "p1-800") {
+		if area.HasDocumentPart(fakeHash(1), "p1-800") {
 			t.Error("the old image is still cached")
 		}
 

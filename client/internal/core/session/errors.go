@@ -31,8 +31,8 @@ type Error struct {
 	// RetryAfter is the delay before the next attempt, for slow_down, wrong_pin and unavailable. It is 0 if
 	// unspecified.
 	RetryAfter time.Duration
-	// WipeScope is what the device must delete when Code is sign_in: protocol.WipeSynced, protocol.WipeAll, or "" for
-	// nothing.
+	// WipeScope says which data the device must delete when Code is sign_in: protocol.WipeSynced, protocol.WipeAll, or
+	// "" for none.
 	WipeScope string
 	Err       error
 }

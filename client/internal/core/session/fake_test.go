@@ -25,33 +25,33 @@ import (
 )
 
 const (
-	testRoom    = "room-1"
-	testMeeting = "meeting-1"
-	testUser    = meeting.PersonID("ngan")
+	testRoomID    = "room-1"
+	testMeetingID = "meeting-1"
+	testUser      = meeting.PersonID("ngan")
 )
 
 // fakeServer is an in-memory room server, so that tests can use a fake clock.
 type fakeServer struct {
-	mu             sync.Mutex
-	unreachable    bool // unreachable
-	dialErr        error
-	dialTimes      []time.Time
-	sockets        []*fakeSocket
-	state          meeting.State
-	roster         roster.State
-	seq            map[string]uint64
-	epoch          string
-	room           string
-	helloPositions []protocol.Position
-	requestedPaths []string
-	reports        []protocol.DeviceReport
-	received       []protocol.Message // commands, in order
-	ignoreCommands bool               // commands are not answered
-	refuseCode     string             // rejects every command with this code
-	bodyOverrides  map[string][]byte  // response bodies, by path
-	pageGate       chan struct{}      // page requests block until it is closed
-	wipeScope      string             // wipe instruction sent on sign-out
-	renderEdition  int                // also added to the width of rendered pages
+	mu                   sync.Mutex
+	unreachable          bool
+	dialErr              error
+	dialTimes            []time.Time
+	sockets              []*fakeSocket
+	state                meeting.State
+	roster               roster.State
+	lastSeqByStream      map[string]uint64
+	epoch                string
+	roomID               string
+	helloPositions       []protocol.Position
+	requestedPaths       []string
+	reports              []protocol.DeviceReport
+	receivedMessages     []protocol.Message // commands, in order
+	ignoreCommands       bool               // commands are not answered
+	refuseCode           string             // rejects every command with this code
+	bodyOverrides        map[string][]byte  // response bodies, by path
+	unblockPageResponses chan struct{}      // page requests block until it is closed
+	wipeScope            string             // wipe instruction sent on sign-out
+	rendererVersion      int                // also added to the width of rendered pages
 }
 
 func newFakeServer(pageCounts ...int) *fakeServer {
@@ -59,7 +59,7 @@ func newFakeServer(pageCounts ...int) *fakeServer {
 		testUser: {ID: testUser, Kind: roster.KindPerson, Name: "Lưu Thị Hoài Ngân"},
 		"van":    {ID: "van", Kind: roster.KindPerson, Name: "Trần Thu Vân", Admin: true},
 	}
-	f := &fakeServer{epoch: "e1", room: testRoom, seq: map[string]uint64{}, roster: roster.State{Name: "Phòng 1", People: people}, bodyOverrides: map[string][]byte{}}
+	f := &fakeServer{epoch: "e1", roomID: testRoomID, lastSeqByStream: map[string]uint64{}, roster: roster.State{Name: "Phòng 1", People: people}, bodyOverrides: map[string][]byte{}}
 	van := meeting.Actor{Person: "van", IsAdmin: true}
 	f.execute(van, meeting.Create{Description: meeting.Description{Title: "Họp"}, Creator: meeting.Participant{Person: "van", Name: "Trần Thu Vân"}})
 	f.execute(van, meeting.SetParticipant{Participant: meeting.Participant{Person: testUser, Name: "Lưu Thị Hoài Ngân", Roles: []meeting.Role{meeting.Chair}}})
@@ -88,16 +88,16 @@ func (f *fakeServer) executeLocked(a meeting.Actor, c meeting.Command) []meeting
 	}
 	for _, e := range events {
 		f.state = meeting.Apply(f.state, e)
-		f.seq[streamOf(e.Item)]++
+		f.lastSeqByStream[streamOf(e.Item)]++
 	}
 	return events
 }
 
 func streamOf(item meeting.ItemID) string {
 	if item == "" {
-		return protocol.MeetingStream(testMeeting)
+		return protocol.MeetingStream(testMeetingID)
 	}
-	return protocol.ItemStream(testMeeting, string(item))
+	return protocol.ItemStream(testMeetingID, string(item))
 }
 
 // dial connects a new fakeSocket. It has the type Dialer.
@@ -143,11 +143,11 @@ func (f *fakeServer) deviceReports() []protocol.DeviceReport {
 	return slices.Clone(f.reports)
 }
 
-// commands lists the commands received.
-func (f *fakeServer) commands() []protocol.Message {
+// receivedCommands lists the commands received.
+func (f *fakeServer) receivedCommands() []protocol.Message {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return slices.Clone(f.received)
+	return slices.Clone(f.receivedMessages)
 }
 
 // dropConnections closes all sockets with the given code; 0 simulates a network failure.
@@ -215,7 +215,7 @@ func (s *fakeSocket) Write(data []byte) error {
 	return nil
 }
 
-func (s *fakeSocket) push(m protocol.Message) {
+func (s *fakeSocket) sendToClient(m protocol.Message) {
 	data, err := json.Marshal(m)
 	if err != nil {
 		panic(err)
@@ -230,12 +230,12 @@ func (f *fakeServer) receive(s *fakeSocket, m protocol.Message) {
 	switch m.Type {
 	case protocol.TypeHello:
 		f.helloPositions = m.Streams
-		s.push(protocol.Message{Type: protocol.TypeWelcome, Now: time.Now().Add(time.Hour), Person: string(testUser), Room: f.room, RenderVersion: f.renderEdition})
+		s.sendToClient(protocol.Message{Type: protocol.TypeWelcome, Now: time.Now().Add(time.Hour), Person: string(testUser), Room: f.roomID, RenderVersion: f.rendererVersion})
 		f.answerSubscriptions(s, m.Streams)
 	case protocol.TypeSubscribe:
 		f.answerSubscriptions(s, m.Streams)
 	case protocol.TypeCommand:
-		f.received = append(f.received, m)
+		f.receivedMessages = append(f.receivedMessages, m)
 		f.handleCommand(m)
 	}
 }
@@ -243,14 +243,14 @@ func (f *fakeServer) receive(s *fakeSocket, m protocol.Message) {
 // answerSubscriptions responds with a snapshot for each stream that is out of date.
 func (f *fakeServer) answerSubscriptions(s *fakeSocket, subscriptions []protocol.Position) {
 	for _, p := range subscriptions {
-		out := protocol.Message{Type: protocol.TypeStream, Stream: p.Stream, Epoch: f.epoch, Seq: f.seq[p.Stream]}
+		out := protocol.Message{Type: protocol.TypeStream, Stream: p.Stream, Epoch: f.epoch, Seq: f.lastSeqByStream[p.Stream]}
 		name, _ := protocol.ParseStream(p.Stream)
 		var err error
 		switch {
 		case p.Epoch == f.epoch && p.Seq == out.Seq:
 		case name.Meeting == "":
 			out.Snapshot, err = f.roster.Snapshot()
-		case name.Meeting != testMeeting || !f.state.MaySeeMeeting(testUser):
+		case name.Meeting != testMeetingID || !f.state.MaySeeMeeting(testUser):
 			out.Code = protocol.CodeNotFound
 		case name.Item == "":
 			out.Snapshot, err = f.state.Snapshot()
@@ -262,7 +262,7 @@ func (f *fakeServer) answerSubscriptions(s *fakeSocket, subscriptions []protocol
 		if err != nil {
 			panic(err)
 		}
-		s.push(out)
+		s.sendToClient(out)
 	}
 }
 
@@ -284,7 +284,7 @@ func (f *fakeServer) handleCommand(m protocol.Message) {
 
 func (f *fakeServer) broadcast(m protocol.Message) {
 	for _, s := range f.sockets {
-		s.push(m)
+		s.sendToClient(m)
 	}
 }
 
@@ -295,7 +295,7 @@ func (f *fakeServer) broadcastEvents(events []meeting.Event, actor, commandID st
 		first[name]++
 	}
 	for name, n := range first {
-		first[name] = f.seq[name] - n
+		first[name] = f.lastSeqByStream[name] - n
 	}
 	for _, e := range events {
 		name := streamOf(e.Item)
@@ -319,9 +319,9 @@ func (f *fakeServer) executeAsSecretary(c meeting.Command) {
 
 // RoundTrip implements http.RoundTripper.
 func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
-	if f.pageGate != nil && strings.Contains(r.URL.RequestURI(), "width=") {
+	if f.unblockPageResponses != nil && strings.Contains(r.URL.RequestURI(), "width=") {
 		select {
-		case <-f.pageGate:
+		case <-f.unblockPageResponses:
 		case <-r.Context().Done():
 			return nil, r.Context().Err()
 		}
@@ -331,12 +331,12 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 	if f.unreachable {
 		return nil, errors.New("no route")
 	}
-	path := strings.TrimPrefix(r.URL.RequestURI(), "/v1/meetings/"+testMeeting+"/items/")
+	path := strings.TrimPrefix(r.URL.RequestURI(), "/v1/meetings/"+testMeetingID+"/items/")
 	var body []byte
 	status := http.StatusOK
 	switch {
 	case r.URL.Path == "/v1/meetings":
-		body = must(json.Marshal(protocol.Meetings{Meetings: []protocol.MeetingSummary{{ID: testMeeting, Title: "Họp", Phase: string(f.state.Phase)}}}))
+		body = must(json.Marshal(protocol.Meetings{Meetings: []protocol.MeetingSummary{{ID: testMeetingID, Title: "Họp", Phase: string(f.state.Phase)}}}))
 	case r.URL.Path == "/v1/me":
 		status, body = http.StatusUnauthorized, must(json.Marshal(protocol.Problem{Code: protocol.CodeSignInRequired, Wipe: f.wipeScope}))
 	case r.URL.Path == "/v1/devices/current":
@@ -354,7 +354,7 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 		body = f.documentInfo(path)
 	case strings.Contains(path, "width="):
 		f.requestedPaths = append(f.requestedPaths, path)
-		body = pagePNG(40+f.renderEdition, 56)
+		body = pagePNG(40+f.rendererVersion, 56)
 	default:
 		status = http.StatusNotFound
 	}
@@ -396,7 +396,7 @@ func startSession(t *testing.T, f *fakeServer, area *cache.Area, onRefused func(
 	t.Helper()
 	server := NewServer("https://192.0.2.1:8443", keypin.New(keypin.Fingerprint{}))
 	server.client = &http.Client{Transport: f}
-	s := Start(Options{Server: server, Me: f.roster.People[testUser], Area: area, DeviceID: "device-1", ClientVersion: "test", Dial: f.dial, OnRefused: onRefused})
+	s := Start(Options{Server: server, Me: f.roster.People[testUser], UserCache: area, DeviceID: "device-1", ClientVersion: "test", Dial: f.dial, OnCommandRefused: onRefused})
 	t.Cleanup(s.Close)
 	return s
 }

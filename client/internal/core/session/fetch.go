@@ -33,19 +33,19 @@ func (r DocumentRef) path() string {
 	return "/v1/meetings/" + url.PathEscape(r.Meeting) + "/items/" + url.PathEscape(string(r.Item)) + "/documents/" + url.PathEscape(r.Hash)
 }
 
-// docPart is a piece of a document (info, page image, tile, text) that is fetched and cached as a unit.
-type docPart struct {
-	ref      DocumentRef
-	name     string // cache name
-	path     string
-	validate func([]byte) error
+// documentPart is a piece of a document (info, page image, tile, text) that is fetched and cached as a unit.
+type documentPart struct {
+	ref           DocumentRef
+	cacheBaseName string
+	path          string
+	validate      func([]byte) error
 }
 
-// maxImageSide is the largest accepted image width or height, in pixels.
-const maxImageSide = 20000
+// maxImageSidePixels is the largest accepted image width or height, in pixels.
+const maxImageSidePixels = 20000
 
-func infoPart(r DocumentRef) docPart {
-	return docPart{r, "info", r.path() + "/info", func(data []byte) error {
+func documentInfoPart(r DocumentRef) documentPart {
+	return documentPart{r, "info", r.path() + "/info", func(data []byte) error {
 		var info protocol.DocumentInfo
 		if err := json.Unmarshal(data, &info); err != nil {
 			return err
@@ -62,69 +62,69 @@ func infoPart(r DocumentRef) docPart {
 	}}
 }
 
-func imageName(page, width int) string { return fmt.Sprintf("p%d-%d", page, width) }
+func pageImageCacheName(page, width int) string { return fmt.Sprintf("p%d-%d", page, width) }
 
-func imagePart(r DocumentRef, page, width int) docPart {
+func pageImagePart(r DocumentRef, page, width int) documentPart {
 	path := fmt.Sprintf("%s/pages/%d?width=%d", r.path(), page, width)
-	return docPart{r, imageName(page, width), path, validateImage}
+	return documentPart{r, pageImageCacheName(page, width), path, validateImage}
 }
 
-func tilePart(r DocumentRef, page, width, x, y int) docPart {
+func tilePart(r DocumentRef, page, width, x, y int) documentPart {
 	path := fmt.Sprintf("%s/pages/%d/tile?width=%d&x=%d&y=%d", r.path(), page, width, x, y)
-	return docPart{r, fmt.Sprintf("%s%d-%d-%d-%d", cache.TilePrefix, page, width, x, y), path, validateImage}
+	return documentPart{r, fmt.Sprintf("%s%d-%d-%d-%d", cache.TilePrefix, page, width, x, y), path, validateImage}
 }
 
-func textPart(r DocumentRef, page int) docPart {
-	return docPart{r, "x" + strconv.Itoa(page), fmt.Sprintf("%s/pages/%d/text", r.path(), page), func(data []byte) error {
+func pageTextPart(r DocumentRef, page int) documentPart {
+	return documentPart{r, "x" + strconv.Itoa(page), fmt.Sprintf("%s/pages/%d/text", r.path(), page), func(data []byte) error {
 		return json.Unmarshal(data, new(protocol.PageText))
 	}}
 }
 
 // anchorMapPart is the map from positions in an earlier version (oldHash) to positions in this one.
-func anchorMapPart(r DocumentRef, oldHash string) docPart {
-	return docPart{r, "c-" + oldHash, r.path() + "/carried?from=" + url.QueryEscape(oldHash), func(data []byte) error {
+func anchorMapPart(r DocumentRef, oldHash string) documentPart {
+	return documentPart{r, "c-" + oldHash, r.path() + "/carried?from=" + url.QueryEscape(oldHash), func(data []byte) error {
 		return json.Unmarshal(data, new(reanchor.Map))
 	}}
 }
 
 func validateImage(data []byte) error {
 	c, _, err := image.DecodeConfig(bytes.NewReader(data))
-	if err == nil && (c.Width < 1 || c.Height < 1 || c.Width > maxImageSide || c.Height > maxImageSide) {
+	if err == nil && (c.Width < 1 || c.Height < 1 || c.Width > maxImageSidePixels || c.Height > maxImageSidePixels) {
 		err = fmt.Errorf("invalid image size %d x %d", c.Width, c.Height)
 	}
 	return err
 }
 
-// Info returns a document's page sizes and outline from the cache or the server.
-func (s *Session) Info(ctx context.Context, r DocumentRef) (info protocol.DocumentInfo, err error) {
-	data, err := s.loadPart(ctx, infoPart(r))
+// DocumentInfo returns a document's page sizes and outline from the cache or the server.
+func (s *Session) DocumentInfo(ctx context.Context, r DocumentRef) (info protocol.DocumentInfo, err error) {
+	data, err := s.loadPart(ctx, documentInfoPart(r))
 	if err != nil {
 		return info, err
 	}
-	return info, s.decode(infoPart(r), data, &info)
+	return info, s.decodePart(documentInfoPart(r), data, &info)
 }
 
-// CachedInfo is like Info but reads only the cache.
-func (s *Session) CachedInfo(r DocumentRef) (info protocol.DocumentInfo, ok bool) {
-	data, ok := s.readCached(infoPart(r))
+// CachedDocumentInfo is like DocumentInfo but reads only the cache.
+func (s *Session) CachedDocumentInfo(r DocumentRef) (info protocol.DocumentInfo, ok bool) {
+	data, ok := s.readCachedPart(documentInfoPart(r))
 	if !ok {
 		return info, false
 	}
-	return info, infoPart(r).validate(data) == nil && json.Unmarshal(data, &info) == nil
+	return info, documentInfoPart(r).validate(data) == nil && json.Unmarshal(data, &info) == nil
 }
 
-// Text returns a page's words and their positions.
-func (s *Session) Text(ctx context.Context, r DocumentRef, page int) (t protocol.PageText, err error) {
-	data, err := s.loadPart(ctx, textPart(r, page))
+// PageText returns a page's words and their positions.
+func (s *Session) PageText(ctx context.Context, r DocumentRef, page int) (t protocol.PageText, err error) {
+	data, err := s.loadPart(ctx, pageTextPart(r, page))
 	if err != nil {
 		return t, err
 	}
-	return t, s.decode(textPart(r, page), data, &t)
+	return t, s.decodePart(pageTextPart(r, page), data, &t)
 }
 
-// CachedText is like Text but reads only the cache, and returns the raw JSON of a protocol.PageText.
-func (s *Session) CachedText(r DocumentRef, page int) ([]byte, bool) {
-	return s.readCached(textPart(r, page))
+// CachedPageText is like PageText but reads only the cache, and returns the raw JSON of a protocol.PageText.
+func (s *Session) CachedPageText(r DocumentRef, page int) ([]byte, bool) {
+	return s.readCachedPart(pageTextPart(r, page))
 }
 
 // AnchorMap returns the map from positions in an earlier version of a document to positions in this one.
@@ -133,31 +133,31 @@ func (s *Session) AnchorMap(ctx context.Context, r DocumentRef, oldHash string) 
 	if err != nil {
 		return m, err
 	}
-	return m, s.decode(anchorMapPart(r, oldHash), data, &m)
+	return m, s.decodePart(anchorMapPart(r, oldHash), data, &m)
 }
 
 // CachedAnchorMap is like AnchorMap but reads only the cache.
 func (s *Session) CachedAnchorMap(r DocumentRef, oldHash string) (m reanchor.Map, ok bool) {
-	data, ok := s.readCached(anchorMapPart(r, oldHash))
+	data, ok := s.readCachedPart(anchorMapPart(r, oldHash))
 	return m, ok && json.Unmarshal(data, &m) == nil
 }
 
-func (s *Session) decode(p docPart, data []byte, out any) error {
+func (s *Session) decodePart(p documentPart, data []byte, out any) error {
 	if err := json.Unmarshal(data, out); err != nil {
 		s.evictPart(p)
-		return &Error{Code: CodeBadResponse, Detail: p.name, Err: err}
+		return &Error{Code: CodeBadResponse, Detail: p.cacheBaseName, Err: err}
 	}
 	return nil
 }
 
 // PageImage returns the encoded image of a page at the given pixel width, from the cache or the server.
 func (s *Session) PageImage(ctx context.Context, r DocumentRef, page, width int) ([]byte, error) {
-	return s.loadPart(ctx, imagePart(r, page, width))
+	return s.loadPart(ctx, pageImagePart(r, page, width))
 }
 
 // CachedPageImage is like PageImage but reads only the cache.
 func (s *Session) CachedPageImage(r DocumentRef, page, width int) ([]byte, bool) {
-	return s.readCached(imagePart(r, page, width))
+	return s.readCachedPart(pageImagePart(r, page, width))
 }
 
 // Tile returns the encoded image of one tile of a page.
@@ -167,7 +167,7 @@ func (s *Session) Tile(ctx context.Context, r DocumentRef, page, width, x, y int
 
 // CachedTile is like Tile but reads only the cache.
 func (s *Session) CachedTile(r DocumentRef, page, width, x, y int) ([]byte, bool) {
-	return s.readCached(tilePart(r, page, width, x, y))
+	return s.readCachedPart(tilePart(r, page, width, x, y))
 }
 
 // EvictTile removes a corrupt tile from the cache.
@@ -177,27 +177,27 @@ func (s *Session) EvictTile(r DocumentRef, page, width, x, y int) {
 
 // EvictPageImage removes a corrupt page image from the cache.
 func (s *Session) EvictPageImage(r DocumentRef, page, width int) {
-	s.evictPart(imagePart(r, page, width))
+	s.evictPart(pageImagePart(r, page, width))
 }
 
 // inflightFetch is a running download shared by all callers that want the same part.
 type inflightFetch struct {
-	done    chan struct{}
-	data    []byte
-	err     error
-	waiters int
-	cancel  context.CancelFunc
+	done        chan struct{}
+	data        []byte
+	err         error
+	waiterCount int
+	cancel      context.CancelFunc
 }
 
-// loadPart returns a part that the user is waiting for, from the cache or the server. If the download fails, it falls
-// back to the previous edition.
-func (s *Session) loadPart(ctx context.Context, p docPart) ([]byte, error) {
-	if data, ok := s.readCurrent(p); ok {
+// loadPart returns a document part that the user is waiting for, from the cache or the server. If the download fails,
+// it returns the cached part from the previous renderer version.
+func (s *Session) loadPart(ctx context.Context, p documentPart) ([]byte, error) {
+	if data, ok := s.readPartOfCurrentRenderer(p); ok {
 		return data, nil
 	}
 	data, err := s.fetchForeground(ctx, p)
 	if err != nil && ctx.Err() == nil {
-		if old, ok := s.readCached(p); ok {
+		if old, ok := s.readCachedPart(p); ok {
 			return old, nil
 		}
 	}
@@ -205,26 +205,26 @@ func (s *Session) loadPart(ctx context.Context, p docPart) ([]byte, error) {
 }
 
 // fetchForeground downloads a part immediately and pauses prefetching meanwhile.
-func (s *Session) fetchForeground(ctx context.Context, p docPart) ([]byte, error) {
+func (s *Session) fetchForeground(ctx context.Context, p documentPart) ([]byte, error) {
 	s.mu.Lock()
 	if s.connState == Offline || s.connState == Ended {
 		s.mu.Unlock()
-		return nil, &Error{Code: CodeNotCached, Detail: p.name}
+		return nil, &Error{Code: CodeNotCached, Detail: p.cacheBaseName}
 	}
-	s.fetches.foregroundCount++
+	s.fetches.foregroundFetchCount++
 	s.mu.Unlock()
 	defer func() {
 		s.mu.Lock()
-		s.fetches.foregroundCount--
+		s.fetches.foregroundFetchCount--
 		s.mu.Unlock()
-		trySignal(s.wakeFetch)
+		trySignal(s.wakePrefetchLoop)
 	}()
-	return s.fetch(ctx, p)
+	return s.fetchPart(ctx, p)
 }
 
-// fetch downloads a part. Concurrent callers share one request.
-func (s *Session) fetch(ctx context.Context, p docPart) ([]byte, error) {
-	key := p.ref.Hash + "/" + p.name
+// fetchPart downloads a part. Concurrent callers share one request.
+func (s *Session) fetchPart(ctx context.Context, p documentPart) ([]byte, error) {
+	key := p.ref.Hash + "/" + p.cacheBaseName
 	s.mu.Lock()
 	if s.ctx.Err() != nil {
 		s.mu.Unlock()
@@ -238,7 +238,7 @@ func (s *Session) fetch(ctx context.Context, p docPart) ([]byte, error) {
 		s.fetches.inflight[key] = f
 		s.wg.Go(func() { s.runFetch(fetchCtx, key, f, p) })
 	}
-	f.waiters++
+	f.waiterCount++
 	s.mu.Unlock()
 	select {
 	case <-f.done:
@@ -246,7 +246,7 @@ func (s *Session) fetch(ctx context.Context, p docPart) ([]byte, error) {
 	case <-ctx.Done():
 	}
 	s.mu.Lock()
-	if f.waiters--; f.waiters == 0 {
+	if f.waiterCount--; f.waiterCount == 0 {
 		f.cancel()
 		if s.fetches.inflight[key] == f {
 			delete(s.fetches.inflight, key) // later callers start a new request
@@ -256,16 +256,16 @@ func (s *Session) fetch(ctx context.Context, p docPart) ([]byte, error) {
 	return nil, ctx.Err()
 }
 
-func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p docPart) {
+func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p documentPart) {
 	defer f.cancel()
-	edition := s.editions.current.Load()
+	edition := s.rendererVersions.current.Load()
 	data, err := s.opt.Server.fetch(ctx, p.urlPath(edition), maxImageBytes)
-	if CodeOf(err) == CodeNetwork && ctx.Err() == nil && s.connected() {
+	if CodeOf(err) == CodeNetwork && ctx.Err() == nil && s.isConnected() {
 		data, err = s.opt.Server.fetch(ctx, p.urlPath(edition), maxImageBytes) // the connection was stale
 	}
 	if err == nil {
 		if bad := p.validate(data); bad != nil {
-			data, err = nil, &Error{Code: CodeBadResponse, Detail: p.name, Err: bad}
+			data, err = nil, &Error{Code: CodeBadResponse, Detail: p.cacheBaseName, Err: bad}
 		}
 	}
 	if err == nil {
@@ -283,10 +283,10 @@ func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p 
 }
 
 // onPartStored records a downloaded part and whether caching it succeeded.
-func (s *Session) onPartStored(p docPart, err error) {
+func (s *Session) onPartStored(p documentPart, err error) {
 	s.mu.Lock()
-	s.recordSaveResult(dataKindParts, err)
-	came := err == nil && s.fetches.countPage(p.ref.Hash, p.name)
+	s.recordSaveResult(dataKindDocumentParts, err)
+	came := err == nil && s.fetches.recordCachedPage(p.ref.Hash, p.cacheBaseName)
 	if came {
 		s.rebuildView()
 	}

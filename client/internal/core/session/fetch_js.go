@@ -20,7 +20,7 @@ import (
 // a stalled body instead of honouring the request's context.
 type browserFetch struct{}
 
-func newHTTPClient(*keypin.Pin, time.Duration) requester { return browserFetch{} }
+func newHTTPClient(*keypin.Pin, time.Duration) httpDoer { return browserFetch{} }
 
 // CloseIdleConnections implements requester.
 func (browserFetch) CloseIdleConnections() {}
@@ -52,7 +52,7 @@ func (browserFetch) Do(r *http.Request) (resp *http.Response, err error) {
 		resp.ContentLength = n
 	}
 	if stream := answer.Get("body"); stream.Truthy() {
-		resp.Body = &streamBody{ctx: ctx, abort: abort, stopAbort: stop, reader: stream.Call("getReader")}
+		resp.Body = &streamBody{ctx: ctx, abortController: abort, stopAbortOnCancel: stop, reader: stream.Call("getReader")}
 	} else {
 		stop()
 	}
@@ -107,13 +107,13 @@ func preferContextErr(ctx context.Context, err error) error {
 
 // streamBody is a response body backed by a JavaScript ReadableStream.
 type streamBody struct {
-	ctx       context.Context // the request's context
-	abort     js.Value        // an AbortController
-	stopAbort func() bool     // detaches abort from ctx
-	reader    js.Value        // a ReadableStreamDefaultReader
-	chunk     js.Value        // received but not yet fully read
-	offset    int             // bytes of chunk already read
-	err       error
+	ctx               context.Context // the request's context
+	abortController   js.Value        // an AbortController
+	stopAbortOnCancel func() bool     // stops ctx from aborting the request
+	reader            js.Value        // a ReadableStreamDefaultReader
+	chunk             js.Value        // received but not yet fully read
+	offset            int             // bytes of chunk already read
+	err               error
 }
 
 // Read implements io.Reader.
@@ -143,14 +143,14 @@ func (c *streamBody) readChunk() {
 
 func (c *streamBody) end(err error) {
 	c.err, c.chunk = err, js.Undefined()
-	c.stopAbort()
+	c.stopAbortOnCancel()
 }
 
 // Close implements io.Closer. It aborts the rest of the download.
 func (c *streamBody) Close() error {
 	if c.err == nil {
 		c.end(http.ErrBodyReadAfterClose)
-		c.abort.Call("abort")
+		c.abortController.Call("abort")
 	}
 	return nil
 }

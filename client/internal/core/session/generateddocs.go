@@ -30,7 +30,7 @@ func (s *Server) GeneratedDocument(ctx context.Context, meetingID, kind, format 
 
 // Templates returns the office's custom templates for a meeting's generated documents.
 func (s *Server) Templates(ctx context.Context, meetingID string) (f protocol.ReportTemplates, err error) {
-	return f, s.call(ctx, http.MethodGet, "/v1/meetings/"+url.PathEscape(meetingID)+"/papers", nil, &f)
+	return f, s.callJSON(ctx, http.MethodGet, "/v1/meetings/"+url.PathEscape(meetingID)+"/papers", nil, &f)
 }
 
 // SaveTemplate uploads a custom template for a generated document, replacing the previous one.
@@ -51,15 +51,15 @@ func (s *Server) SaveTemplate(ctx context.Context, kind, name string, data []byt
 
 // DeleteTemplate deletes the custom template for a generated document.
 func (s *Server) DeleteTemplate(ctx context.Context, kind string) error {
-	return s.call(ctx, http.MethodDelete, "/v1/forms/"+url.PathEscape(kind), nil, nil)
+	return s.callJSON(ctx, http.MethodDelete, "/v1/forms/"+url.PathEscape(kind), nil, nil)
 }
 
 // GeneratedText returns the text of a generated document, including manual edits.
 func (s *Server) GeneratedText(ctx context.Context, meetingID, kind string, item meeting.ItemID) (t protocol.ReportText, err error) {
-	return t, s.call(ctx, http.MethodGet, generatedDocPath(meetingID, kind)+"/text?item="+url.QueryEscape(string(item)), nil, &t)
+	return t, s.callJSON(ctx, http.MethodGet, generatedDocPath(meetingID, kind)+"/text?item="+url.QueryEscape(string(item)), nil, &t)
 }
 
 // EditGeneratedText replaces one passage of a generated document and returns the whole text.
 func (s *Server) EditGeneratedText(ctx context.Context, meetingID, kind string, item meeting.ItemID, c protocol.PassageChange) (t protocol.ReportText, err error) {
-	return t, s.call(ctx, http.MethodPut, generatedDocPath(meetingID, kind)+"/text?item="+url.QueryEscape(string(item)), c, &t)
+	return t, s.callJSON(ctx, http.MethodPut, generatedDocPath(meetingID, kind)+"/text?item="+url.QueryEscape(string(item)), c, &t)
 }

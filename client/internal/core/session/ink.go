@@ -16,7 +16,7 @@ import (
 // LiveStroke is a stroke that another user is still drawing. The finished stroke arrives in the layer with the same
 // ID.
 type LiveStroke struct {
-	// Stroke has all fields set except Ink.
+	// Stroke holds the stroke's properties. Its Ink field is empty, because the points are in Points.
 	Stroke ink.Stroke
 	Points []ink.Point
 	// UpdatedAt is when the last segment arrived, by the device's clock.
@@ -42,24 +42,25 @@ type StrokeSegment struct {
 const (
 	// maxLiveStrokes limits how many in-progress strokes of other users are shown.
 	maxLiveStrokes = 128
-	// maxOwnStrokeIDs is how many of the user's stroke IDs are remembered in order to ignore their echoes.
-	maxOwnStrokeIDs = 16
+	// maxRememberedOwnStrokeIDs is how many of the user's stroke IDs are remembered, so that the session can ignore
+	// those strokes when the server sends them back.
+	maxRememberedOwnStrokeIDs = 16
 )
 
 // inkState is the annotation state that a session holds outside the replica.
 type inkState struct {
-	layers         map[string]meeting.LayerID // subscribed layer, by meeting
-	liveStrokes    map[string][]LiveStroke    // by layer stream
-	lasers         map[string]Laser           // by item stream
-	unsentSegments map[string]*StrokeSegment  // by layer stream
-	ownStrokeIDs   []string                   // IDs of the user's recently sent strokes
+	subscribedLayerByMeeting map[string]meeting.LayerID // subscribed layer, by meeting
+	liveStrokes              map[string][]LiveStroke    // by layer stream
+	lasers                   map[string]Laser           // by item stream
+	unsentSegments           map[string]*StrokeSegment  // by layer stream
+	ownStrokeIDs             []string                   // IDs of the user's recently sent strokes
 }
 
 func newInkState() inkState {
-	return inkState{layers: map[string]meeting.LayerID{}, liveStrokes: map[string][]LiveStroke{}, lasers: map[string]Laser{}, unsentSegments: map[string]*StrokeSegment{}}
+	return inkState{subscribedLayerByMeeting: map[string]meeting.LayerID{}, liveStrokes: map[string][]LiveStroke{}, lasers: map[string]Laser{}, unsentSegments: map[string]*StrokeSegment{}}
 }
 
-func inkStream(meetingID string, layerID meeting.LayerID) string {
+func inkStreamName(meetingID string, layerID meeting.LayerID) string {
 	return protocol.InkStream(meetingID, string(layerID.Item), string(layerID.Document))
 }
 
@@ -67,17 +68,17 @@ func inkStream(meetingID string, layerID meeting.LayerID) string {
 // subscription. A zero layerID only unsubscribes.
 func (s *Session) SubscribeLayer(meetingID string, layerID meeting.LayerID) {
 	s.update(func(e *effects) {
-		was, ok := s.ink.layers[meetingID]
+		was, ok := s.ink.subscribedLayerByMeeting[meetingID]
 		if was == layerID && ok {
 			return
 		}
 		if ok {
-			delete(s.ink.layers, meetingID)
-			delete(s.ink.liveStrokes, inkStream(meetingID, was))
+			delete(s.ink.subscribedLayerByMeeting, meetingID)
+			delete(s.ink.liveStrokes, inkStreamName(meetingID, was))
 			e.add(s.replica.CloseLayer(meetingID, was))
 		}
 		if layerID != (meeting.LayerID{}) {
-			s.ink.layers[meetingID] = layerID
+			s.ink.subscribedLayerByMeeting[meetingID] = layerID
 			e.add(s.replica.OpenLayer(meetingID, layerID))
 		}
 	})
@@ -86,7 +87,7 @@ func (s *Session) SubscribeLayer(meetingID string, layerID meeting.LayerID) {
 // SubmitInk is like Submit for an annotation command on the shared layer or, if private is set, on the user's own
 // notes.
 func (s *Session) SubmitInk(meetingID string, layerID meeting.LayerID, private bool, c meeting.Command) error {
-	stream := inkStream(meetingID, layerID)
+	stream := inkStreamName(meetingID, layerID)
 	if private {
 		stream = protocol.PrivateStream(meetingID)
 	}
@@ -124,7 +125,7 @@ func (s *Session) afterEnqueue(e *effects, result replica.Effects, err error) er
 	}
 	s.persist.markOutboxDirty()
 	e.add(result)
-	trySignal(s.wakePersist)
+	trySignal(s.wakePersistLoop)
 	return nil
 }
 
@@ -136,9 +137,9 @@ func (s *Session) SendStrokeSegment(meetingID string, layerID meeting.LayerID, s
 	if s.conn == nil || !s.replica.IsReady() || len(segment.Points) == 0 {
 		return
 	}
-	stream := inkStream(meetingID, layerID)
+	stream := inkStreamName(meetingID, layerID)
 	if !slices.Contains(s.ink.ownStrokeIDs, segment.Stroke.ID) {
-		s.ink.ownStrokeIDs = append(s.ink.ownStrokeIDs[max(0, len(s.ink.ownStrokeIDs)-maxOwnStrokeIDs+1):], segment.Stroke.ID)
+		s.ink.ownStrokeIDs = append(s.ink.ownStrokeIDs[max(0, len(s.ink.ownStrokeIDs)-maxRememberedOwnStrokeIDs+1):], segment.Stroke.ID)
 	}
 	out := s.ink.unsentSegments[stream]
 	if out != nil && out.Stroke.ID == segment.Stroke.ID && segment.FirstIndex >= out.FirstIndex && segment.FirstIndex <= out.FirstIndex+len(out.Points) {
@@ -147,7 +148,7 @@ func (s *Session) SendStrokeSegment(meetingID string, layerID meeting.LayerID, s
 		segment.Points = slices.Clone(segment.Points)
 		s.ink.unsentSegments[stream] = &segment
 	}
-	trySignal(s.conn.wake)
+	trySignal(s.conn.messageQueued)
 }
 
 // nextStrokeSegment dequeues the next stroke segment to send. The caller holds s.mu.

@@ -15,12 +15,12 @@ func invitationsPath(meetingID string) string {
 
 // Invitations returns who was invited to a meeting by e-mail, and who was not and why.
 func (s *Server) Invitations(ctx context.Context, meetingID string) (out protocol.Invitations, err error) {
-	return out, s.call(ctx, http.MethodGet, invitationsPath(meetingID), nil, &out)
+	return out, s.callJSON(ctx, http.MethodGet, invitationsPath(meetingID), nil, &out)
 }
 
 // SendInvitations sends invitation e-mails and returns the same status as Invitations.
 func (s *Server) SendInvitations(ctx context.Context, meetingID string, request protocol.SendInvitations) (out protocol.Invitations, err error) {
-	return out, s.call(ctx, http.MethodPost, invitationsPath(meetingID), request, &out)
+	return out, s.callJSON(ctx, http.MethodPost, invitationsPath(meetingID), request, &out)
 }
 
 // PhoneList fetches the contact details of a meeting's invitees as a spreadsheet.
@@ -36,11 +36,11 @@ func (s *Server) CalendarEntry(ctx context.Context, meetingID string) ([]byte, e
 // Contacts returns the contact details of the room's people.
 func (s *Server) Contacts(ctx context.Context) (map[roster.PersonID]roster.Contact, error) {
 	var out protocol.Contacts
-	err := s.call(ctx, http.MethodGet, "/v1/contacts", nil, &out)
+	err := s.callJSON(ctx, http.MethodGet, "/v1/contacts", nil, &out)
 	return out.Contacts, err
 }
 
 // SetContact stores a person's contact details.
 func (s *Server) SetContact(ctx context.Context, id roster.PersonID, c roster.Contact) error {
-	return s.call(ctx, http.MethodPut, personPath(id)+"/contact", c, nil)
+	return s.callJSON(ctx, http.MethodPut, personPath(id)+"/contact", c, nil)
 }

@@ -7,8 +7,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// listRetryDelay is the delay before retrying a failed fetch of the meeting list.
-const listRetryDelay = 5 * time.Second
+// meetingListRetryDelay is the delay before retrying a failed fetch of the meeting list.
+const meetingListRetryDelay = 5 * time.Second
 
 // meetingListLoop fetches the meeting list whenever it may have changed.
 func (s *Session) meetingListLoop() {
@@ -17,26 +17,26 @@ func (s *Session) meetingListLoop() {
 		select {
 		case <-s.ctx.Done():
 			return
-		case <-s.wakeList:
+		case <-s.wakeMeetingListLoop:
 		case <-again:
 		}
 		again = nil
-		if err := s.fetchList(s.ctx); err != nil && s.connected() {
-			again = time.After(listRetryDelay)
+		if err := s.fetchMeetingList(s.ctx); err != nil && s.isConnected() {
+			again = time.After(meetingListRetryDelay)
 		}
 	}
 }
 
-func (s *Session) connected() bool {
+func (s *Session) isConnected() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.conn != nil
 }
 
-// RefreshList triggers a reload of the meeting list.
-func (s *Session) RefreshList() { trySignal(s.wakeList) }
+// RefreshMeetingList triggers a reload of the meeting list.
+func (s *Session) RefreshMeetingList() { trySignal(s.wakeMeetingListLoop) }
 
-func (s *Session) fetchList(ctx context.Context) error {
+func (s *Session) fetchMeetingList(ctx context.Context) error {
 	list, err := s.opt.Server.Meetings(ctx)
 	if err != nil {
 		if CodeOf(err) == protocol.CodeSignInRequired {
@@ -49,13 +49,13 @@ func (s *Session) fetchList(ctx context.Context) error {
 		exists[m.ID] = true
 	}
 	s.update(func(e *effects) {
-		s.recordMissingMeetings(list)
-		s.meetingList, s.listLoaded, s.persist.listDirty, s.maintenance = list.Meetings, true, true, list.Maintenance
-		s.submissionsDue, s.reassignable, s.otherRooms = list.SubmissionRequests, list.TakeoverCandidates, list.OtherRooms
-		trySignal(s.wakePersist)
+		s.recordLostMeetings(list)
+		s.meetingList, s.meetingListLoaded, s.persist.meetingListDirty, s.maintenance = list.Meetings, true, true, list.Maintenance
+		s.submissionsDue, s.takeoverCandidates, s.otherRoomMeetings = list.SubmissionRequests, list.TakeoverCandidates, list.OtherRooms
+		trySignal(s.wakePersistLoop)
 		for id := range s.knownMeetings {
 			// Subscribed meetings are updated by their own streams.
-			if !exists[id] && !s.subscribed[id] {
+			if !exists[id] && !s.subscribedMeetings[id] {
 				e.add(s.replica.Evict(id))
 				s.persist.markDirty(protocol.MeetingStream(id))
 				s.persist.saveImmediately = true

@@ -8,9 +8,9 @@ import (
 const (
 	// heartbeatInterval is how often the page records that it is running.
 	heartbeatInterval = 2 * time.Second
-	// suspendThreshold is the heartbeat gap after which the page counts as suspended. Background pages still run once
-	// a minute.
-	suspendThreshold = 75 * time.Second
+	// suspendedPageThreshold is the time without a heartbeat after which the page counts as suspended. It exceeds a
+	// minute, because browsers run a background page's timers only once a minute.
+	suspendedPageThreshold = 75 * time.Second
 )
 
 // watchNetwork wakes the session when the browser goes online or offline, or when the page is shown again or resumes
@@ -47,16 +47,16 @@ func (s *Session) watchNetwork() {
 			return
 		case frozen = <-at:
 		case <-t.C:
-			if now().Sub(last) < suspendThreshold {
+			if now().Sub(last) < suspendedPageThreshold {
 				last = now()
 				continue
 			}
 			frozen = true
 		}
-		if frozen || now().Sub(last) >= suspendThreshold {
+		if frozen || now().Sub(last) >= suspendedPageThreshold {
 			s.Redial()
 		} else {
-			s.Wake()
+			s.CheckConnection()
 		}
 		last = now()
 	}

@@ -11,8 +11,8 @@ import (
 // addressPollInterval is how often the device's network addresses are checked.
 const addressPollInterval = time.Second
 
-// watchNetwork wakes the session when the device's addresses change, so that a lost or new network is noticed
-// immediately. Systems that do not expose their addresses rely on pings.
+// watchNetwork wakes the session when the device's IP addresses change, so that it notices a lost or new network
+// immediately. If the system hides its addresses, only pings detect the change.
 func (s *Session) watchNetwork() {
 	t := time.NewTicker(addressPollInterval)
 	defer t.Stop()
@@ -25,7 +25,7 @@ func (s *Session) watchNetwork() {
 		}
 		if now := localAddresses(); now != before {
 			before = now
-			s.Wake()
+			s.CheckConnection()
 		}
 	}
 }

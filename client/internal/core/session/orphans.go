@@ -7,74 +7,77 @@ import (
 	"phonghop/shared/replica"
 )
 
-// Several client instances of one user on one device (browser tabs) each have their own outbox, so none sends
-// another's commands. When an instance exits, the next one to find its outbox adopts it. If two send the same command
-// anyway, the server executes it once, because the command and device IDs are unchanged.
+// Each client instance (browser tab) of a user has its own outbox of pending commands, so no instance sends another's
+// commands. When an instance exits, its outbox is orphaned. The next instance that finds the outbox adopts it, that is,
+// takes over its commands. If two instances send the same command anyway, the server executes it once, because the
+// command and device IDs are unchanged.
 
-// adoptionState is the progress of adopting another instance's outbox.
-type adoptionState int
+// outboxAdoptionState is the progress of taking over the outbox of another client instance (browser tab).
+type outboxAdoptionState int
 
 const (
-	_              adoptionState = iota
-	ownerRunning                 // waiting for its owner to exit
-	orphanClaimed                // its owner exited; the next connection includes its commands
-	orphanDeferred               // our outbox is full; a later connection includes its commands
-	orphanAdopted                // its commands were added to our outbox
-	orphanDone                   // deleted, or not usable by this session
+	_                      outboxAdoptionState = iota
+	outboxOwnerRunning                         // waiting for its owner to exit
+	outboxClaimed                              // its owner exited; the next connection includes its commands
+	outboxAdoptionDeferred                     // our outbox is full; a later connection includes its commands
+	outboxAdopted                              // its commands were added to our outbox
+	outboxAdoptionDone                         // deleted, or not usable by this session
 )
 
-// orphanLoop checks for orphaned outboxes whenever it is woken, and reconnects to adopt them.
-func (s *Session) orphanLoop() {
+// orphanedOutboxLoop looks for the outboxes of closed tabs whenever it is woken. If it finds one, it reconnects, so
+// that the session takes over the commands.
+func (s *Session) orphanedOutboxLoop() {
 	for {
 		select {
 		case <-s.ctx.Done():
 			return
-		case <-s.wakeOrphans:
+		case <-s.wakeOrphanedOutboxLoop:
 		}
-		if s.claimOrphans() {
+		if s.claimOrphanedOutboxes() {
 			s.Redial()
 		}
 	}
 }
 
-// claimOrphans claims the outboxes that have no owner and reports whether it found any. It starts watching those whose
-// owner is still running.
-func (s *Session) claimOrphans() (found bool) {
+// claimOrphanedOutboxes locks the outboxes of closed tabs and reports whether it found any. For each tab that is still
+// open, it starts waiting for the tab to close.
+func (s *Session) claimOrphanedOutboxes() (found bool) {
 	s.claimMu.Lock()
 	defer s.claimMu.Unlock()
-	s.opt.Area.Refresh()
-	for _, name := range s.opt.Area.Records(RecordOutbox) {
+	s.opt.UserCache.ReloadRecords()
+	for _, name := range s.opt.UserCache.RecordNames(OutboxRecordName) {
 		s.mu.Lock()
-		known := name == s.opt.OutboxName || s.persist.otherOutboxes[name] != 0
+		known := name == s.opt.OutboxName || s.persist.adoptionStateByOutbox[name] != 0
 		s.mu.Unlock()
 		if known {
 			continue
 		}
-		now := ownerRunning
+		now := outboxOwnerRunning
 		if s.opt.ClaimOutbox(s.ctx, name, false) {
-			now, found = orphanClaimed, true
+			now, found = outboxClaimed, true
 		}
 		s.mu.Lock()
-		s.persist.otherOutboxes[name] = now
+		s.persist.adoptionStateByOutbox[name] = now
 		s.mu.Unlock()
-		if now == ownerRunning {
-			s.wg.Go(func() { s.awaitOwnerExit(name) })
+		if now == outboxOwnerRunning {
+			s.wg.Go(func() { s.awaitOutboxOwnerExit(name) })
 		}
 	}
 	return found
 }
 
-// awaitOwnerExit waits until an outbox's owner exits, then claims the outbox if it still exists (usually it does not).
-func (s *Session) awaitOwnerExit(name string) {
+// awaitOutboxOwnerExit waits until the tab that owns an outbox closes. It then locks the outbox if the outbox still
+// exists, which is rare.
+func (s *Session) awaitOutboxOwnerExit(name string) {
 	if !s.opt.ClaimOutbox(s.ctx, name, true) {
 		return
 	}
-	s.opt.Area.Refresh()
-	_, exists := s.opt.Area.Load(name)
+	s.opt.UserCache.ReloadRecords()
+	_, exists := s.opt.UserCache.Load(name)
 	s.mu.Lock()
-	s.persist.otherOutboxes[name] = orphanDone
+	s.persist.adoptionStateByOutbox[name] = outboxAdoptionDone
 	if exists {
-		s.persist.otherOutboxes[name] = orphanClaimed
+		s.persist.adoptionStateByOutbox[name] = outboxClaimed
 	}
 	s.mu.Unlock()
 	if exists {
@@ -84,10 +87,10 @@ func (s *Session) awaitOwnerExit(name string) {
 
 var errNoOutbox = errors.New("outbox not found")
 
-// importOutbox loads a saved outbox into the replica. An unreadable outbox is left for a version that can read it, and
-// one that does not fit is left until there is space.
+// importOutbox loads a saved outbox into the replica. It leaves an unreadable outbox in the cache, because another
+// client version may be able to read it. It also leaves an outbox that does not fit, until there is space.
 func (s *Session) importOutbox(name string) error {
-	data, ok := s.opt.Area.Load(name)
+	data, ok := s.opt.UserCache.Load(name)
 	if !ok {
 		return errNoOutbox
 	}
@@ -102,24 +105,25 @@ func (s *Session) importOutbox(name string) error {
 	}
 	s.mu.Unlock()
 	if errors.Is(err, replica.ErrOtherRoom) {
-		_ = s.opt.Area.Delete(name)
+		_ = s.opt.UserCache.Delete(name)
 	}
 	return err
 }
 
-// adoptOrphans imports the claimed outboxes. It must be called while disconnected.
-func (s *Session) adoptOrphans() {
+// adoptOrphanedOutboxes imports the commands of the closed tabs' outboxes that this session has locked. It must be
+// called while disconnected.
+func (s *Session) adoptOrphanedOutboxes() {
 	changed := false
-	for _, name := range s.claimedOrphans() {
-		now := orphanDone
+	for _, name := range s.claimedOutboxNames() {
+		now := outboxAdoptionDone
 		switch err := s.importOutbox(name); {
 		case err == nil:
-			now, changed = orphanAdopted, true
+			now, changed = outboxAdopted, true
 		case errors.Is(err, replica.ErrOutboxFull):
-			now = orphanDeferred
+			now = outboxAdoptionDeferred
 		}
 		s.mu.Lock()
-		s.persist.otherOutboxes[name] = now
+		s.persist.adoptionStateByOutbox[name] = now
 		s.mu.Unlock()
 	}
 	if !changed {
@@ -127,24 +131,25 @@ func (s *Session) adoptOrphans() {
 	}
 	s.mu.Lock()
 	s.persist.markOutboxDirty()
-	trySignal(s.wakePersist)
+	trySignal(s.wakePersistLoop)
 	s.rebuildView()
 	s.mu.Unlock()
 	s.notifyChanged()
 }
 
-// claimedOrphans lists the outboxes that are ready to be adopted.
-func (s *Session) claimedOrphans() []string {
+// claimedOutboxNames lists the outboxes of closed tabs that this session has locked but not imported yet.
+func (s *Session) claimedOutboxNames() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return append(s.persist.outboxesIn(orphanClaimed), s.persist.outboxesIn(orphanDeferred)...)
+	return append(s.persist.outboxNamesInState(outboxClaimed), s.persist.outboxNamesInState(outboxAdoptionDeferred)...)
 }
 
-// deleteAdopted deletes adopted outboxes after their commands were saved in our own. Only persistLoop calls it.
-func (s *Session) deleteAdopted(names []string) error {
+// deleteAdoptedOutboxes deletes the outboxes of closed tabs, after their commands were saved in this session's outbox.
+// Only persistLoop calls it.
+func (s *Session) deleteAdoptedOutboxes(names []string) error {
 	var errs []error
 	for _, name := range names {
-		errs = append(errs, s.opt.Area.Delete(name))
+		errs = append(errs, s.opt.UserCache.Delete(name))
 	}
 	return errors.Join(errs...)
 }

@@ -20,16 +20,16 @@ import (
 
 // fakeLocks simulates the browser's Web Locks: a tab holds a lock until it closes.
 type fakeLocks struct {
-	mu        sync.Mutex
-	heldLocks map[string]chan struct{} // closed on release
+	mu                  sync.Mutex
+	releaseSignalByName map[string]chan struct{} // closed on release
 }
 
 func (l *fakeLocks) claim(ctx context.Context, name string, wait bool) bool {
 	for {
 		l.mu.Lock()
-		free, held := l.heldLocks[name]
+		free, held := l.releaseSignalByName[name]
 		if !held {
-			l.heldLocks[name] = make(chan struct{})
+			l.releaseSignalByName[name] = make(chan struct{})
 		}
 		l.mu.Unlock()
 		if !held || !wait {
@@ -46,8 +46,8 @@ func (l *fakeLocks) claim(ctx context.Context, name string, wait bool) bool {
 func (l *fakeLocks) release(name string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	close(l.heldLocks[name])
-	delete(l.heldLocks, name)
+	close(l.releaseSignalByName[name])
+	delete(l.releaseSignalByName, name)
 }
 
 // openTab starts a session in a new tab and subscribes to the meeting.
@@ -56,10 +56,10 @@ func (l *fakeLocks) openTab(t *testing.T, f *fakeServer, area *cache.Area, dial 
 	l.claim(t.Context(), "outbox/"+name, false)
 	server := NewServer("https://192.0.2.1:8443", keypin.New(keypin.Fingerprint{}))
 	server.client = &http.Client{Transport: f}
-	s := Start(Options{Server: server, Me: f.roster.People[testUser], Area: area, DeviceID: "device-1", ClientVersion: "test",
+	s := Start(Options{Server: server, Me: f.roster.People[testUser], UserCache: area, DeviceID: "device-1", ClientVersion: "test",
 		Dial: dial, OutboxName: "outbox/" + name, ClaimOutbox: l.claim})
 	t.Cleanup(s.Close)
-	s.SubscribeMeetings(testMeeting)
+	s.SubscribeMeetings(testMeetingID)
 	synctest.Wait()
 	return s
 }
@@ -73,7 +73,7 @@ func outboxWith(t *testing.T, ids ...string) []byte {
 	t.Helper()
 	left := replica.New(replica.Options{Person: testUser, Client: "device-1"})
 	for _, id := range ids {
-		if _, err := left.Submit(time.Now(), id, protocol.MeetingStream(testMeeting), meeting.OpenSitting{}); err != nil {
+		if _, err := left.Submit(time.Now(), id, protocol.MeetingStream(testMeetingID), meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -89,14 +89,14 @@ func TestOrphanedOutboxIsSentOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(1 << 20).Area("a")
-		l := fakeLocks{heldLocks: map[string]chan struct{}{}}
+		l := fakeLocks{releaseSignalByName: map[string]chan struct{}{}}
 		open := func(name string) *Session { return l.openTab(t, f, area, f.dial, name) }
 		dead, alive := open("dead"), open("alive")
 		f.configure(func() { f.unreachable = true })
 		f.dropConnections(0)
 		synctest.Wait()
 		for _, s := range []*Session{dead, alive} {
-			if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+			if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
 				t.Fatal(err)
 			}
 			synctest.Wait()
@@ -105,26 +105,26 @@ func TestOrphanedOutboxIsSentOnce(t *testing.T) {
 		l.release("outbox/dead") // as the browser does
 		one, two := open("one"), open("two")
 		synctest.Wait()
-		if n := one.View().PendingCommands + two.View().PendingCommands; n != 1 {
+		if n := one.View().PendingCommandCount + two.View().PendingCommandCount; n != 1 {
 			t.Errorf("%d commands were adopted while offline", n)
 		}
-		if got := area.Records(RecordOutbox); len(got) != 2 || slices.Contains(got, "outbox/dead") || !slices.Contains(got, "outbox/alive") {
+		if got := area.RecordNames(OutboxRecordName); len(got) != 2 || slices.Contains(got, "outbox/dead") || !slices.Contains(got, "outbox/alive") {
 			t.Errorf("saved after that: %v", got)
 		}
 		alive.Close() // closing must not send the other tab's commands
 		f.configure(func() { f.unreachable = false })
-		one.Wake()
-		two.Wake()
+		one.CheckConnection()
+		two.CheckConnection()
 		synctest.Wait()
 		time.Sleep(maxBackoff)
 		synctest.Wait()
-		if n := one.View().PendingCommands + two.View().PendingCommands; n != 0 {
+		if n := one.View().PendingCommandCount + two.View().PendingCommandCount; n != 0 {
 			t.Errorf("%d commands are still pending", n)
 		}
-		if got := f.commands(); len(got) != 1 {
+		if got := f.receivedCommands(); len(got) != 1 {
 			t.Errorf("%d commands were sent", len(got))
 		}
-		if got := area.Records(RecordOutbox); !slices.Equal(got, []string{"outbox/alive"}) {
+		if got := area.RecordNames(OutboxRecordName); !slices.Equal(got, []string{"outbox/alive"}) {
 			t.Errorf("saved at the end: %v", got)
 		}
 	})
@@ -134,12 +134,12 @@ func TestWakeAdoptsOrphanedOutbox(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(1 << 20).Area("a")
-		l := fakeLocks{heldLocks: map[string]chan struct{}{}}
+		l := fakeLocks{releaseSignalByName: map[string]chan struct{}{}}
 		s := l.openTab(t, f, area, f.dial, "mine")
 		if err := area.Save("outbox/other", singleCommandOutbox(t)); err != nil {
 			t.Fatal(err)
 		}
-		s.Wake()
+		s.CheckConnection()
 		synctest.Wait()
 		assertSentOnce(t, f, area)
 	})
@@ -149,7 +149,7 @@ func TestFullOutboxDefersAdoption(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(8 << 20).Area("a")
-		l := fakeLocks{heldLocks: map[string]chan struct{}{}}
+		l := fakeLocks{releaseSignalByName: map[string]chan struct{}{}}
 		var ids []string
 		for i := range replica.MaxPendingCommands {
 			ids = append(ids, fmt.Sprint("mine-", i))
@@ -162,19 +162,19 @@ func TestFullOutboxDefersAdoption(t *testing.T) {
 		s := l.openTab(t, f, area, f.dial, "mine")
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
-		if n := s.View().PendingCommands; n != 0 {
+		if n := s.View().PendingCommandCount; n != 0 {
 			t.Errorf("%d commands are still pending", n)
 		}
-		if got := area.Records(RecordOutbox); !slices.Contains(got, "outbox/other") {
+		if got := area.RecordNames(OutboxRecordName); !slices.Contains(got, "outbox/other") {
 			t.Errorf("the outbox that did not fit was deleted; remaining: %v", got)
 		}
 		s.Redial()
 		time.Sleep(maxBackoff)
 		synctest.Wait()
-		if got := f.commands(); len(got) != replica.MaxPendingCommands+1 || got[len(got)-1].Command != "command-1" {
+		if got := f.receivedCommands(); len(got) != replica.MaxPendingCommands+1 || got[len(got)-1].Command != "command-1" {
 			t.Errorf("%d commands were sent", len(got))
 		}
-		if got := area.Records(RecordOutbox); len(got) != 0 {
+		if got := area.RecordNames(OutboxRecordName); len(got) != 0 {
 			t.Errorf("saved at the end: %v", got)
 		}
 	})
@@ -184,21 +184,21 @@ func assertSentOnce(t *testing.T, f *fakeServer, area *cache.Area) {
 	t.Helper()
 	time.Sleep(2 * stateSaveDelay) // completed commands are removed on the next save
 	synctest.Wait()
-	if got := f.commands(); len(got) != 1 || got[0].Command != "command-1" {
+	if got := f.receivedCommands(); len(got) != 1 || got[0].Command != "command-1" {
 		t.Errorf("sent: %v", got)
 	}
-	if got := area.Records(RecordOutbox); len(got) != 0 {
+	if got := area.RecordNames(OutboxRecordName); len(got) != 0 {
 		t.Errorf("saved at the end: %v", got)
 	}
 }
 
-// The browser may release a closed tab's lock after the other tabs have checked. They must still adopt its outbox,
-// online or not.
+// The browser may release a closed tab's lock after the other tabs have checked it. The other tabs must still take over
+// the closed tab's outbox, online or offline.
 func TestAdoptsOutboxWhenLockIsReleasedLate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(1 << 20).Area("a")
-		l := fakeLocks{heldLocks: map[string]chan struct{}{}}
+		l := fakeLocks{releaseSignalByName: map[string]chan struct{}{}}
 		s := l.openTab(t, f, area, f.dial, "mine")
 		l.claim(t.Context(), "outbox/other", false)
 		l.claim(t.Context(), "outbox/idle", false)
@@ -207,9 +207,9 @@ func TestAdoptsOutboxWhenLockIsReleasedLate(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		s.Wake()
+		s.CheckConnection()
 		synctest.Wait()
-		if n := len(f.commands()); n != 0 {
+		if n := len(f.receivedCommands()); n != 0 {
 			t.Errorf("%d commands of running tabs were sent", n)
 		}
 		before := f.dialCount()
@@ -231,7 +231,7 @@ func TestAdoptsOutboxOrphanedDuringDial(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(1 << 20).Area("a")
-		l := fakeLocks{heldLocks: map[string]chan struct{}{}}
+		l := fakeLocks{releaseSignalByName: map[string]chan struct{}{}}
 		l.claim(t.Context(), "outbox/other", false)
 		if err := area.Save("outbox/other", singleCommandOutbox(t)); err != nil {
 			t.Fatal(err)
@@ -257,7 +257,7 @@ func TestRedialReplacesConnection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
 		before := f.dialCount()
 		s.Redial()
@@ -272,7 +272,7 @@ func TestRedialReplacesConnection(t *testing.T) {
 func openFirstTab(t *testing.T) (*fakeServer, *cache.Area, *fakeLocks, *Session) {
 	t.Helper()
 	f, area := newFakeServer(2), cache.NewMemory(1<<20).Area("a")
-	l := &fakeLocks{heldLocks: map[string]chan struct{}{}}
+	l := &fakeLocks{releaseSignalByName: map[string]chan struct{}{}}
 	s := l.openTab(t, f, area, f.dial, "mine")
 	time.Sleep(2 * stateSaveDelay)
 	return f, area, l, s
@@ -281,12 +281,12 @@ func openFirstTab(t *testing.T) (*fakeServer, *cache.Area, *fakeLocks, *Session)
 // submitAckedAndUnacked submits one command that the server executes and one that it ignores.
 func submitAckedAndUnacked(t *testing.T, f *fakeServer, s *Session) {
 	t.Helper()
-	if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+	if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
 		t.Fatal(err)
 	}
 	synctest.Wait()
 	f.configure(func() { f.ignoreCommands = true })
-	if err := s.Submit(testMeeting, "item-1", meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
+	if err := s.Submit(testMeetingID, "item-1", meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
 		t.Fatal(err)
 	}
 	synctest.Wait()
@@ -296,11 +296,11 @@ func TestAckedCommandSurvivesOfflineRestart(t *testing.T) {
 	for _, after := range []time.Duration{0, stateSaveDelay / 2, 2 * stateSaveDelay} {
 		synctest.Test(t, func(t *testing.T) {
 			f, area, l, s := openFirstTab(t)
-			if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+			if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
 				t.Fatal(err)
 			}
 			synctest.Wait()
-			if n := s.View().PendingCommands; n != 0 {
+			if n := s.View().PendingCommandCount; n != 0 {
 				t.Fatalf("%d commands are pending", n)
 			}
 			time.Sleep(after)
@@ -309,8 +309,8 @@ func TestAckedCommandSurvivesOfflineRestart(t *testing.T) {
 			l.release("outbox/mine")
 			next.Redial()
 			synctest.Wait()
-			if m := next.View().Meetings[testMeeting]; m.Phase != s.View().Meetings[testMeeting].Phase {
-				t.Errorf("%v after the answer: %q, not %q", after, m.Phase, s.View().Meetings[testMeeting].Phase)
+			if m := next.View().Meetings[testMeetingID]; m.Phase != s.View().Meetings[testMeetingID].Phase {
+				t.Errorf("%v after the answer: %q, not %q", after, m.Phase, s.View().Meetings[testMeetingID].Phase)
 			}
 		})
 	}
@@ -320,7 +320,7 @@ func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, area, l, s := openFirstTab(t)
 		submitAckedAndUnacked(t, f, s)
-		if n := s.View().PendingCommands; n != 1 {
+		if n := s.View().PendingCommandCount; n != 1 {
 			t.Fatalf("%d commands are pending", n)
 		}
 		f.configure(func() { f.unreachable = true })
@@ -330,19 +330,19 @@ func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 		next.Redial()
 		synctest.Wait()
 		v := next.View()
-		if m := v.Meetings[testMeeting]; m.Phase != meeting.Open {
+		if m := v.Meetings[testMeetingID]; m.Phase != meeting.Open {
 			t.Errorf("the acknowledged command is not shown: %q", m.Phase)
 		}
-		if v.PendingCommands != 1 {
-			t.Errorf("%d commands are pending, want only the unanswered one", v.PendingCommands)
+		if v.PendingCommandCount != 1 {
+			t.Errorf("%d commands are pending, want only the unanswered one", v.PendingCommandCount)
 		}
 		f.configure(func() { f.unreachable, f.ignoreCommands = false, false })
 		next.Redial()
 		time.Sleep(2 * stateSaveDelay)
-		if n := next.View().PendingCommands; n != 0 {
+		if n := next.View().PendingCommandCount; n != 0 {
 			t.Errorf("%d commands are pending while online", n)
 		}
-		if got := area.Records(RecordOutbox); len(got) != 0 {
+		if got := area.RecordNames(OutboxRecordName); len(got) != 0 {
 			t.Errorf("%v is still saved although all commands are done", got)
 		}
 		if !strings.Contains(string(before), "sitting.open") {
@@ -351,8 +351,8 @@ func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 	})
 }
 
-// A completed command leaves the outbox once the states are saved or the session closes, even if other commands are
-// pending.
+// A completed command is removed from the outbox when the meeting states are saved or the session closes, even if other
+// commands are pending.
 func TestCompletedCommandIsRemovedFromOutbox(t *testing.T) {
 	for name, after := range map[string]func(s *Session){
 		"in time":    func(*Session) { time.Sleep(stateSaveDelay + stateSaveDelay/2); synctest.Wait() },
@@ -370,13 +370,13 @@ func TestCompletedCommandIsRemovedFromOutbox(t *testing.T) {
 	}
 }
 
-// A refused command that stayed in the outbox could be resent and executed by a restarted server after the user was
-// told that it failed.
+// A refused command must leave the outbox at once. Otherwise it could be resent, and a restarted server could execute
+// it after the user was told that it failed.
 func TestRefusedCommandIsRemovedImmediately(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, area, l, s := openFirstTab(t)
 		f.configure(func() { f.refuseCode = "bad_state" })
-		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+		if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		synctest.Wait()
@@ -385,7 +385,7 @@ func TestRefusedCommandIsRemovedImmediately(t *testing.T) {
 		l.release("outbox/mine")
 		next.Redial()
 		synctest.Wait()
-		if n := len(f.commands()); n != 1 {
+		if n := len(f.receivedCommands()); n != 1 {
 			t.Errorf("the server received %d commands", n)
 		}
 	})

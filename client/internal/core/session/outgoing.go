@@ -9,7 +9,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// presenceInterval is the minimum time between two presence messages.
+// presenceInterval is the minimum time between two presence messages (transient updates such as the laser pointer
+// position).
 const presenceInterval = 40 * time.Millisecond
 
 // replyTimeout is how long to wait for any message after sending a command before probing the connection. A silent
@@ -20,21 +21,22 @@ const replyTimeout = 2 * time.Second
 type conn struct {
 	socket        Socket
 	done          chan struct{}
-	wake          chan struct{}
+	messageQueued chan struct{}
 	receivedCount atomic.Int64 // number of messages received
-	// Guarded by Session.mu.
-	queue    []queuedMessage
-	presence []protocol.Message // newest message per kind and stream
+	// Session.mu guards the following fields.
+	queue         []queuedMessage
+	presenceQueue []protocol.Message // newest message per kind and stream
 }
 
-// queuedMessage is a queued message. It may be sent once the outbox is saved up to afterSeq.
+// queuedMessage is a message that waits to be sent. It may be sent once the outbox is saved up to sequence number
+// requiredSavedSeq.
 type queuedMessage struct {
-	message  protocol.Message
-	afterSeq uint64
+	message          protocol.Message
+	requiredSavedSeq uint64
 }
 
 func newConn(socket Socket) *conn {
-	return &conn{socket: socket, done: make(chan struct{}), wake: make(chan struct{}, 1)}
+	return &conn{socket: socket, done: make(chan struct{}), messageQueued: make(chan struct{}, 1)}
 }
 
 // send queues messages. A command is sent only after it is saved, so the device never forgets a command that the
@@ -46,11 +48,11 @@ func (s *Session) send(messages ...protocol.Message) {
 	for _, m := range messages {
 		out := queuedMessage{message: m}
 		if m.Type == protocol.TypeCommand {
-			out.afterSeq = s.persist.outboxSeq
+			out.requiredSavedSeq = s.persist.outboxSeq
 		}
 		s.conn.queue = append(s.conn.queue, out)
 	}
-	trySignal(s.conn.wake)
+	trySignal(s.conn.messageQueued)
 }
 
 // sendPresence queues a presence message, replacing an unsent one of the same kind and stream. The caller holds s.mu.
@@ -67,20 +69,20 @@ func (s *Session) sendPresence(stream string, p protocol.Presence) {
 		var other protocol.Presence
 		return o.Stream == stream && json.Unmarshal(o.Body, &other) == nil && other.Kind == p.Kind
 	}
-	s.conn.presence = append(slices.DeleteFunc(s.conn.presence, kind), m)
-	trySignal(s.conn.wake)
+	s.conn.presenceQueue = append(slices.DeleteFunc(s.conn.presenceQueue, kind), m)
+	trySignal(s.conn.messageQueued)
 }
 
 // writeLoop sends queued messages until the connection ends.
 func (s *Session) writeLoop(c *conn) {
 	var rest <-chan time.Time // non-nil while presence is throttled
 	for {
-		m, presence, ok := s.nextOutgoing(c, rest == nil)
+		m, presence, ok := s.nextOutgoingMessage(c, rest == nil)
 		if !ok {
 			select {
 			case <-c.done:
 				return
-			case <-c.wake:
+			case <-c.messageQueued:
 			case <-rest:
 				rest = nil
 			}
@@ -113,11 +115,11 @@ func (c *conn) startReplyTimer() {
 	})
 }
 
-// nextOutgoing dequeues the next message to send.
-func (s *Session) nextOutgoing(c *conn, includePresence bool) (m protocol.Message, isPresence, ok bool) {
+// nextOutgoingMessage dequeues the next message to send.
+func (s *Session) nextOutgoingMessage(c *conn, includePresence bool) (m protocol.Message, isPresence, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(c.queue) > 0 && c.queue[0].afterSeq <= s.persist.savedSeq {
+	if len(c.queue) > 0 && c.queue[0].requiredSavedSeq <= s.persist.savedOutboxSeq {
 		m = c.queue[0].message
 		c.queue = c.queue[1:]
 		return m, false, true
@@ -131,9 +133,9 @@ func (s *Session) nextOutgoing(c *conn, includePresence bool) (m protocol.Messag
 	}
 	// Viewport and pointer updates refer to the page set by earlier commands, and the server drops those that arrive
 	// too early.
-	if includePresence && len(c.presence) > 0 && len(c.queue) == 0 {
-		m = c.presence[0]
-		c.presence = c.presence[1:]
+	if includePresence && len(c.presenceQueue) > 0 && len(c.queue) == 0 {
+		m = c.presenceQueue[0]
+		c.presenceQueue = c.presenceQueue[1:]
 		return m, true, true
 	}
 	return m, false, false

@@ -11,13 +11,13 @@ func TestPresenceIsSentAfterEarlierCommands(t *testing.T) {
 	s := &Session{}
 	c := newConn(nil)
 	c.queue = []queuedMessage{{protocol.Message{Type: protocol.TypeCommand}, 1}}
-	c.presence = []protocol.Message{{Type: protocol.TypePresence}}
-	if m, _, ok := s.nextOutgoing(c, true); ok {
+	c.presenceQueue = []protocol.Message{{Type: protocol.TypePresence}}
+	if m, _, ok := s.nextOutgoingMessage(c, true); ok {
 		t.Fatalf("%s was sent before the command was saved", m.Type)
 	}
-	s.persist.savedSeq = 1
+	s.persist.savedOutboxSeq = 1
 	for _, want := range []string{protocol.TypeCommand, protocol.TypePresence} {
-		if m, _, ok := s.nextOutgoing(c, true); !ok || m.Type != want {
+		if m, _, ok := s.nextOutgoingMessage(c, true); !ok || m.Type != want {
 			t.Errorf("next is %q, want %q", m.Type, want)
 		}
 	}

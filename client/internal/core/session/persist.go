@@ -14,61 +14,63 @@ import (
 	"phonghop/shared/replica"
 )
 
-// RecordOutbox is the name of the cache record with the pending commands. The record exists only while commands are
-// pending. When several client instances share a device, it is the prefix of their outbox names.
-const RecordOutbox = "outbox"
+// OutboxRecordName is the name of the cache record with the pending commands. The record exists only while commands
+// are pending. When several client instances share a device, it is the prefix of their outbox names.
+const OutboxRecordName = "outbox"
 
 // Cache record names.
 const (
-	recordRoom           = "room"
-	recordMeetingList    = "list"
-	recordSubmissionsDue = "hand-in"
-	recordOtherRooms     = "elsewhere"
-	recordRestoreReport  = "restored"
-	recordMeeting        = "meeting/" // followed by the meeting ID
+	roomRecordName           = "room"
+	meetingListRecordName    = "list"
+	submissionsDueRecordName = "hand-in"
+	otherRoomsRecordName     = "elsewhere"
+	restoreReportRecordName  = "restored"
+	meetingRecordPrefix      = "meeting/" // followed by the meeting ID
 )
 
 // IsMeetingCached reports whether the cache area contains the meeting.
 func IsMeetingCached(a *cache.Area, meetingID string) bool {
-	_, ok := a.Load(recordMeeting + meetingID)
+	_, ok := a.Load(meetingRecordPrefix + meetingID)
 	return ok
 }
 
-// restoreRecord is the saved form of the meeting list's epoch and the restore report.
+// restoreRecord is the saved form of the restore report and of the server's epoch, an ID that changes when the server
+// is restored from a backup.
 type restoreRecord struct {
 	Epoch string `json:"epoch"`
 	RestoreReport
 }
 
-// stateSaveDelay is the longest delay before saving state that the server could send again.
+// stateSaveDelay is the longest delay before the meeting state is saved. A delay is safe, because the server can send
+// the state again.
 const stateSaveDelay = time.Second
 
 // persistState tracks what still has to be written to the cache.
 type persistState struct {
-	outboxSeq uint64 // sequence number of the last outbox change
-	savedSeq  uint64 // sequence number of the last saved change
-	// hasFinishedCommands means that the saved outbox still contains completed or rejected commands. Completed ones
-	// are removed once the states with their effects are saved.
+	outboxSeq      uint64 // sequence number of the last outbox change
+	savedOutboxSeq uint64 // sequence number of the last saved change
+	// hasFinishedCommands is true if the saved outbox still contains completed or rejected commands. A completed
+	// command is removed after the state that includes its effect is saved.
 	hasFinishedCommands bool
 	// dirtyMeetings holds the IDs of changed meetings; "" stands for the room.
-	dirtyMeetings map[string]bool
-	listDirty     bool // the meeting list needs saving
+	dirtyMeetings    map[string]bool
+	meetingListDirty bool // the meeting list needs saving
 	// saveImmediately means that the next save must not be delayed, because cached data has to be deleted.
-	saveImmediately bool
-	failedSaves     map[string]bool          // kinds of data whose last save failed
-	otherOutboxes   map[string]adoptionState // outboxes of other client instances, by name
-	// deferCleanup means that some cached state was unreadable (e.g. written by another version). Documents are not
-	// deleted until the server has sent the state again.
-	deferCleanup bool
+	saveImmediately       bool
+	saveFailedByDataKind  map[string]bool                // kinds of data whose last save failed
+	adoptionStateByOutbox map[string]outboxAdoptionState // outboxes of other client instances, by name
+	// deferDocumentDeletion means that some cached state was unreadable (e.g. written by another version). Documents
+	// are not deleted until the server has sent the state again.
+	deferDocumentDeletion bool
 }
 
 func newPersistState() persistState {
-	return persistState{dirtyMeetings: map[string]bool{}, failedSaves: map[string]bool{}, otherOutboxes: map[string]adoptionState{}}
+	return persistState{dirtyMeetings: map[string]bool{}, saveFailedByDataKind: map[string]bool{}, adoptionStateByOutbox: map[string]outboxAdoptionState{}}
 }
 
-// outboxesIn returns the sorted names of the other outboxes that are in the given state.
-func (k *persistState) outboxesIn(state adoptionState) (names []string) {
-	for name, now := range k.otherOutboxes {
+// outboxNamesInState returns the sorted names of the other outboxes that are in the given state.
+func (k *persistState) outboxNamesInState(state outboxAdoptionState) (names []string) {
+	for name, now := range k.adoptionStateByOutbox {
 		if now == state {
 			names = append(names, name)
 		}
@@ -88,40 +90,40 @@ func (k *persistState) markDirty(stream string) {
 
 // loadFromCache loads what the previous session saved. All of it is optional: unreadable records are discarded.
 func (s *Session) loadFromCache() {
-	for _, name := range append([]string{recordRoom}, s.opt.Area.Records(recordMeeting)...) {
-		data, ok := s.opt.Area.Load(name)
+	for _, name := range append([]string{roomRecordName}, s.opt.UserCache.RecordNames(meetingRecordPrefix)...) {
+		data, ok := s.opt.UserCache.Load(name)
 		if !ok {
 			continue
 		}
 		if _, err := s.replica.Import(data); err != nil {
-			_ = s.opt.Area.Delete(name)
-			s.persist.deferCleanup = true
+			_ = s.opt.UserCache.Delete(name)
+			s.persist.deferDocumentDeletion = true
 			continue
 		}
-		if id, ok := strings.CutPrefix(name, recordMeeting); ok {
+		if id, ok := strings.CutPrefix(name, meetingRecordPrefix); ok {
 			s.knownMeetings[id] = true
 		}
 	}
 	s.persist.hasFinishedCommands = s.importOutbox(s.opt.OutboxName) == nil // other instances' outboxes are adopted before the first connection
-	if data, ok := s.opt.Area.Load(recordMeetingList); ok {
-		s.listLoaded = json.Unmarshal(data, &s.meetingList) == nil
+	if data, ok := s.opt.UserCache.Load(meetingListRecordName); ok {
+		s.meetingListLoaded = json.Unmarshal(data, &s.meetingList) == nil
 	}
-	if data, ok := s.opt.Area.Load(recordSubmissionsDue); ok {
+	if data, ok := s.opt.UserCache.Load(submissionsDueRecordName); ok {
 		_ = json.Unmarshal(data, &s.submissionsDue) // errors are ignored, because the server sends this list again
 	}
-	if data, ok := s.opt.Area.Load(recordOtherRooms); ok {
-		_ = json.Unmarshal(data, &s.otherRooms) // the server sends this list again too
+	if data, ok := s.opt.UserCache.Load(otherRoomsRecordName); ok {
+		_ = json.Unmarshal(data, &s.otherRoomMeetings) // the server sends this list again too
 	}
-	if data, ok := s.opt.Area.Load(recordRestoreReport); ok {
+	if data, ok := s.opt.UserCache.Load(restoreReportRecordName); ok {
 		var saved restoreRecord
 		if json.Unmarshal(data, &saved) == nil {
-			s.listEpoch, s.restoreReport = saved.Epoch, saved.RestoreReport
+			s.meetingListEpoch, s.restoreReport = saved.Epoch, saved.RestoreReport
 		}
 	}
-	if data, ok := s.opt.Area.Load(recordEdition); ok {
-		s.editions.restore(data)
+	if data, ok := s.opt.UserCache.Load(rendererVersionRecordName); ok {
+		s.rendererVersions.restore(data)
 	}
-	if !s.persist.deferCleanup {
+	if !s.persist.deferDocumentDeletion {
 		s.pruneDocuments()
 	}
 }
@@ -136,7 +138,7 @@ func (s *Session) persistLoop() {
 			s.saveStates()
 			s.saveOutbox(true)
 			return
-		case <-s.wakePersist:
+		case <-s.wakePersistLoop:
 		case <-soon:
 			soon = nil
 			s.saveStates()
@@ -145,10 +147,10 @@ func (s *Session) persistLoop() {
 		}
 		s.saveOutbox(false)
 		s.mu.Lock()
-		urgent, dirty := s.persist.saveImmediately, len(s.persist.dirtyMeetings) > 0 || s.persist.listDirty || s.persist.hasFinishedCommands
+		urgent, dirty := s.persist.saveImmediately, len(s.persist.dirtyMeetings) > 0 || s.persist.meetingListDirty || s.persist.hasFinishedCommands
 		s.persist.saveImmediately = false
-		s.persist.deferCleanup = s.persist.deferCleanup && s.connState != Live
-		hold := s.persist.deferCleanup
+		s.persist.deferDocumentDeletion = s.persist.deferDocumentDeletion && s.connState != Live
+		hold := s.persist.deferDocumentDeletion
 		s.mu.Unlock()
 		if !hold {
 			s.pruneDocuments()
@@ -162,64 +164,64 @@ func (s *Session) persistLoop() {
 	}
 }
 
-// saveOutbox saves the pending commands and releases them for sending, even if the save fails. With includeRemovals
-// set, it also saves when commands were only removed.
+// saveOutbox saves the pending commands and then allows them to be sent, even if the save fails. If includeRemovals is
+// set, it also saves the outbox when the only change is that commands were removed.
 func (s *Session) saveOutbox(includeRemovals bool) {
 	s.mu.Lock()
 	n, count := s.persist.outboxSeq, s.replica.PendingCount()+s.replica.CompletedCommandCount()
-	if n == s.persist.savedSeq && !(includeRemovals && s.persist.hasFinishedCommands) {
+	if n == s.persist.savedOutboxSeq && !(includeRemovals && s.persist.hasFinishedCommands) {
 		s.mu.Unlock()
 		return
 	}
 	s.persist.hasFinishedCommands = s.replica.CompletedCommandCount() > 0 // removed once the states are saved
 	data, err := s.replica.ExportOutbox()
-	adopted := s.persist.outboxesIn(orphanAdopted)
+	adopted := s.persist.outboxNamesInState(outboxAdopted)
 	s.mu.Unlock()
 	if count == 0 {
-		err = s.opt.Area.Delete(s.opt.OutboxName)
+		err = s.opt.UserCache.Delete(s.opt.OutboxName)
 	} else if err == nil {
-		err = s.opt.Area.Save(s.opt.OutboxName, data)
+		err = s.opt.UserCache.Save(s.opt.OutboxName, data)
 	}
 	if err == nil {
-		err = s.deleteAdopted(adopted)
+		err = s.deleteAdoptedOutboxes(adopted)
 	}
 	s.mu.Lock()
 	if err == nil {
 		for _, name := range adopted {
-			s.persist.otherOutboxes[name] = orphanDone
+			s.persist.adoptionStateByOutbox[name] = outboxAdoptionDone
 		}
 	} else {
 		s.persist.hasFinishedCommands = true // the saved outbox may be stale; retry on the next change
 	}
-	s.persist.savedSeq = n
+	s.persist.savedOutboxSeq = n
 	s.recordSaveResult(dataKindOutbox, err)
 	if s.conn != nil {
-		trySignal(s.conn.wake)
+		trySignal(s.conn.messageQueued)
 	}
 	again := s.persist.outboxSeq != n
 	s.mu.Unlock()
 	if again {
-		trySignal(s.wakePersist)
+		trySignal(s.wakePersistLoop)
 	}
 }
 
 // Kinds of data whose save failures are tracked separately.
 const (
-	dataKindOutbox = "outbox"
-	dataKindStates = "states"
-	dataKindParts  = "parts"
+	dataKindOutbox        = "outbox"
+	dataKindMeetingStates = "states"
+	dataKindDocumentParts = "parts"
 )
 
 // recordSaveResult records whether saving one kind of data succeeded. The caller holds s.mu.
 func (s *Session) recordSaveResult(dataKind string, err error) {
 	failure := err != nil && !errors.Is(err, cache.ErrNotRetained)
-	if failure == s.persist.failedSaves[dataKind] {
+	if failure == s.persist.saveFailedByDataKind[dataKind] {
 		return
 	}
 	if failure {
-		s.persist.failedSaves[dataKind] = true
+		s.persist.saveFailedByDataKind[dataKind] = true
 	} else {
-		delete(s.persist.failedSaves, dataKind)
+		delete(s.persist.saveFailedByDataKind, dataKind)
 	}
 	s.rebuildView()
 	s.wg.Go(s.notifyChanged) // asynchronous, because the caller may hold other locks
@@ -230,33 +232,33 @@ func (s *Session) saveStates() {
 	s.mu.Lock()
 	records := map[string][]byte{}
 	var errs []error
-	dirty, listed, of := s.persist.dirtyMeetings, s.persist.listDirty, s.replica
+	dirty, listed, of := s.persist.dirtyMeetings, s.persist.meetingListDirty, s.replica
 	for id := range dirty {
-		name, data, err := s.export(id)
+		name, data, err := s.encodeStateRecord(id)
 		records[name] = data
 		errs = append(errs, err)
 	}
-	if s.persist.listDirty {
+	if s.persist.meetingListDirty {
 		data, err := json.Marshal(s.meetingList)
-		records[recordMeetingList] = data
-		if records[recordSubmissionsDue] = nil; len(s.submissionsDue) > 0 {
-			records[recordSubmissionsDue], _ = json.Marshal(s.submissionsDue) // only strings and times, so it cannot fail
+		records[meetingListRecordName] = data
+		if records[submissionsDueRecordName] = nil; len(s.submissionsDue) > 0 {
+			records[submissionsDueRecordName], _ = json.Marshal(s.submissionsDue) // only strings and times, so it cannot fail
 		}
-		if records[recordOtherRooms] = nil; len(s.otherRooms) > 0 {
-			records[recordOtherRooms], _ = json.Marshal(s.otherRooms)
+		if records[otherRoomsRecordName] = nil; len(s.otherRoomMeetings) > 0 {
+			records[otherRoomsRecordName], _ = json.Marshal(s.otherRoomMeetings)
 		}
-		before, bad := json.Marshal(restoreRecord{s.listEpoch, s.restoreReport})
-		records[recordRestoreReport] = before
+		before, bad := json.Marshal(restoreRecord{s.meetingListEpoch, s.restoreReport})
+		records[restoreReportRecordName] = before
 		errs = append(errs, err, bad)
 	}
-	s.persist.dirtyMeetings, s.persist.listDirty = map[string]bool{}, false
+	s.persist.dirtyMeetings, s.persist.meetingListDirty = map[string]bool{}, false
 	settled := s.replica.CompletedCommandCount()
 	s.mu.Unlock()
 	for name, data := range records {
 		if data == nil {
-			errs = append(errs, s.opt.Area.Delete(name))
+			errs = append(errs, s.opt.UserCache.Delete(name))
 		} else {
-			errs = append(errs, s.opt.Area.Save(name, data))
+			errs = append(errs, s.opt.UserCache.Save(name, data))
 		}
 	}
 	s.mu.Lock()
@@ -267,23 +269,24 @@ func (s *Session) saveStates() {
 		}
 	} else { // retry on the next change
 		maps.Copy(s.persist.dirtyMeetings, dirty)
-		s.persist.listDirty = s.persist.listDirty || listed
+		s.persist.meetingListDirty = s.persist.meetingListDirty || listed
 	}
 	if len(records) > 0 {
-		s.recordSaveResult(dataKindStates, errors.Join(errs...))
+		s.recordSaveResult(dataKindMeetingStates, errors.Join(errs...))
 	}
 }
 
-// export returns the cache record of a meeting, or of the room if meetingID is "". data is nil if there is no state.
-func (s *Session) export(meetingID string) (name string, data []byte, err error) {
+// encodeStateRecord returns the cache record of a meeting, or of the room if meetingID is "". data is nil if there is
+// no state.
+func (s *Session) encodeStateRecord(meetingID string) (name string, data []byte, err error) {
 	if meetingID == "" {
 		data, err = s.replica.ExportRoom()
-		return recordRoom, data, err
+		return roomRecordName, data, err
 	}
 	if _, ok := s.replica.ConfirmedMeeting(meetingID); ok {
 		data, err = s.replica.ExportMeeting(meetingID)
 	}
-	return recordMeeting + meetingID, data, err
+	return meetingRecordPrefix + meetingID, data, err
 }
 
 // resetReplica replaces the replica with an empty one that retains only the pending commands.
@@ -300,11 +303,11 @@ func (s *Session) resetReplica() {
 		return
 	}
 	s.replica = fresh
-	for id := range s.subscribed {
+	for id := range s.subscribedMeetings {
 		fresh.Open(id)
 		fresh.OpenNotes(id)
 	}
-	for id, layerID := range s.ink.layers {
+	for id, layerID := range s.ink.subscribedLayerByMeeting {
 		fresh.OpenLayer(id, layerID)
 	}
 	if s.tasksSubscribed {
@@ -313,9 +316,9 @@ func (s *Session) resetReplica() {
 	s.rebuildView()
 }
 
-// wantedDocuments lists the documents that the user may have cached: every version of every document in every known
+// documentsToRetain lists the documents that the user may have cached: every version of every document in every known
 // meeting.
-func (s *Session) wantedDocuments() (docs documentHashes) {
+func (s *Session) documentsToRetain() (docs documentHashes) {
 	for id := range s.knownMeetings {
 		confirmed, _ := s.replica.ConfirmedMeeting(id)
 		predicted, _ := s.replica.Meeting(id)
@@ -324,7 +327,7 @@ func (s *Session) wantedDocuments() (docs documentHashes) {
 				for _, d := range content.Documents {
 					for _, v := range d.Versions {
 						docs.all = append(docs.all, v.Hash)
-						if s.subscribed[id] {
+						if s.subscribedMeetings[id] {
 							docs.open = append(docs.open, v.Hash)
 						}
 					}
@@ -343,11 +346,11 @@ func (s *Session) pruneDocuments() {
 	s.pruneMu.Lock()
 	defer s.pruneMu.Unlock()
 	s.mu.Lock()
-	docs := s.wantedDocuments()
+	docs := s.documentsToRetain()
 	s.mu.Unlock()
 	slices.Sort(docs.all)
-	err := s.opt.Area.Retain(slices.Compact(docs.all))
-	s.opt.Area.Protect(docs.open)
+	err := s.opt.UserCache.RetainOnlyDocuments(slices.Compact(docs.all))
+	s.opt.UserCache.ProtectFromEviction(docs.open)
 	if err != nil {
 		s.mu.Lock()
 		s.persist.saveImmediately = true // retry on the next change
@@ -355,16 +358,16 @@ func (s *Session) pruneDocuments() {
 	}
 }
 
-// storePart caches a document part. If the cache does not know the document yet, it updates the retained list and
-// retries.
-func (s *Session) storePart(p docPart, edition int64, data []byte) error {
-	err := s.opt.Area.Put(p.ref.Hash, p.cacheName(edition), data)
+// storePart caches a document part. If the cache rejects the document as unknown, storePart updates the cache's list of
+// allowed documents and retries.
+func (s *Session) storePart(p documentPart, edition int64, data []byte) error {
+	err := s.opt.UserCache.PutDocumentPart(p.ref.Hash, p.cacheName(edition), data)
 	if errors.Is(err, cache.ErrNotRetained) {
 		s.pruneDocuments()
-		err = s.opt.Area.Put(p.ref.Hash, p.cacheName(edition), data)
+		err = s.opt.UserCache.PutDocumentPart(p.ref.Hash, p.cacheName(edition), data)
 	}
-	if before := s.editions.previous.Load(); err == nil && before != edition {
-		_ = s.opt.Area.DeletePart(p.ref.Hash, p.cacheName(before)) // the new edition replaces this part
+	if before := s.rendererVersions.previous.Load(); err == nil && before != edition {
+		_ = s.opt.UserCache.DeletePart(p.ref.Hash, p.cacheName(before)) // the part from the new renderer version replaces this one
 	}
 	return err
 }

@@ -17,7 +17,7 @@ import (
 // stateFile returns the path of the meeting's cache file.
 func stateFile(t *testing.T, dir string) string {
 	t.Helper()
-	name := sha256.Sum256([]byte(recordMeeting + testMeeting))
+	name := sha256.Sum256([]byte(meetingRecordPrefix + testMeetingID))
 	found, err := filepath.Glob(filepath.Join(dir, "*", "record", hex.EncodeToString(name[:12])))
 	if err != nil || len(found) != 1 {
 		t.Fatalf("the state's file is not found: %v %v", found, err)
@@ -31,7 +31,7 @@ func TestCompletedCommandStaysUntilStateIsSaved(t *testing.T) {
 		f := newFakeServer(1)
 		area := cache.Open(dir, 0).Area("a")
 		s := startSession(t, f, area, nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
 		state := stateFile(t, dir)
@@ -41,23 +41,23 @@ func TestCompletedCommandStaysUntilStateIsSaved(t *testing.T) {
 		if err := os.MkdirAll(filepath.Join(state, "in the way"), 0o700); err != nil {
 			t.Fatal(err)
 		}
-		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+		if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
-		if data, _ := area.Load(RecordOutbox); !strings.Contains(string(data), "sitting.open") || s.View().PendingCommands != 0 || !s.View().CacheFailing {
-			t.Errorf("%d wait, unkept %v: %s", s.View().PendingCommands, s.View().CacheFailing, data)
+		if data, _ := area.Load(OutboxRecordName); !strings.Contains(string(data), "sitting.open") || s.View().PendingCommandCount != 0 || !s.View().CacheFailing {
+			t.Errorf("%d wait, unkept %v: %s", s.View().PendingCommandCount, s.View().CacheFailing, data)
 		}
 		if err := os.RemoveAll(state); err != nil {
 			t.Fatal(err)
 		}
-		if err := s.Submit(testMeeting, "item-1", meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
+		if err := s.Submit(testMeetingID, "item-1", meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
-		if data, ok := area.Load(RecordOutbox); ok || s.View().CacheFailing {
+		if data, ok := area.Load(OutboxRecordName); ok || s.View().CacheFailing {
 			t.Errorf("unkept %v: %s", s.View().CacheFailing, data)
 		}
 		stateFile(t, dir)

@@ -14,70 +14,71 @@ import (
 
 // fetchState tracks running downloads and how much of each document is cached.
 type fetchState struct {
-	inflight        map[string]*inflightFetch
-	foregroundCount int // number of downloads that the user is waiting for
-	cachedPages     map[string]map[int]bool
-	progress        map[string]DownloadProgress
-	evictions       uint64
-	// triedParts holds the parts that this session has prefetched, so that evicted or unavailable parts are not
-	// prefetched twice.
-	triedParts map[string]bool
-	// firstUntried is the first untried page per document and width. It avoids rescanning earlier pages.
-	firstUntried map[pageSeries]int
+	inflight             map[string]*inflightFetch
+	foregroundFetchCount int // number of downloads that the user is waiting for
+	cachedPagesByHash    map[string]map[int]bool
+	progressByHash       map[string]DownloadProgress
+	lastEvictionCount    uint64
+	// prefetchAttemptedParts holds the parts that this session has prefetched, so that evicted or unavailable parts
+	// are not prefetched twice.
+	prefetchAttemptedParts map[string]bool
+	// firstUntriedPageBySeries holds, for each document and image width, the first page that was not prefetched yet.
+	// It avoids rescanning earlier pages.
+	firstUntriedPageBySeries map[pagesAtWidth]int
 }
 
-// pageSeries identifies a document's pages at one width; width 0 means their text.
-type pageSeries struct {
+// pagesAtWidth identifies a document's pages at one width; width 0 means their text.
+type pagesAtWidth struct {
 	hash  string
 	width int
 }
 
 func newFetchState() fetchState {
-	return fetchState{inflight: map[string]*inflightFetch{}, cachedPages: map[string]map[int]bool{}, triedParts: map[string]bool{}, firstUntried: map[pageSeries]int{}}
+	return fetchState{inflight: map[string]*inflightFetch{}, cachedPagesByHash: map[string]map[int]bool{}, prefetchAttemptedParts: map[string]bool{}, firstUntriedPageBySeries: map[pagesAtWidth]int{}}
 }
 
 func (f *fetchState) firstUntriedPage(ref DocumentRef, width int) int {
-	return max(f.firstUntried[pageSeries{ref.Hash, width}], 1)
+	return max(f.firstUntriedPageBySeries[pagesAtWidth{ref.Hash, width}], 1)
 }
 
-// markTried marks a part as tried and reports whether it was untried before.
-func (f *fetchState) markTried(item prefetchItem) bool {
-	if at := (pageSeries{item.ref.Hash, item.width}); item.page > 0 && item.page == f.firstUntriedPage(item.ref, item.width) {
-		f.firstUntried[at] = item.page + 1
+// markPrefetchAttempted records an attempt to prefetch a document part, and reports whether this is the first attempt.
+func (f *fetchState) markPrefetchAttempted(item prefetchItem) bool {
+	if at := (pagesAtWidth{item.ref.Hash, item.width}); item.page > 0 && item.page == f.firstUntriedPage(item.ref, item.width) {
+		f.firstUntriedPageBySeries[at] = item.page + 1
 	}
 	key := item.key()
-	if f.triedParts[key] {
+	if f.prefetchAttemptedParts[key] {
 		return false
 	}
-	f.triedParts[key] = true
+	f.prefetchAttemptedParts[key] = true
 	return true
 }
 
-// unmarkTried makes a part eligible for prefetching again.
-func (f *fetchState) unmarkTried(item prefetchItem) {
-	delete(f.triedParts, item.key())
+// unmarkPrefetchAttempted makes a part eligible for prefetching again.
+func (f *fetchState) unmarkPrefetchAttempted(item prefetchItem) {
+	delete(f.prefetchAttemptedParts, item.key())
 	if item.page < f.firstUntriedPage(item.ref, item.width) {
-		f.firstUntried[pageSeries{item.ref.Hash, item.width}] = item.page
+		f.firstUntriedPageBySeries[pagesAtWidth{item.ref.Hash, item.width}] = item.page
 	}
 }
 
-// resetTried makes all parts eligible for prefetching again.
-func (f *fetchState) resetTried() {
-	clear(f.triedParts)
-	clear(f.firstUntried)
+// resetPrefetchAttempts makes all parts eligible for prefetching again.
+func (f *fetchState) resetPrefetchAttempts() {
+	clear(f.prefetchAttemptedParts)
+	clear(f.firstUntriedPageBySeries)
 }
 
-// countPage records a newly cached page and reports whether the progress changed.
-func (f *fetchState) countPage(hash, name string) bool {
-	l, ok := f.progress[hash]
-	if !ok || f.cachedPages[hash] == nil { // a recount is pending and will include this page
+// recordCachedPage records a newly cached page and reports whether the progress changed.
+func (f *fetchState) recordCachedPage(hash, name string) bool {
+	l, ok := f.progressByHash[hash]
+	if !ok || f.cachedPagesByHash[hash] == nil { // a recount is pending and will include this page
 		return false
 	}
 	for page := range l.TotalPages {
-		if name == imageName(page+1, protocol.WidthSmall) && !f.cachedPages[hash][page+1] {
-			f.cachedPages[hash][page+1] = true
+		if name == pageImageCacheName(page+1, protocol.WidthSmall) && !f.cachedPagesByHash[hash][page+1] {
+			f.cachedPagesByHash[hash][page+1] = true
 			l.CachedPages++
-			f.progress = withEntry(f.progress, hash, l)
+			f.progressByHash = copyMapWithEntry(f.progressByHash, hash, l)
 			return true
 		}
 	}
@@ -95,17 +96,17 @@ type prefetchItem struct {
 	oldHash string // hash of an earlier version, to fetch its anchor map
 }
 
-func (w prefetchItem) part() docPart {
+func (w prefetchItem) part() documentPart {
 	if w.oldHash != "" {
 		return anchorMapPart(w.ref, w.oldHash)
 	}
 	if w.page == 0 {
-		return infoPart(w.ref)
+		return documentInfoPart(w.ref)
 	}
 	if w.width == 0 {
-		return textPart(w.ref, w.page)
+		return pageTextPart(w.ref, w.page)
 	}
-	return imagePart(w.ref, w.page, w.width)
+	return pageImagePart(w.ref, w.page, w.width)
 }
 
 // prefetchLoop downloads documents in the background while the server is reachable and no foreground download is
@@ -116,7 +117,7 @@ func (s *Session) prefetchLoop() {
 		select {
 		case <-s.ctx.Done():
 			return
-		case <-s.wakeFetch:
+		case <-s.wakePrefetchLoop:
 		case <-again:
 		}
 		again = nil
@@ -126,8 +127,8 @@ func (s *Session) prefetchLoop() {
 			if !ok {
 				break
 			}
-			_, err := s.fetch(s.ctx, w.part())
-			if err != nil && !s.shouldSkip(w, err) {
+			_, err := s.fetchPart(s.ctx, w.part())
+			if err != nil && !s.shouldSkipFailedPrefetch(w, err) {
 				again = time.After(prefetchRetryDelay)
 				break
 			}
@@ -135,30 +136,30 @@ func (s *Session) prefetchLoop() {
 	}
 }
 
-// shouldSkip reports whether a prefetch failure is permanent. After a temporary network or server error it marks the
-// part for a retry.
-func (s *Session) shouldSkip(item prefetchItem, err error) bool {
+// shouldSkipFailedPrefetch reports whether a prefetch failure is permanent. After a temporary network or server error
+// it marks the part for a retry.
+func (s *Session) shouldSkipFailedPrefetch(item prefetchItem, err error) bool {
 	switch CodeOf(err) {
 	case CodeNetwork, protocol.CodeUnavailable, protocol.CodeSlowDown, protocol.CodeSignInRequired, "canceled":
 		s.mu.Lock()
-		s.fetches.unmarkTried(item)
+		s.fetches.unmarkPrefetchAttempted(item)
 		s.mu.Unlock()
 		return false
 	}
 	return true
 }
 
-func (w prefetchItem) key() string { return w.ref.Hash + "/" + w.part().name }
+func (w prefetchItem) key() string { return w.ref.Hash + "/" + w.part().cacheBaseName }
 
 // nextPrefetch returns the next part to prefetch, or false if there is none or prefetching is paused.
 func (s *Session) nextPrefetch() (prefetchItem, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.ctx.Err() != nil || !s.replica.IsReady() || s.fetches.foregroundCount > 0 {
+	if s.ctx.Err() != nil || !s.replica.IsReady() || s.fetches.foregroundFetchCount > 0 {
 		return prefetchItem{}, false
 	}
-	for w := range prefetchPlan(s.replica.ConfirmedMeeting, s.subscribed, s.fetches.firstUntriedPage) {
-		if s.fetches.markTried(w) && !s.isCached(w.part()) {
+	for w := range prefetchPlan(s.replica.ConfirmedMeeting, s.subscribedMeetings, s.fetches.firstUntriedPage) {
+		if s.fetches.markPrefetchAttempted(w) && !s.isPartCached(w.part()) {
 			return w, true
 		}
 	}
@@ -169,33 +170,33 @@ func (s *Session) nextPrefetch() (prefetchItem, bool) {
 func (s *Session) updateProgress() {
 	s.mu.Lock()
 	fresh := map[string]DownloadProgress{}
-	evictions := s.opt.Area.Evictions()
-	if evictions != s.fetches.evictions {
-		clear(s.fetches.cachedPages)
-		s.fetches.evictions = evictions
+	evictions := s.opt.UserCache.EvictionCount()
+	if evictions != s.fetches.lastEvictionCount {
+		clear(s.fetches.cachedPagesByHash)
+		s.fetches.lastEvictionCount = evictions
 	}
-	for w := range documentsByPriority(s.replica.ConfirmedMeeting, s.subscribed) {
+	for w := range documentsByPriority(s.replica.ConfirmedMeeting, s.subscribedMeetings) {
 		hash, pages := w.ref.Hash, w.page
-		have, counted := s.fetches.cachedPages[hash]
+		have, counted := s.fetches.cachedPagesByHash[hash]
 		if !counted {
 			have = map[int]bool{}
 			for page := 1; page <= pages; page++ {
-				if s.isCached(imagePart(w.ref, page, protocol.WidthSmall)) {
+				if s.isPartCached(pageImagePart(w.ref, page, protocol.WidthSmall)) {
 					have[page] = true
 				}
 			}
-			s.fetches.cachedPages[hash] = have
+			s.fetches.cachedPagesByHash[hash] = have
 		}
 		fresh[hash] = DownloadProgress{CachedPages: len(have), TotalPages: pages}
 	}
-	for hash := range s.fetches.cachedPages {
+	for hash := range s.fetches.cachedPagesByHash {
 		if _, ok := fresh[hash]; !ok {
 			s.fetches.removeDocument(hash)
 		}
 	}
-	changed := !maps.Equal(fresh, s.fetches.progress)
+	changed := !maps.Equal(fresh, s.fetches.progressByHash)
 	if changed {
-		s.fetches.progress = fresh
+		s.fetches.progressByHash = fresh
 		s.rebuildView()
 	}
 	s.mu.Unlock()
@@ -206,13 +207,13 @@ func (s *Session) updateProgress() {
 
 // removeDocument discards the counters of a document that is no longer subscribed.
 func (f *fetchState) removeDocument(hash string) {
-	delete(f.cachedPages, hash)
-	maps.DeleteFunc(f.firstUntried, func(at pageSeries, _ int) bool { return at.hash == hash })
-	maps.DeleteFunc(f.triedParts, func(key string, _ bool) bool { return strings.HasPrefix(key, hash+"/") })
+	delete(f.cachedPagesByHash, hash)
+	maps.DeleteFunc(f.firstUntriedPageBySeries, func(at pagesAtWidth, _ int) bool { return at.hash == hash })
+	maps.DeleteFunc(f.prefetchAttemptedParts, func(key string, _ bool) bool { return strings.HasPrefix(key, hash+"/") })
 }
 
-// meetingLookup returns a meeting's confirmed state. The server would not serve documents that exist only in pending
-// commands.
+// meetingLookup returns a meeting's state as confirmed by the server. Pending commands are not applied, because the
+// server cannot serve the documents that they add.
 type meetingLookup func(id string) (meeting.State, bool)
 
 // meetingsByPriority lists the subscribed meetings: those in progress first, then by start time.
@@ -242,8 +243,8 @@ func itemsByPriority(m meeting.State) []meeting.ItemID {
 	return slices.Concat(m.Agenda[at:], m.Agenda[:at])
 }
 
-// documentsByPriority yields the presented version and every latest version in the order they will be needed. The page
-// field holds the page count.
+// documentsByPriority yields the presented document version and the latest version of every document, in the order in
+// which the user will need them. In each result, the page field holds the page count.
 func documentsByPriority(lookup meetingLookup, subscribed map[string]bool) iter.Seq[prefetchItem] {
 	return func(yield func(prefetchItem) bool) {
 		for _, id := range meetingsByPriority(lookup, subscribed) {
@@ -289,7 +290,7 @@ func prefetchPlan(lookup meetingLookup, subscribed map[string]bool, firstPage fu
 	return func(yield func(prefetchItem) bool) {
 		for _, id := range meetingsByPriority(lookup, subscribed) {
 			m, _ := lookup(id)
-			if !yieldPresented(id, m, yield) {
+			if !yieldPresentedPages(id, m, yield) {
 				return
 			}
 		}
@@ -298,7 +299,7 @@ func prefetchPlan(lookup meetingLookup, subscribed map[string]bool, firstPage fu
 				return
 			}
 			for d := range documentsByPriority(lookup, subscribed) {
-				if !yieldDocument(d.ref, firstPage(d.ref, width), d.page, width, yield) {
+				if !yieldDocumentPages(d.ref, firstPage(d.ref, width), d.page, width, yield) {
 					return
 				}
 			}
@@ -306,8 +307,8 @@ func prefetchPlan(lookup meetingLookup, subscribed map[string]bool, firstPage fu
 	}
 }
 
-// maxPrefetchedAnchorMaps is the number of earlier versions whose anchor maps are prefetched. Older ones are fetched
-// on demand.
+// maxPrefetchedAnchorMaps is the number of earlier versions of a document for which the page mapping to the latest
+// version is prefetched. Mappings for older versions are fetched on demand.
 const maxPrefetchedAnchorMaps = 5
 
 func yieldAnchorMaps(lookup meetingLookup, subscribed map[string]bool, yield func(prefetchItem) bool) bool {
@@ -327,7 +328,7 @@ func yieldAnchorMaps(lookup meetingLookup, subscribed map[string]bool, yield fun
 	return true
 }
 
-func yieldPresented(meetingID string, m meeting.State, yield func(prefetchItem) bool) bool {
+func yieldPresentedPages(meetingID string, m meeting.State, yield func(prefetchItem) bool) bool {
 	ref, page, pages, ok := presentedPage(meetingID, m)
 	if !ok {
 		return true
@@ -343,7 +344,7 @@ func yieldPresented(meetingID string, m meeting.State, yield func(prefetchItem) 
 	return true
 }
 
-func yieldDocument(ref DocumentRef, firstPage, pages, width int, yield func(prefetchItem) bool) bool {
+func yieldDocumentPages(ref DocumentRef, firstPage, pages, width int, yield func(prefetchItem) bool) bool {
 	if firstPage > pages {
 		return true
 	}

@@ -27,7 +27,7 @@ func TestPrefetchStartsWithPresentedPage(t *testing.T) {
 		f := newFakeServer(2, 4)
 		f.presentPage(3)
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
 		paths := f.requestedDocumentPaths()
 		at := "item-2/documents/" + fakeHash(2)
@@ -45,8 +45,8 @@ func TestPrefetchStartsWithPresentedPage(t *testing.T) {
 			t.Errorf("%d fetches, want %d: each part once", len(paths), want)
 		}
 		v := s.View()
-		if v.Documents[fakeHash(1)] != (DownloadProgress{2, 2}) || v.Documents[fakeHash(2)] != (DownloadProgress{4, 4}) {
-			t.Errorf("loading: %v", v.Documents)
+		if v.DownloadProgressByHash[fakeHash(1)] != (DownloadProgress{2, 2}) || v.DownloadProgressByHash[fakeHash(2)] != (DownloadProgress{4, 4}) {
+			t.Errorf("loading: %v", v.DownloadProgressByHash)
 		}
 	})
 }
@@ -57,20 +57,20 @@ func TestPrefetchResumesAfterReconnect(t *testing.T) {
 		f.bodyOverrides["item-1/documents/"+fakeHash(1)+"/pages/2?width=800"] = []byte("not a picture")
 		f.unreachable = true
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
-		if _, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: fakeHash(1)}, 1, 800); CodeOf(err) != CodeNotCached {
+		if _, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 1, 800); CodeOf(err) != CodeNotCached {
 			t.Errorf("without a network: %v", err)
 		}
 		f.configure(func() { f.unreachable = false })
 		time.Sleep(time.Minute)
-		if got := s.View().Documents[fakeHash(1)]; got != (DownloadProgress{2, 3}) {
+		if got := s.View().DownloadProgressByHash[fakeHash(1)]; got != (DownloadProgress{2, 3}) {
 			t.Errorf("with one corrupt page: %v", got)
 		}
-		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: fakeHash(1)}, 2, 800); err != nil || len(data) == 0 {
+		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 2, 800); err != nil || len(data) == 0 {
 			t.Errorf("requested again: %v", err)
 		}
-		if got := s.View().Documents[fakeHash(1)]; !got.Complete() {
+		if got := s.View().DownloadProgressByHash[fakeHash(1)]; !got.IsComplete() {
 			t.Errorf("then: %v", got)
 		}
 	})
@@ -81,14 +81,14 @@ func TestOfflineStartCountsCachedPages(t *testing.T) {
 		f := newFakeServer(2, 3)
 		area := cache.NewMemory(1 << 20).Area("a")
 		s := startSession(t, f, area, nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
 		s.Close()
 		f.configure(func() { f.unreachable = true })
 		s = startSession(t, f, area, nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
-		if got := s.View().Documents; got[fakeHash(1)] != (DownloadProgress{2, 2}) || got[fakeHash(2)] != (DownloadProgress{3, 3}) {
+		if got := s.View().DownloadProgressByHash; got[fakeHash(1)] != (DownloadProgress{2, 2}) || got[fakeHash(2)] != (DownloadProgress{3, 3}) {
 			t.Errorf("on the device: %v", got)
 		}
 	})
@@ -99,20 +99,20 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		f := newFakeServer(1, 1)
 		area := cache.NewMemory(1 << 20).Area("a")
 		s := startSession(t, f, area, nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
-		if !area.Has(fakeHash(1), imageName(1, 800)) {
+		if !area.HasDocumentPart(fakeHash(1), pageImageCacheName(1, 800)) {
 			t.Fatal("not prefetched")
 		}
 		f.executeAsSecretary(meeting.SetAudience{ID: "item-1", Restricted: true})
 		synctest.Wait()
-		if area.Has(fakeHash(1), imageName(1, 800)) || area.Has(fakeHash(1), "info") {
+		if area.HasDocumentPart(fakeHash(1), pageImageCacheName(1, 800)) || area.HasDocumentPart(fakeHash(1), "info") {
 			t.Error("the restricted document is still on the device")
 		}
-		if !area.Has(fakeHash(2), imageName(1, 800)) {
+		if !area.HasDocumentPart(fakeHash(2), pageImageCacheName(1, 800)) {
 			t.Error("the other one is gone too")
 		}
-		saved, _ := area.Load(recordMeeting + testMeeting)
+		saved, _ := area.Load(meetingRecordPrefix + testMeetingID)
 		if len(saved) == 0 || strings.Contains(string(saved), fakeHash(1)) {
 			t.Errorf("the cached meeting of %d bytes still names the document", len(saved))
 		}
@@ -121,9 +121,9 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		// Restrict the other item while the device is offline.
 		f.execute(meeting.Actor{Person: "van", IsAdmin: true}, meeting.SetAudience{ID: "item-2", Restricted: true})
 		s = startSession(t, f, area, nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Second)
-		if area.Has(fakeHash(2), imageName(1, 800)) {
+		if area.HasDocumentPart(fakeHash(2), pageImageCacheName(1, 800)) {
 			t.Error("a newly restricted item stays on the device")
 		}
 	})
@@ -132,10 +132,10 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 func TestSharedFetchEndsWithLastWaiter(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(1)
-		f.pageGate = make(chan struct{})
+		f.unblockPageResponses = make(chan struct{})
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		synctest.Wait()
-		ref := DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: fakeHash(1)}
+		ref := DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
 		ctx, cancel := context.WithCancel(t.Context())
 		impatient := make(chan error, 1)
 		go func() {
@@ -152,7 +152,7 @@ func TestSharedFetchEndsWithLastWaiter(t *testing.T) {
 		if err := <-impatient; CodeOf(err) != "canceled" {
 			t.Errorf("the cancelled caller got %v", err)
 		}
-		close(f.pageGate)
+		close(f.unblockPageResponses)
 		if err := <-slow; err != nil {
 			t.Errorf("who waited: %v", err)
 		}
@@ -165,26 +165,26 @@ func TestSharedFetchEndsWithLastWaiter(t *testing.T) {
 func TestPrefetchPausesForForegroundFetch(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
-		f.pageGate = make(chan struct{})
+		f.unblockPageResponses = make(chan struct{})
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		synctest.Wait()
 		done := make(chan error, 1)
 		go func() {
-			_, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: fakeHash(1)}, 2, 1600)
+			_, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 2, 1600)
 			done <- err
 		}()
 		synctest.Wait()
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute / 4) // less than the request timeout
 		if got := f.requestedDocumentPaths(); len(got) != 0 {
 			t.Errorf("prefetched meanwhile: %v", got)
 		}
-		close(f.pageGate)
+		close(f.unblockPageResponses)
 		if err := <-done; err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Second)
-		if got := s.View().Documents[fakeHash(1)]; !got.Complete() {
+		if got := s.View().DownloadProgressByHash[fakeHash(1)]; !got.IsComplete() {
 			t.Errorf("afterwards: %v", got)
 		}
 	})
@@ -198,14 +198,14 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 	next := func() (prefetchItem, bool) {
 		var found prefetchItem
 		ok := false
-		yieldDocument(ref, f.firstUntriedPage(ref, 800), pages, 800, func(w prefetchItem) bool {
+		yieldDocumentPages(ref, f.firstUntriedPage(ref, 800), pages, 800, func(w prefetchItem) bool {
 			looked++
-			found, ok = w, f.markTried(w)
+			found, ok = w, f.markPrefetchAttempted(w)
 			return !ok
 		})
 		return found, ok
 	}
-	f.markTried(prefetchItem{ref: ref, page: 7, width: 800}) // near the presented page
+	f.markPrefetchAttempted(prefetchItem{ref: ref, page: 7, width: 800}) // near the presented page
 	for w, ok := next(); ok; w, ok = next() {
 		got = append(got, w.page)
 	}
@@ -215,8 +215,8 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 	if looked > 3*pages {
 		t.Errorf("visited %d parts for %d", looked, pages)
 	}
-	f.unmarkTried(prefetchItem{ref: ref, page: 9, width: 800})
-	f.unmarkTried(prefetchItem{ref: ref, page: 4, width: 800})
+	f.unmarkPrefetchAttempted(prefetchItem{ref: ref, page: 9, width: 800})
+	f.unmarkPrefetchAttempted(prefetchItem{ref: ref, page: 4, width: 800})
 	if w, ok := next(); !ok || w.page != 4 {
 		t.Errorf("tried again: page %d, %t", w.page, ok)
 	}
@@ -226,21 +226,21 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 	if w, ok := next(); ok {
 		t.Errorf("and page %d", w.page)
 	}
-	f.resetTried()
+	f.resetPrefetchAttempts()
 	if w, ok := next(); !ok || w.page != 0 {
 		t.Errorf("afresh: page %d, %t", w.page, ok)
 	}
 }
 
-// A page may arrive after an edition change but before the cached pages are recounted.
+// A page may arrive after the server's renderer version changes but before the cached pages are counted again.
 func TestPageArrivingBeforeRecount(t *testing.T) {
 	f := newFetchState()
-	f.progress = map[string]DownloadProgress{"a": {TotalPages: 2}}
-	if f.countPage("a", imageName(1, protocol.WidthSmall)) {
+	f.progressByHash = map[string]DownloadProgress{"a": {TotalPages: 2}}
+	if f.recordCachedPage("a", pageImageCacheName(1, protocol.WidthSmall)) {
 		t.Error("it is counted twice")
 	}
-	f.cachedPages["a"] = map[int]bool{}
-	if !f.countPage("a", imageName(1, protocol.WidthSmall)) || f.progress["a"].CachedPages != 1 {
+	f.cachedPagesByHash["a"] = map[int]bool{}
+	if !f.recordCachedPage("a", pageImageCacheName(1, protocol.WidthSmall)) || f.progressByHash["a"].CachedPages != 1 {
 		t.Error("it is not counted")
 	}
 }

@@ -8,12 +8,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// reportInterval is the minimum time between two device reports.
-const reportInterval = 10 * time.Second
+// minDeviceReportInterval is the minimum time between two device reports.
+const minDeviceReportInterval = 10 * time.Second
 
-// reportLoop reports changes in download progress to the server, so that staff can check the devices before a meeting.
-func (s *Session) reportLoop() {
-	tick := time.NewTicker(reportInterval)
+// deviceReportLoop reports changes in download progress to the server, so that staff can check the devices before a
+// meeting.
+func (s *Session) deviceReportLoop() {
+	tick := time.NewTicker(minDeviceReportInterval)
 	defer tick.Stop()
 	var reported *protocol.DeviceReport // last report sent on this connection
 	for {
@@ -22,7 +23,7 @@ func (s *Session) reportLoop() {
 			return
 		case <-tick.C:
 		}
-		r, live := s.buildReport()
+		r, live := s.buildDeviceReport()
 		if !live {
 			reported = nil
 			continue
@@ -30,27 +31,27 @@ func (s *Session) reportLoop() {
 		if reported != nil && r == *reported {
 			continue
 		}
-		if err := s.opt.Server.Report(s.ctx, r); err == nil || CodeOf(err) == protocol.CodeNotFound { // older servers lack this endpoint
+		if err := s.opt.Server.SendDeviceReport(s.ctx, r); err == nil || CodeOf(err) == protocol.CodeNotFound { // older servers lack this endpoint
 			reported = &r
 		}
 	}
 }
 
-// buildReport counts the documents of the subscribed meetings and how many of them are fully cached.
-func (s *Session) buildReport() (r protocol.DeviceReport, live bool) {
+// buildDeviceReport counts the documents of the subscribed meetings and how many of them are fully cached.
+func (s *Session) buildDeviceReport() (r protocol.DeviceReport, live bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, l := range s.fetches.progress {
+	for _, l := range s.fetches.progressByHash {
 		r.Documents++
-		if l.Complete() {
+		if l.IsComplete() {
 			r.Ready++
 		}
 	}
-	r.Full = len(s.persist.failedSaves) > 0
+	r.Full = len(s.persist.saveFailedByDataKind) > 0
 	return r, s.replica.IsReady()
 }
 
-// Report sends this device's download status.
-func (s *Server) Report(ctx context.Context, r protocol.DeviceReport) error {
-	return s.call(ctx, http.MethodPut, "/v1/devices/current", r, nil)
+// SendDeviceReport sends this device's download status.
+func (s *Server) SendDeviceReport(ctx context.Context, r protocol.DeviceReport) error {
+	return s.callJSON(ctx, http.MethodPut, "/v1/devices/current", r, nil)
 }

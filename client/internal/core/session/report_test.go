@@ -14,7 +14,7 @@ func TestReportsDownloadProgress(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2, 4)
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
 		if got := f.deviceReports(); len(got) != 1 || got[0] != (protocol.DeviceReport{Documents: 2, Ready: 2}) {
 			t.Errorf("told %+v", got)

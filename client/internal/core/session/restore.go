@@ -12,53 +12,54 @@ import (
 // saved until the user dismisses it.
 type RestoreReport struct {
 	ResentNotes int `json:"notes,omitempty"` // number of the user's own notes that were resent
-	// MissingTitles lists the titles of lost items: what a secretary had prepared, and meetings in which the user had
-	// notes.
+	// MissingTitles lists the titles of the lost content. It includes what a secretary had prepared, and the meetings
+	// in which the user had notes.
 	MissingTitles []string `json:"lacks,omitempty"`
 }
 
-// maxMissingTitles limits the number of titles in a restore report.
-const maxMissingTitles = 100
+// maxLostTitlesInReport limits the number of titles in a restore report.
+const maxLostTitlesInReport = 100
 
-// recordMissing adds titles to the restore report. The caller holds s.mu.
-func (s *Session) recordMissing(titles ...string) {
+// recordLostTitles adds titles to the restore report. The caller holds s.mu.
+func (s *Session) recordLostTitles(titles ...string) {
 	for _, t := range titles {
-		if t == "" || slices.Contains(s.restoreReport.MissingTitles, t) || len(s.restoreReport.MissingTitles) >= maxMissingTitles {
+		if t == "" || slices.Contains(s.restoreReport.MissingTitles, t) || len(s.restoreReport.MissingTitles) >= maxLostTitlesInReport {
 			continue
 		}
 		s.restoreReport.MissingTitles = append(slices.Clip(s.restoreReport.MissingTitles), t)
-		s.persist.listDirty = true
-		trySignal(s.wakePersist)
+		s.persist.meetingListDirty = true
+		trySignal(s.wakePersistLoop)
 	}
 }
 
-// recordMissingMeetings reports meetings that disappeared when the server's epoch changed. The caller holds s.mu.
-func (s *Session) recordMissingMeetings(current protocol.Meetings) {
-	if s.listEpoch != "" && current.Epoch != "" && s.listEpoch != current.Epoch {
+// recordLostMeetings adds to the restore report the meetings that disappeared when the server was restored from a
+// backup. The caller holds s.mu.
+func (s *Session) recordLostMeetings(current protocol.Meetings) {
+	if s.meetingListEpoch != "" && current.Epoch != "" && s.meetingListEpoch != current.Epoch {
 		exists := map[string]bool{}
 		for _, m := range current.Meetings {
 			exists[m.ID] = true
 		}
 		for _, m := range s.meetingList {
 			if !exists[m.ID] && slices.Contains(m.Roles, string(meeting.Secretary)) {
-				s.recordMissing(m.Title)
+				s.recordLostTitles(m.Title)
 			}
 		}
 		for id := range s.knownMeetings {
 			written, _ := s.replica.Notes(id)
 			if m, ok := s.replica.ConfirmedMeeting(id); ok && !exists[id] && len(written.LayerIDs()) > 0 {
-				s.recordMissing(m.Title)
+				s.recordLostTitles(m.Title)
 			}
 		}
 	}
-	s.listEpoch = current.Epoch
+	s.meetingListEpoch = current.Epoch
 }
 
 // DismissRestoreReport clears the restore report after the user has read it.
 func (s *Session) DismissRestoreReport() {
 	s.update(func(*effects) {
-		s.restoreReport, s.persist.listDirty = RestoreReport{}, true
-		trySignal(s.wakePersist)
+		s.restoreReport, s.persist.meetingListDirty = RestoreReport{}, true
+		trySignal(s.wakePersistLoop)
 	})
 }
 
@@ -67,7 +68,7 @@ const reservedOutboxSlots = replica.MaxPendingCommands / 2
 
 // resendLostNotes resubmits the notes that the server lost in a restore from backup. The caller holds s.mu.
 func (s *Session) resendLostNotes(e *effects) {
-	for id := range s.subscribed {
+	for id := range s.subscribedMeetings {
 		all := s.replica.TakeCommandsToResubmit(id, reservedOutboxSlots-s.replica.PendingCount())
 		if len(all) == 0 {
 			continue
@@ -83,7 +84,7 @@ func (s *Session) resendLostNotes(e *effects) {
 			}
 			if _, place := c.(meeting.SaveReadingPosition); !place {
 				s.restoreReport.ResentNotes++
-				s.persist.listDirty = true
+				s.persist.meetingListDirty = true
 			}
 		}
 		if !slices.Contains(e.ChangedStreams, stream) {

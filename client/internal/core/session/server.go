@@ -28,9 +28,9 @@ const (
 // Server is the HTTP client for one room's server. It holds the address, the pinned key and the sign-in token, and is
 // safe for concurrent use. Its methods return *Error, or the context's error if the caller cancels.
 type Server struct {
-	pin            *keypin.Pin
-	client         requester
-	transferClient requester // longer timeout, for uploads and downloads
+	keyPin         *keypin.Pin
+	client         httpDoer
+	transferClient httpDoer // longer timeout, for uploads and downloads
 
 	mu               sync.Mutex
 	baseURL          string
@@ -38,8 +38,8 @@ type Server struct {
 	expectedPersonID string // expected user, or "" for any
 }
 
-// requester sends HTTP requests without following redirects. Response bodies may be closed early.
-type requester interface {
+// httpDoer sends HTTP requests without following redirects. Response bodies may be closed early.
+type httpDoer interface {
 	Do(r *http.Request) (*http.Response, error)
 	CloseIdleConnections()
 }
@@ -47,11 +47,11 @@ type requester interface {
 // NewServer creates a client for an address such as "https://192.168.1.10:8443". If pin has no key yet, the key of the
 // first response is pinned.
 func NewServer(baseURL string, pin *keypin.Pin) *Server {
-	return &Server{pin: pin, baseURL: baseURL, client: newHTTPClient(pin, callTimeout), transferClient: newHTTPClient(pin, uploadResponseTimeout)}
+	return &Server{keyPin: pin, baseURL: baseURL, client: newHTTPClient(pin, callTimeout), transferClient: newHTTPClient(pin, uploadResponseTimeout)}
 }
 
 // Fingerprint returns the pinned server key, or zero if it is not known yet.
-func (s *Server) Fingerprint() keypin.Fingerprint { return s.pin.Fingerprint() }
+func (s *Server) Fingerprint() keypin.Fingerprint { return s.keyPin.Fingerprint() }
 
 // BaseURL returns the server's address.
 func (s *Server) BaseURL() string {
@@ -131,8 +131,8 @@ const (
 	maxCallRetryDelay = 2 * time.Second
 )
 
-// call sends request as JSON (no body if nil) and decodes the response into result (unless nil).
-func (s *Server) call(ctx context.Context, method, path string, request, result any) error {
+// callJSON sends request as JSON (no body if nil) and decodes the response into result (unless nil).
+func (s *Server) callJSON(ctx context.Context, method, path string, request, result any) error {
 	reqCtx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	for tries := 0; ; tries++ {
@@ -243,8 +243,9 @@ func (s *Server) doAndReadAll(ctx context.Context, r *http.Request, maxBytes int
 	return data, nil
 }
 
-// statusCodes maps HTTP statuses to error codes for responses without an error body, such as those from a proxy.
-var statusCodes = map[int]string{
+// errorCodeByHTTPStatus maps HTTP statuses to error codes for responses without an error body, such as those from a
+// proxy.
+var errorCodeByHTTPStatus = map[int]string{
 	http.StatusBadRequest: protocol.CodeInvalid, http.StatusUnauthorized: protocol.CodeSignInRequired,
 	http.StatusForbidden: protocol.CodeNotAllowed, http.StatusNotFound: protocol.CodeNotFound,
 	http.StatusRequestEntityTooLarge: protocol.CodeTooLarge, http.StatusTooManyRequests: protocol.CodeSlowDown,
@@ -257,7 +258,7 @@ func errorFromResponse(resp *http.Response) error {
 	data, err := io.ReadAll(io.LimitReader(resp.Body, 64<<10))
 	var body protocol.Problem
 	if err != nil || json.Unmarshal(data, &body) != nil || body.Code == "" {
-		body = protocol.Problem{Code: statusCodes[resp.StatusCode], What: fmt.Sprintf("status %d", resp.StatusCode)}
+		body = protocol.Problem{Code: errorCodeByHTTPStatus[resp.StatusCode], What: fmt.Sprintf("status %d", resp.StatusCode)}
 		if body.Code == "" {
 			body.Code = CodeOther
 		}

@@ -151,7 +151,7 @@ func TestUploadReportsProgress(t *testing.T) {
 	})
 	var reported []int64
 	got, err := s.Upload(context.Background(), UploadFile{Name: "Tờ trình 1.pdf", Size: 100_000, Open: openerFor(bytes.NewReader(make([]byte, 100_000))),
-		Progress: func(n int64) { reported = append(reported, n) }})
+		OnProgress: func(n int64) { reported = append(reported, n) }})
 	if err != nil || got.Pages != 3 {
 		t.Fatalf("%+v %v", got, err)
 	}

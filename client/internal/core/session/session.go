@@ -20,13 +20,13 @@ type Options struct {
 	Server *Server
 	// Me is the signed-in user, as last known.
 	Me roster.Person
-	// Area is the user's area of the device cache.
-	Area *cache.Area
-	// OutboxName is the name of this instance's outbox record. The default is RecordOutbox.
+	// UserCache is the user's area of the device cache.
+	UserCache *cache.Area
+	// OutboxName is the name of this instance's outbox record. The default is OutboxRecordName.
 	OutboxName string
-	// ClaimOutbox tries to lock the named outbox for the lifetime of this instance, which succeeds if its owner has
-	// exited. With wait set, it blocks until then, or returns false when ctx is done. It is nil if there are no other
-	// instances.
+	// ClaimOutbox tries to lock the named outbox until this client instance exits. It succeeds if the outbox's owner
+	// has exited. If wait is set, it blocks until the owner exits, or returns false when ctx is done. ClaimOutbox is
+	// nil if there are no other instances.
 	ClaimOutbox func(ctx context.Context, outbox string, wait bool) bool
 	// DeviceID is the device's random ID. ClientVersion is the client's name and version.
 	DeviceID      string
@@ -37,10 +37,11 @@ type Options struct {
 	Dial Dialer
 	// OnChange is called after the View changes, from any goroutine and with no lock held.
 	OnChange func()
-	// OnRefused is called for each command that the server rejects.
-	OnRefused func(replica.RefusedCommand)
-	// OnDeferred is called with the server's code when it starts deferring commands. The session resends them later.
-	OnDeferred func(code string)
+	// OnCommandRefused is called for each command that the server rejects.
+	OnCommandRefused func(replica.RefusedCommand)
+	// OnCommandDeferred is called with the server's error code when the server becomes temporarily unable to execute
+	// commands. The session resends the commands later.
+	OnCommandDeferred func(code string)
 }
 
 // Session is one user's connection to a room. It is safe for concurrent use.
@@ -50,40 +51,40 @@ type Session struct {
 	cancel context.CancelFunc
 	wg     sync.WaitGroup
 
-	// Wake-up signals for the background loops, each with a buffer of one.
-	wakeDial, wakePersist, wakeFetch, wakeList, wakeOrphans chan struct{}
+	// These channels wake the background loops. Each has a buffer of one.
+	wakeConnectLoop, wakePersistLoop, wakePrefetchLoop, wakeMeetingListLoop, wakeOrphanedOutboxLoop chan struct{}
 
-	pruneMu, claimMu sync.Mutex // acquire before mu
+	pruneMu, claimMu sync.Mutex // lock these before mu
 
 	mu      sync.Mutex
 	replica *replica.Replica
 	conn    *conn
 	// cancelDial cancels the connection attempt in progress; nil if there is none.
-	cancelDial      context.CancelFunc
-	connState       ConnState
-	address         string // advertised address from the last welcome message
-	standbyAddress  string // standby address from the last welcome message
-	endErr          *Error
-	view            View
-	meetingList     []protocol.MeetingSummary
-	submissionsDue  []protocol.SubmissionRequest
-	reassignable    []protocol.TakeoverCandidate
-	otherRooms      []protocol.OtherRoomMeeting
-	listLoaded      bool
-	maintenance     *protocol.MaintenanceAlerts
-	restoreReport   RestoreReport
-	listEpoch       string          // epoch of the meeting list
-	knownMeetings   map[string]bool // meetings that the replica may have state for
-	subscribed      map[string]bool
-	followers       map[string]Followers
-	viewports       map[string]Viewport
-	followStatus    map[string]bool // last reported follow status, by item stream
-	persist         persistState
-	retry           retryState
-	fetches         fetchState
-	editions        renderEditions
-	ink             inkState
-	tasksSubscribed bool
+	cancelDial          context.CancelFunc
+	connState           ConnState
+	address             string // advertised address from the last welcome message
+	standbyAddress      string // standby address from the last welcome message
+	endErr              *Error
+	view                View
+	meetingList         []protocol.MeetingSummary
+	submissionsDue      []protocol.SubmissionRequest
+	takeoverCandidates  []protocol.TakeoverCandidate
+	otherRoomMeetings   []protocol.OtherRoomMeeting
+	meetingListLoaded   bool
+	maintenance         *protocol.MaintenanceAlerts
+	restoreReport       RestoreReport
+	meetingListEpoch    string          // changes when the server is restored from a backup
+	knownMeetings       map[string]bool // meetings that the replica may have state for
+	subscribedMeetings  map[string]bool
+	followers           map[string]FollowerCounts
+	viewports           map[string]Viewport
+	isFollowingByStream map[string]bool // last reported follow status, by item stream
+	persist             persistState
+	retry               retryState
+	fetches             fetchState
+	rendererVersions    rendererVersions
+	ink                 inkState
+	tasksSubscribed     bool
 }
 
 // Start creates a session from the cached state and starts connecting. The caller must call Close.
@@ -92,7 +93,7 @@ func Start(o Options) *Session {
 		o.Now = time.Now
 	}
 	if o.OutboxName == "" {
-		o.OutboxName = RecordOutbox
+		o.OutboxName = OutboxRecordName
 	}
 	if o.Dial == nil {
 		o.Dial = o.Server.Dial
@@ -101,10 +102,10 @@ func Start(o Options) *Session {
 	signal := func() chan struct{} { return make(chan struct{}, 1) }
 	s := &Session{
 		opt: o, ctx: ctx, cancel: cancel, connState: Connecting,
-		wakeDial: signal(), wakePersist: signal(), wakeFetch: signal(), wakeList: signal(), wakeOrphans: signal(),
+		wakeConnectLoop: signal(), wakePersistLoop: signal(), wakePrefetchLoop: signal(), wakeMeetingListLoop: signal(), wakeOrphanedOutboxLoop: signal(),
 		replica:       replica.New(replica.Options{Person: o.Me.ID, Client: o.DeviceID, Program: o.ClientVersion}),
-		knownMeetings: map[string]bool{}, subscribed: map[string]bool{}, followers: map[string]Followers{}, viewports: map[string]Viewport{},
-		followStatus: map[string]bool{}, persist: newPersistState(), fetches: newFetchState(), ink: newInkState(),
+		knownMeetings: map[string]bool{}, subscribedMeetings: map[string]bool{}, followers: map[string]FollowerCounts{}, viewports: map[string]Viewport{},
+		isFollowingByStream: map[string]bool{}, persist: newPersistState(), fetches: newFetchState(), ink: newInkState(),
 	}
 	s.loadFromCache()
 	s.mu.Lock()
@@ -115,9 +116,9 @@ func Start(o Options) *Session {
 	s.wg.Go(s.prefetchLoop)
 	s.wg.Go(s.meetingListLoop)
 	s.wg.Go(s.watchNetwork)
-	s.wg.Go(s.reportLoop)
+	s.wg.Go(s.deviceReportLoop)
 	if o.ClaimOutbox != nil {
-		s.wg.Go(s.orphanLoop)
+		s.wg.Go(s.orphanedOutboxLoop)
 	}
 	return s
 }
@@ -143,15 +144,16 @@ func (s *Session) View() View {
 // Server returns the session's HTTP client.
 func (s *Session) Server() *Server { return s.opt.Server }
 
-// Wake retries immediately if the session is disconnected, and probes the connection otherwise.
-func (s *Session) Wake() {
+// CheckConnection reconnects immediately if the session is disconnected. Otherwise it checks that the connection is
+// alive.
+func (s *Session) CheckConnection() {
 	s.mu.Lock()
 	if s.conn != nil {
 		s.conn.socket.Probe()
 	}
 	s.mu.Unlock()
-	trySignal(s.wakeDial)
-	trySignal(s.wakeOrphans)
+	trySignal(s.wakeConnectLoop)
+	trySignal(s.wakeOrphanedOutboxLoop)
 }
 
 // Redial abandons the current connection or attempt and reconnects. Call it after the device has slept.
@@ -164,26 +166,26 @@ func (s *Session) Redial() {
 		s.cancelDial()
 	}
 	s.mu.Unlock()
-	trySignal(s.wakeDial)
+	trySignal(s.wakeConnectLoop)
 }
 
 // SubscribeMeetings subscribes to meetings in addition to the current ones.
 func (s *Session) SubscribeMeetings(ids ...string) {
 	s.update(func(e *effects) {
 		for _, id := range ids {
-			s.knownMeetings[id], s.subscribed[id] = true, true
+			s.knownMeetings[id], s.subscribedMeetings[id] = true, true
 			e.add(s.replica.Open(id))
 			e.add(s.replica.OpenNotes(id))
 		}
 	})
-	trySignal(s.wakeFetch) // count the cached pages, which works offline too
+	trySignal(s.wakePrefetchLoop) // count the cached pages, which works offline too
 }
 
 // UnsubscribeMeeting unsubscribes from a meeting. Its state stays cached.
 func (s *Session) UnsubscribeMeeting(meetingID string) {
 	s.update(func(e *effects) {
-		delete(s.subscribed, meetingID)
-		delete(s.ink.layers, meetingID)
+		delete(s.subscribedMeetings, meetingID)
+		delete(s.ink.subscribedLayerByMeeting, meetingID)
 		e.add(s.replica.CloseNotes(meetingID))
 		e.add(s.replica.Close(meetingID))
 	})
@@ -233,16 +235,16 @@ func (s *Session) SetFollowing(meetingID string, item meeting.ItemID, following 
 	stream := protocol.ItemStream(meetingID, string(item))
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if was, reported := s.followStatus[stream]; reported && was == following {
+	if was, reported := s.isFollowingByStream[stream]; reported && was == following {
 		return
 	}
-	clear(s.followStatus) // a user reads only one item at a time
-	s.followStatus[stream] = following
-	s.sendFollowing()
+	clear(s.isFollowingByStream) // a user reads only one item at a time
+	s.isFollowingByStream[stream] = following
+	s.sendFollowStatus()
 }
 
-func (s *Session) sendFollowing() {
-	for stream, following := range s.followStatus {
+func (s *Session) sendFollowStatus() {
+	for stream, following := range s.isFollowingByStream {
 		s.sendPresence(stream, protocol.Presence{Kind: protocol.PresenceReading, Following: following})
 	}
 }
@@ -280,17 +282,17 @@ func (s *Session) update(change func(e *effects)) {
 	s.mu.Lock()
 	change(&e)
 	s.resendLostNotes(&e)
-	s.recordMissing(e.LostByServerRestore...)
-	s.apply(e.Effects)
+	s.recordLostTitles(e.LostByServerRestore...)
+	s.applyEffects(e.Effects)
 	putOff := s.scheduleRetry(e.TransientRefusalCode)
 	s.rebuildView()
 	s.mu.Unlock()
-	if putOff && s.opt.OnDeferred != nil {
-		s.opt.OnDeferred(e.TransientRefusalCode)
+	if putOff && s.opt.OnCommandDeferred != nil {
+		s.opt.OnCommandDeferred(e.TransientRefusalCode)
 	}
-	if s.opt.OnRefused != nil {
+	if s.opt.OnCommandRefused != nil {
 		for _, r := range e.RefusedCommands {
-			s.opt.OnRefused(r)
+			s.opt.OnCommandRefused(r)
 		}
 	}
 	s.notifyChanged()
@@ -302,8 +304,8 @@ func (s *Session) notifyChanged() {
 	}
 }
 
-// apply carries out the effects requested by the replica.
-func (s *Session) apply(e replica.Effects) {
+// applyEffects carries out the effects requested by the replica.
+func (s *Session) applyEffects(e replica.Effects) {
 	s.send(e.MessagesToSend...)
 	for _, stream := range e.ChangedStreams {
 		s.persist.markDirty(stream)
@@ -328,30 +330,30 @@ func (s *Session) apply(e replica.Effects) {
 		s.persist.markOutboxDirty()
 	}
 	if len(e.ChangedStreams)+len(e.LostStreams)+len(e.DoneCommandIDs)+len(e.RefusedCommands) > 0 {
-		trySignal(s.wakePersist)
-		trySignal(s.wakeFetch)
+		trySignal(s.wakePersistLoop)
+		trySignal(s.wakePrefetchLoop)
 	}
 }
 
 func (s *Session) receivePresence(p replica.Presence) {
 	switch p.Kind {
 	case protocol.PresenceFollowers:
-		s.followers = withEntry(s.followers, p.Stream, Followers{max(p.Followers, 0), max(p.Independent, 0)})
+		s.followers = copyMapWithEntry(s.followers, p.Stream, FollowerCounts{max(p.Followers, 0), max(p.Independent, 0)})
 	case protocol.PresenceView:
 		top := min(max(p.Top, 0), 1)
-		s.viewports = withEntry(s.viewports, p.Stream, Viewport{
+		s.viewports = copyMapWithEntry(s.viewports, p.Stream, Viewport{
 			Page: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
 			Top:  top, Height: min(max(p.Height, 0), 1-top),
 		})
 	case protocol.PresenceInk:
 		s.receiveStrokeSegments(p.Stream, p.Strokes)
 	case protocol.PresenceLaser:
-		s.ink.lasers = withEntry(s.ink.lasers, p.Stream, Laser{
+		s.ink.lasers = copyMapWithEntry(s.ink.lasers, p.Stream, Laser{
 			Page: meeting.PageRef{Document: meeting.DocumentID(p.Document), Version: p.Version, Page: p.Page},
 			X:    p.X, Y: p.Y, Hidden: p.Off, UpdatedAt: s.opt.Now(),
 		})
 	case protocol.PresenceMeetings:
-		trySignal(s.wakeList)
+		trySignal(s.wakeMeetingListLoop)
 	}
 }
 

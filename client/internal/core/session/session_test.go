@@ -19,9 +19,9 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
-		if v := s.View(); v.ConnState != Live || v.Meetings[testMeeting].Title != "Họp" || v.ClockOffset.Round(time.Minute) != time.Hour {
+		if v := s.View(); v.ConnState != Live || v.Meetings[testMeetingID].Title != "Họp" || v.ClockOffset.Round(time.Minute) != time.Hour {
 			t.Fatalf("%s, offset %s", v.ConnState, v.ClockOffset)
 		}
 		f.dropConnections(0)
@@ -40,15 +40,15 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 		f.configure(func() { f.unreachable = true })
 		f.dropConnections(0)
 		time.Sleep(10 * time.Minute)
-		if v := s.View(); v.ConnState != Offline || len(v.Meetings[testMeeting].Agenda) != 1 {
+		if v := s.View(); v.ConnState != Offline || len(v.Meetings[testMeetingID].Agenda) != 1 {
 			t.Fatalf("without a network: %s", v.ConnState)
 		}
 		f.execute(meeting.Actor{Person: "van", IsAdmin: true}, meeting.AddItem{ID: "item-9", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Khác"}})
 		f.configure(func() { f.unreachable = false })
 		time.Sleep(maxBackoff)
 		synctest.Wait()
-		if v := s.View(); v.ConnState != Live || len(v.Meetings[testMeeting].Agenda) != 2 {
-			t.Errorf("%s after reconnecting: %s, %d items", maxBackoff, v.ConnState, len(v.Meetings[testMeeting].Agenda))
+		if v := s.View(); v.ConnState != Live || len(v.Meetings[testMeetingID].Agenda) != 2 {
+			t.Errorf("%s after reconnecting: %s, %d items", maxBackoff, v.ConnState, len(v.Meetings[testMeetingID].Agenda))
 		}
 		tries := f.dialCount()
 		if tries < 200 || tries > 700 {
@@ -62,22 +62,22 @@ func TestCommandDetectsSilentNetworkFailure(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer()
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
 		f.configure(func() { f.ignoreCommands, f.unreachable = true, true })
-		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+		if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(replyTimeout + 3*time.Second + time.Millisecond)
 		synctest.Wait()
-		if v := s.View(); v.ConnState != Offline || v.PendingCommands != 1 {
-			t.Errorf("%s, %d commands are pending", v.ConnState, v.PendingCommands)
+		if v := s.View(); v.ConnState != Offline || v.PendingCommandCount != 1 {
+			t.Errorf("%s, %d commands are pending", v.ConnState, v.PendingCommandCount)
 		}
 		f.configure(func() { f.ignoreCommands, f.unreachable = false, false })
 		time.Sleep(maxBackoff)
 		synctest.Wait()
-		if v := s.View(); v.ConnState != Live || v.PendingCommands != 0 || v.Meetings[testMeeting].Phase != meeting.Open {
-			t.Errorf("after reconnecting: %s, %d commands are pending", v.ConnState, v.PendingCommands)
+		if v := s.View(); v.ConnState != Live || v.PendingCommandCount != 0 || v.Meetings[testMeetingID].Phase != meeting.Open {
+			t.Errorf("after reconnecting: %s, %d commands are pending", v.ConnState, v.PendingCommandCount)
 		}
 	})
 }
@@ -89,7 +89,7 @@ func TestWakeReconnectsImmediately(t *testing.T) {
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		time.Sleep(time.Minute)
 		f.configure(func() { f.dialErr = nil })
-		s.Wake()
+		s.CheckConnection()
 		synctest.Wait()
 		if got := s.View().ConnState; got != Live {
 			t.Errorf("after Wake: %s", got)
@@ -97,7 +97,8 @@ func TestWakeReconnectsImmediately(t *testing.T) {
 	})
 }
 
-// The close code does not carry the wipe instruction, so the session asks until the server responds.
+// The WebSocket close code does not say whether the device must wipe its data, so the session asks over HTTP until the
+// server responds.
 func TestSignOutFetchesWipeInstruction(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer()
@@ -185,37 +186,37 @@ func TestCommandsAreSavedBeforeSending(t *testing.T) {
 		f.ignoreCommands = true
 		area := cache.NewMemory(1 << 20).Area("a")
 		s := startSession(t, f, area, nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
-		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+		if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
-		if v := s.View(); v.PendingCommands != 1 || v.Meetings[testMeeting].Phase != meeting.Open {
-			t.Errorf("not shown at once: %d pending, %s", v.PendingCommands, v.Meetings[testMeeting].Phase)
+		if v := s.View(); v.PendingCommandCount != 1 || v.Meetings[testMeetingID].Phase != meeting.Open {
+			t.Errorf("not shown at once: %d pending, %s", v.PendingCommandCount, v.Meetings[testMeetingID].Phase)
 		}
 		synctest.Wait()
-		if len(f.commands()) != 1 {
-			t.Fatalf("the server received %d commands", len(f.commands()))
+		if len(f.receivedCommands()) != 1 {
+			t.Fatalf("the server received %d commands", len(f.receivedCommands()))
 		}
-		if data, ok := area.Load(RecordOutbox); !ok || !strings.Contains(string(data), f.commands()[0].Command) {
+		if data, ok := area.Load(OutboxRecordName); !ok || !strings.Contains(string(data), f.receivedCommands()[0].Command) {
 			t.Error("the command was sent without being saved")
 		}
 		s.Close()
 
 		f.configure(func() { f.ignoreCommands = false })
 		s = startSession(t, f, area, nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
-		if v := s.View(); v.PendingCommands != 0 || v.Meetings[testMeeting].Phase != meeting.Open {
-			t.Errorf("after the restart: %d pending, %s", v.PendingCommands, v.Meetings[testMeeting].Phase)
+		if v := s.View(); v.PendingCommandCount != 0 || v.Meetings[testMeetingID].Phase != meeting.Open {
+			t.Errorf("after the restart: %d pending, %s", v.PendingCommandCount, v.Meetings[testMeetingID].Phase)
 		}
-		if len(f.commands()) != 2 || f.commands()[0].Command != f.commands()[1].Command {
-			t.Errorf("sent again under another id: %v", f.commands())
+		if len(f.receivedCommands()) != 2 || f.receivedCommands()[0].Command != f.receivedCommands()[1].Command {
+			t.Errorf("sent again under another id: %v", f.receivedCommands())
 		}
 		time.Sleep(time.Second)
 		time.Sleep(2 * stateSaveDelay) // removed on the next save
 		synctest.Wait()
-		if _, ok := area.Load(RecordOutbox); ok {
+		if _, ok := area.Load(OutboxRecordName); ok {
 			t.Error("the outbox is still saved")
 		}
 	})
@@ -227,19 +228,19 @@ func TestRefusalIsReportedAndRolledBack(t *testing.T) {
 		f.refuseCode = "bad_state"
 		reported := make(chan replica.RefusedCommand, 1)
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), func(r replica.RefusedCommand) { reported <- r })
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
-		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+		if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		if r := <-reported; r.Code != "bad_state" {
 			t.Errorf("code %s", r.Code)
 		}
-		if v := s.View(); v.PendingCommands != 0 || v.Meetings[testMeeting].Phase != meeting.Published {
-			t.Errorf("still shown: %s", v.Meetings[testMeeting].Phase)
+		if v := s.View(); v.PendingCommandCount != 0 || v.Meetings[testMeetingID].Phase != meeting.Published {
+			t.Errorf("still shown: %s", v.Meetings[testMeetingID].Phase)
 		}
 		var refused *meeting.Refusal
-		if err := s.Submit(testMeeting, "", meeting.PauseSitting{}); !errors.As(err, &refused) {
+		if err := s.Submit(testMeetingID, "", meeting.PauseSitting{}); !errors.As(err, &refused) {
 			t.Errorf("an invalid command was sent: %v", err)
 		}
 	})
@@ -253,28 +254,28 @@ func TestDeferredCommandsAreRetried(t *testing.T) { // [C6]
 		area := cache.NewMemory(1 << 20).Area("a")
 		refused := func(r replica.RefusedCommand) { t.Errorf("given up: %+v", r) }
 		s := startSession(t, f, area, refused)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
 		for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.PauseSitting{}} {
-			if err := s.Submit(testMeeting, "", c); err != nil {
+			if err := s.Submit(testMeetingID, "", c); err != nil {
 				t.Fatal(err)
 			}
 		}
 		time.Sleep(time.Minute)
-		if n := len(f.commands()); n < 10 || n > 40 {
+		if n := len(f.receivedCommands()); n < 10 || n > 40 {
 			t.Errorf("given %d times in a minute", n)
 		}
 		s.Close()
 		s = startSession(t, f, area, refused)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
-		if v := s.View(); v.PendingCommands != 2 || v.Meetings[testMeeting].Phase != meeting.Paused {
-			t.Fatalf("%d pending, %s is shown", v.PendingCommands, v.Meetings[testMeeting].Phase)
+		if v := s.View(); v.PendingCommandCount != 2 || v.Meetings[testMeetingID].Phase != meeting.Paused {
+			t.Fatalf("%d pending, %s is shown", v.PendingCommandCount, v.Meetings[testMeetingID].Phase)
 		}
 		f.configure(func() { f.refuseCode = "" })
 		time.Sleep(maxRetryDelay + time.Second)
-		if v := s.View(); v.PendingCommands != 0 || v.Meetings[testMeeting].Phase != meeting.Paused {
-			t.Errorf("%d wait, %s", v.PendingCommands, v.Meetings[testMeeting].Phase)
+		if v := s.View(); v.PendingCommandCount != 0 || v.Meetings[testMeetingID].Phase != meeting.Paused {
+			t.Errorf("%d wait, %s", v.PendingCommandCount, v.Meetings[testMeetingID].Phase)
 		}
 	})
 }
@@ -284,16 +285,16 @@ func TestCacheFailureIsReportedAndNotFatal(t *testing.T) {
 		f := newFakeServer(1)
 		area := cache.Open("/dev/null/nowhere", 0).Area("a")
 		s := startSession(t, f, area, nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(2 * time.Second)
-		if err := s.Submit(testMeeting, "", meeting.OpenSitting{}); err != nil {
+		if err := s.Submit(testMeetingID, "", meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
 		synctest.Wait()
-		if v := s.View(); !v.CacheFailing || v.PendingCommands != 0 || v.Meetings[testMeeting].Phase != meeting.Open {
-			t.Errorf("unkept %v, %d pending, %s", v.CacheFailing, v.PendingCommands, v.Meetings[testMeeting].Phase)
+		if v := s.View(); !v.CacheFailing || v.PendingCommandCount != 0 || v.Meetings[testMeetingID].Phase != meeting.Open {
+			t.Errorf("unkept %v, %d pending, %s", v.CacheFailing, v.PendingCommandCount, v.Meetings[testMeetingID].Phase)
 		}
-		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeeting, Item: "item-1", Hash: fakeHash(1)}, 1, 800); err != nil || len(data) == 0 {
+		if data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 1, 800); err != nil || len(data) == 0 {
 			t.Errorf("a page: %v", err)
 		}
 	})
@@ -304,15 +305,15 @@ func TestCacheOfAnotherRoomIsIgnored(t *testing.T) {
 		f := newFakeServer(1)
 		area := cache.NewMemory(1 << 20).Area("a")
 		s := startSession(t, f, area, nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(2 * time.Second)
 		s.Close()
-		f.configure(func() { f.room = "room-2" })
+		f.configure(func() { f.roomID = "room-2" })
 		s = startSession(t, f, area, nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Hour)
-		if v := s.View(); v.ConnState != Ended || len(v.Meetings[testMeeting].Agenda) != 1 {
-			t.Errorf("%s with %d items", v.ConnState, len(v.Meetings[testMeeting].Agenda))
+		if v := s.View(); v.ConnState != Ended || len(v.Meetings[testMeetingID].Agenda) != 1 {
+			t.Errorf("%s with %d items", v.ConnState, len(v.Meetings[testMeetingID].Agenda))
 		}
 	})
 }
@@ -321,7 +322,7 @@ func TestPresenceUpdatesView(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(1)
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
-		s.SubscribeMeetings(testMeeting)
+		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
 		f.configure(func() {
 			f.broadcast(protocol.Message{Type: protocol.TypePresence, Stream: streamOf("item-1"), Body: []byte(`{"kind":"followers","follow":3,"apart":-4}`)})
@@ -329,7 +330,7 @@ func TestPresenceUpdatesView(t *testing.T) {
 		})
 		synctest.Wait()
 		v := s.View()
-		if got := v.Followers[streamOf("item-1")]; got != (Followers{3, 0}) {
+		if got := v.Followers[streamOf("item-1")]; got != (FollowerCounts{3, 0}) {
 			t.Errorf("followers %+v", got)
 		}
 		want := Viewport{meeting.PageRef{Document: "doc", Version: 1, Page: 2}, 0.5, 0.5}

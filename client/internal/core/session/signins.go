@@ -36,7 +36,7 @@ func (q SignInQuery) path(format string) string {
 
 // SignIns returns one page of successful and failed sign-ins, newest first.
 func (s *Server) SignIns(ctx context.Context, q SignInQuery) (out protocol.SignInLog, err error) {
-	return out, s.call(ctx, http.MethodGet, q.path("json"), nil, &out)
+	return out, s.callJSON(ctx, http.MethodGet, q.path("json"), nil, &out)
 }
 
 // SignInsCSV returns all matching sign-ins as CSV.
@@ -46,15 +46,16 @@ func (s *Server) SignInsCSV(ctx context.Context, q SignInQuery) ([]byte, error) 
 
 // Devices lists the devices on which a person is signed in.
 func (s *Server) Devices(ctx context.Context, id roster.PersonID) (out protocol.Devices, err error) {
-	return out, s.call(ctx, http.MethodGet, personPath(id)+"/devices", nil, &out)
+	return out, s.callJSON(ctx, http.MethodGet, personPath(id)+"/devices", nil, &out)
 }
 
 // ReportDeviceLost reports the device with the given sign-in as lost.
 func (s *Server) ReportDeviceLost(ctx context.Context, id roster.PersonID, signInID string) error {
-	return s.call(ctx, http.MethodDelete, personPath(id)+"/devices/"+url.PathEscape(signInID), nil, nil)
+	return s.callJSON(ctx, http.MethodDelete, personPath(id)+"/devices/"+url.PathEscape(signInID), nil, nil)
 }
 
-// Admit requests an admission code that lets a blocked person try the PIN on one device.
-func (s *Server) Admit(ctx context.Context, id roster.PersonID) (out protocol.Admission, err error) {
-	return out, s.call(ctx, http.MethodPost, personPath(id)+"/admission", nil, &out)
+// RequestAdmissionCode requests an admission code. With this code, a person who is locked out after wrong PINs can try
+// the PIN again on one device.
+func (s *Server) RequestAdmissionCode(ctx context.Context, id roster.PersonID) (out protocol.Admission, err error) {
+	return out, s.callJSON(ctx, http.MethodPost, personPath(id)+"/admission", nil, &out)
 }

@@ -17,7 +17,7 @@ func (s *Server) SendCommand(ctx context.Context, meetingID, commandID string, c
 	if err != nil {
 		return &Error{Code: CodeOther, Err: err}
 	}
-	return s.call(ctx, http.MethodPost, "/v1/meetings/"+url.PathEscape(meetingID)+"/commands",
+	return s.callJSON(ctx, http.MethodPost, "/v1/meetings/"+url.PathEscape(meetingID)+"/commands",
 		protocol.CommandRequest{Client: commandID, Command: commandID, Body: body}, nil)
 }
 

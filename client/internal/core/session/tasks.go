@@ -70,19 +70,19 @@ func (s *Server) TaskList(ctx context.Context, format string, filter TaskFilter)
 // TaskStatistics returns task counts by unit and month.
 func (s *Server) TaskStatistics(ctx context.Context, filter TaskFilter) ([]task.Stats, error) {
 	var out protocol.TaskStats
-	err := s.call(ctx, http.MethodGet, "/v1/task-figures?"+filter.query(), nil, &out)
+	err := s.callJSON(ctx, http.MethodGet, "/v1/task-figures?"+filter.query(), nil, &out)
 	return out.Stats, err
 }
 
-// TaskCalendar returns the URL of the user's calendar feed of task deadlines, or "" if there is none. With renew set,
-// it creates a new URL and revokes the old one.
-func (s *Server) TaskCalendar(ctx context.Context, renew bool) (address string, err error) {
+// TaskCalendarURL returns the URL of the user's calendar feed of task deadlines, or "" if there is none. With renew
+// set, it creates a new URL and revokes the old one.
+func (s *Server) TaskCalendarURL(ctx context.Context, renew bool) (address string, err error) {
 	method := http.MethodGet
 	if renew {
 		method = http.MethodPost
 	}
 	var out protocol.TaskCalendar
-	if err = s.call(ctx, method, taskCalendarPath, nil, &out); err == nil && out.Path != "" {
+	if err = s.callJSON(ctx, method, taskCalendarPath, nil, &out); err == nil && out.Path != "" {
 		address = s.BaseURL() + out.Path
 	}
 	return address, err
@@ -90,7 +90,7 @@ func (s *Server) TaskCalendar(ctx context.Context, renew bool) (address string, 
 
 // RevokeTaskCalendar revokes the URL of the task calendar feed.
 func (s *Server) RevokeTaskCalendar(ctx context.Context) error {
-	return s.call(ctx, http.MethodDelete, taskCalendarPath, nil, nil)
+	return s.callJSON(ctx, http.MethodDelete, taskCalendarPath, nil, nil)
 }
 
 const taskCalendarPath = "/v1/task-calendar"

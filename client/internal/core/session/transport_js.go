@@ -69,8 +69,8 @@ func (b *browserSocket) open(url string) (err error) {
 		}
 	}()
 	b.jsSocket = js.Global().Get("WebSocket").New(url)
-	b.on("open", func(js.Value) { close(b.opened) })
-	b.on("message", func(e js.Value) {
+	b.addEventListener("open", func(js.Value) { close(b.opened) })
+	b.addEventListener("message", func(e js.Value) {
 		data := e.Get("data")
 		if data.Type() != js.TypeString {
 			b.end(errors.New("unexpected binary message"))
@@ -81,11 +81,11 @@ func (b *browserSocket) open(url string) (err error) {
 		b.mu.Unlock()
 		b.signalReady()
 	})
-	b.on("close", func(e js.Value) { b.end(&CloseError{e.Get("code").Int()}) })
+	b.addEventListener("close", func(e js.Value) { b.end(&CloseError{e.Get("code").Int()}) })
 	return nil
 }
 
-func (b *browserSocket) on(name string, f func(js.Value)) {
+func (b *browserSocket) addEventListener(name string, f func(js.Value)) {
 	fn := js.FuncOf(func(_ js.Value, args []js.Value) any {
 		f(args[0])
 		return nil
@@ -190,6 +190,6 @@ func (s *Server) socketTicket(ctx context.Context) (string, error) {
 	var out struct {
 		Ticket string `json:"ticket"`
 	}
-	err := s.call(ctx, http.MethodPost, "/v1/socket-ticket", nil, &out)
+	err := s.callJSON(ctx, http.MethodPost, "/v1/socket-ticket", nil, &out)
 	return url.QueryEscape(out.Ticket), err
 }

@@ -37,7 +37,7 @@ func dialTCP(ctx context.Context, network, address string) (net.Conn, error) {
 // newHTTPClient creates a client that talks only to the pinned server and does not follow redirects. It uses HTTP/1.1
 // to avoid head-of-line blocking: a lost packet of a prefetch must not delay the page that the user is waiting for.
 // headerTimeout limits the wait for response headers.
-func newHTTPClient(p *keypin.Pin, headerTimeout time.Duration) requester {
+func newHTTPClient(p *keypin.Pin, headerTimeout time.Duration) httpDoer {
 	return &http.Client{
 		Transport: &http.Transport{
 			DialContext:           dialTCP,
@@ -56,7 +56,7 @@ func newHTTPClient(p *keypin.Pin, headerTimeout time.Duration) requester {
 func (s *Server) Dial(ctx context.Context) (Socket, error) {
 	d := websocket.Dialer{
 		NetDialContext:    dialTCP,
-		TLSClientConfig:   keypin.ClientConfig(s.pin),
+		TLSClientConfig:   keypin.ClientConfig(s.keyPin),
 		HandshakeTimeout:  handshakeTimeout,
 		EnableCompression: true, // for long messages from the server
 	}
@@ -78,10 +78,10 @@ func (s *Server) Dial(ctx context.Context) (Socket, error) {
 
 // webSocket implements Socket with gorilla/websocket.
 type webSocket struct {
-	conn    *websocket.Conn
-	done    chan struct{}
-	closed  atomic.Bool
-	probing atomic.Bool
+	conn            *websocket.Conn
+	done            chan struct{}
+	closed          atomic.Bool
+	probeInProgress atomic.Bool
 }
 
 func newWebSocket(conn *websocket.Conn) *webSocket {
@@ -101,7 +101,7 @@ func newWebSocket(conn *websocket.Conn) *webSocket {
 
 // extendReadDeadline is called whenever the server shows that it is alive.
 func (w *webSocket) extendReadDeadline() {
-	w.probing.Store(false)
+	w.probeInProgress.Store(false)
 	_ = w.conn.SetReadDeadline(time.Now().Add(readIdleTimeout))
 }
 
@@ -142,7 +142,7 @@ func (w *webSocket) Write(data []byte) error {
 
 // Probe implements Socket.
 func (w *webSocket) Probe() {
-	if w.probing.Swap(true) {
+	if w.probeInProgress.Swap(true) {
 		return
 	}
 	_ = w.conn.SetReadDeadline(time.Now().Add(probeTimeout))

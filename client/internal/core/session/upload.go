@@ -29,7 +29,7 @@ type UploadFile struct {
 	Open func() (io.ReadCloser, error)
 	// Progress, if not nil, is called with the number of bytes sent so far, from one goroutine at a time. After the
 	// last call the server may still be processing the file.
-	Progress func(sent int64)
+	OnProgress func(sent int64)
 	// Resume means that an earlier attempt may have left partial data on the server.
 	Resume bool
 }
@@ -44,7 +44,7 @@ func (s *Server) Upload(ctx context.Context, f UploadFile) (protocol.UploadRespo
 	defer body.Close()
 	reqCtx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	counted := &progressReader{source: body, size: f.Size, sentBytes: from, progress: f.Progress}
+	counted := &progressReader{source: body, size: f.Size, sentBytes: from, onProgress: f.OnProgress}
 	counted.startStallTimer(uploadStallTimeout, cancel)
 	defer counted.stop()
 	r, err := s.newRequest(reqCtx, http.MethodPost, "/v1/documents?"+f.query(from), counted)
@@ -82,7 +82,7 @@ func (f UploadFile) query(offset int64) string {
 func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadCloser, offset int64, err error) {
 	var part protocol.UploadProgress
 	if f.ID != "" && f.Resume {
-		if err := s.call(ctx, http.MethodGet, "/v1/uploads/"+url.PathEscape(f.ID), nil, &part); err != nil {
+		if err := s.callJSON(ctx, http.MethodGet, "/v1/uploads/"+url.PathEscape(f.ID), nil, &part); err != nil {
 			return nil, 0, err
 		}
 	}
@@ -107,7 +107,7 @@ func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadC
 
 // DeleteUpload deletes a partial upload from the server.
 func (s *Server) DeleteUpload(ctx context.Context, id string) error {
-	return s.call(ctx, http.MethodDelete, "/v1/uploads/"+url.PathEscape(id), nil, nil)
+	return s.callJSON(ctx, http.MethodDelete, "/v1/uploads/"+url.PathEscape(id), nil, nil)
 }
 
 // RotatePages creates a new document with the given pages (1-based; all if empty) rotated clockwise by a multiple of
@@ -137,9 +137,9 @@ const rotateTimeout = 5 * time.Minute
 
 // progressReader reports upload progress and cancels the upload when it stalls.
 type progressReader struct {
-	source   io.Reader
-	size     int64
-	progress func(int64)
+	source     io.Reader
+	size       int64
+	onProgress func(int64)
 
 	mu           sync.Mutex
 	sentBytes    int64
@@ -171,8 +171,8 @@ func (c *progressReader) Read(p []byte) (int, error) {
 	} else {
 		c.timer.Stop() // all sent; the server may need time to process the file
 	}
-	if n > 0 && c.progress != nil {
-		c.progress(sent)
+	if n > 0 && c.onProgress != nil {
+		c.onProgress(sent)
 	}
 	return n, err
 }

@@ -45,7 +45,7 @@ func TestUploadResumes(t *testing.T) {
 			})
 			var last int64
 			_, err := s.Upload(context.Background(), UploadFile{ID: "u-1", Name: "a.pdf", Size: 10_000, Resume: c.again,
-				Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(whole)), nil }, Progress: func(n int64) { last = n }})
+				Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(whole)), nil }, OnProgress: func(n int64) { last = n }})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -23,9 +23,9 @@ const (
 	Ended      ConnState = "ended"      // not reconnecting; see View.EndErr
 )
 
-// Followers counts the people who do and do not follow the presenter of an item. It is shown to the presenter and the
-// chair.
-type Followers struct{ Following, NotFollowing int }
+// FollowerCounts counts the people who do and do not follow the presenter of an item. It is shown to the presenter and
+// the chair.
+type FollowerCounts struct{ Following, NotFollowing int }
 
 // Viewport is the part of the page that the presenter sees. Top and Height are fractions (0 to 1) of the page height.
 type Viewport struct {
@@ -36,8 +36,8 @@ type Viewport struct {
 // DownloadProgress counts a document's pages that are cached in low resolution (CachedPages) out of all its pages.
 type DownloadProgress struct{ CachedPages, TotalPages int }
 
-// Complete reports whether every page can be read offline.
-func (l DownloadProgress) Complete() bool { return l.TotalPages > 0 && l.CachedPages >= l.TotalPages }
+// IsComplete reports whether every page can be read offline.
+func (l DownloadProgress) IsComplete() bool { return l.TotalPages > 0 && l.CachedPages >= l.TotalPages }
 
 // View is an immutable snapshot of a session's state. Nothing that it refers to is ever modified.
 type View struct {
@@ -55,10 +55,10 @@ type View struct {
 	ClockOffset time.Duration
 
 	Roster roster.State
-	// MeetingList holds the user's meetings. ListLoaded is false until the list has been loaded from the server or the
-	// cache.
-	MeetingList []protocol.MeetingSummary
-	ListLoaded  bool
+	// MeetingList holds the user's meetings. MeetingListLoaded is false until the list has been loaded from the server
+	// or the cache.
+	MeetingList       []protocol.MeetingSummary
+	MeetingListLoaded bool
 	// SubmissionsDue lists the agenda items for which the user must submit documents.
 	SubmissionsDue []protocol.SubmissionRequest
 	// TakeoverCandidates lists the meetings that a secretary of the room can take over.
@@ -67,14 +67,16 @@ type View struct {
 	OtherRoomMeetings []protocol.OtherRoomMeeting
 	// Maintenance holds maintenance alerts for the room's secretaries, or nil if unknown.
 	Maintenance *protocol.MaintenanceAlerts
-	// RecoverySheetURL is the URL of the recovery sheet while Maintenance asks for it to be stored.
+	// RecoverySheetURL is the URL of the recovery sheet (a printable page for disaster recovery). It is set only while
+	// Maintenance asks the secretary to store the sheet.
 	RecoverySheetURL string
 	// Meetings holds the subscribed meetings by ID, with this device's pending commands applied optimistically.
 	Meetings map[string]meeting.State
-	// UnavailableMeetings maps subscribed meetings that the server denied to the error code.
-	UnavailableMeetings map[string]string
+	// ErrorCodeByDeniedMeeting holds, by meeting ID, the error code with which the server denied a subscription.
+	ErrorCodeByDeniedMeeting map[string]string
 
-	// Notes holds the user's private notes by meeting ID. NotesLoaded marks those confirmed by the server.
+	// Notes holds the user's private notes by meeting ID. NotesLoaded is true for each meeting whose notes the server
+	// has confirmed.
 	Notes       map[string]notes.State
 	NotesLoaded map[string]bool
 	// LiveStrokes holds other users' in-progress strokes, by layer stream.
@@ -85,28 +87,28 @@ type View struct {
 	Tasks       task.List
 	TasksLoaded bool
 
-	Followers map[string]Followers // by item stream
-	Viewports map[string]Viewport  // by item stream
+	Followers map[string]FollowerCounts // by item stream
+	Viewports map[string]Viewport       // by item stream
 
 	// RestoreReport describes what was lost when the server was restored from a backup.
 	RestoreReport RestoreReport
-	// PendingCommands counts the user's commands that the server has not answered. Outbox lists them, along with
+	// PendingCommandCount counts the user's commands that the server has not answered. Outbox lists them, along with
 	// background commands such as reading positions.
-	PendingCommands int
-	Outbox          []replica.Pending
+	PendingCommandCount int
+	Outbox              []replica.Pending
 	// CacheFailing means that the device cannot save data because its disk is full or broken. Reading still works
 	// while online.
 	CacheFailing bool
 
-	// Documents holds the download progress of the subscribed meetings' documents, by hash.
-	Documents map[string]DownloadProgress
+	// DownloadProgressByHash holds the download progress of the subscribed meetings' documents, by hash.
+	DownloadProgressByHash map[string]DownloadProgress
 }
 
 // Now converts the device's time to server time.
 func (v View) Now(deviceTime time.Time) time.Time { return deviceTime.Add(v.ClockOffset) }
 
-// withEntry returns a copy of m with k set to v.
-func withEntry[K comparable, V any](m map[K]V, k K, v V) map[K]V {
+// copyMapWithEntry returns a copy of m with k set to v.
+func copyMapWithEntry[K comparable, V any](m map[K]V, k K, v V) map[K]V {
 	out := make(map[K]V, len(m)+1)
 	maps.Copy(out, m)
 	out[k] = v

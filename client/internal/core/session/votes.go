@@ -25,21 +25,22 @@ func (v VoteRef) path() string {
 	return "/v1/meetings/" + url.PathEscape(v.Meeting) + "/items/" + url.PathEscape(string(v.Item)) + "/votes/" + url.PathEscape(string(v.Vote))
 }
 
-// Vote fetches the details of a vote that are not in the item's stream.
-func (s *Server) Vote(ctx context.Context, ref VoteRef) (v protocol.VoteView, err error) {
-	return v, s.call(ctx, http.MethodGet, ref.path(), nil, &v)
+// FetchVoteDetails fetches the details of a vote that are not in the item's stream.
+func (s *Server) FetchVoteDetails(ctx context.Context, ref VoteRef) (v protocol.VoteView, err error) {
+	return v, s.callJSON(ctx, http.MethodGet, ref.path(), nil, &v)
 }
 
-// Credential asks the server to sign a blinded token for the signed-in user.
-func (s *Server) Credential(ctx context.Context, ref VoteRef, blinded []byte) (signature []byte, err error) {
+// RequestBallotCredential asks the server for a blind signature on a token. The signed token lets the signed-in user
+// cast one secret ballot.
+func (s *Server) RequestBallotCredential(ctx context.Context, ref VoteRef, blinded []byte) (signature []byte, err error) {
 	var out protocol.CredentialResponse
-	err = s.call(ctx, http.MethodPost, ref.path()+"/credential", protocol.CredentialRequest{Blinded: blinded}, &out)
+	err = s.callJSON(ctx, http.MethodPost, ref.path()+"/credential", protocol.CredentialRequest{Blinded: blinded}, &out)
 	return out.Signature, err
 }
 
 // BallotList fetches the published ballot list of a secret vote.
 func (s *Server) BallotList(ctx context.Context, ref VoteRef) (l protocol.BallotList, err error) {
-	return l, s.call(ctx, http.MethodGet, ref.path()+"/ballots", nil, &l)
+	return l, s.callJSON(ctx, http.MethodGet, ref.path()+"/ballots", nil, &l)
 }
 
 // maxReportBytes limits the size of a generated document.
@@ -55,9 +56,9 @@ func (s *Server) AttendanceReport(ctx context.Context, meetingID, format string)
 	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meetingID)+"/attendance?form="+url.QueryEscape(format), maxReportBytes)
 }
 
-// SeatCards fetches a PDF with the QR codes for a meeting's door and seats. address is the room address to encode; ""
-// means the one this device uses.
-func (s *Server) SeatCards(ctx context.Context, meetingID, address string) ([]byte, error) {
+// SeatCardsPDF fetches a PDF with the QR codes for a meeting's door and seats. address is the room address to encode;
+// "" means the one this device uses.
+func (s *Server) SeatCardsPDF(ctx context.Context, meetingID, address string) ([]byte, error) {
 	return s.fetch(ctx, "/v1/meetings/"+url.PathEscape(meetingID)+"/seat-cards?address="+url.QueryEscape(address), maxReportBytes)
 }
 
@@ -80,8 +81,8 @@ func (s *Server) OpinionForm(ctx context.Context, ref VoteRef, person string) ([
 	return s.fetch(ctx, ref.path()+"/opinions/"+url.PathEscape(person), maxReportBytes)
 }
 
-// CastSecret casts a secret ballot over a separate connection that carries no credentials.
-func (s *Server) CastSecret(ctx context.Context, b protocol.SecretBallot) (duplicate bool, err error) {
+// CastSecretBallot casts a secret ballot over a separate connection that carries no credentials.
+func (s *Server) CastSecretBallot(ctx context.Context, b protocol.SecretBallot) (duplicate bool, err error) {
 	data, err := json.Marshal(b)
 	if err != nil {
 		return false, &Error{Code: CodeOther, Err: err}
@@ -94,7 +95,7 @@ func (s *Server) CastSecret(ctx context.Context, b protocol.SecretBallot) (dupli
 	}
 	r.Header.Set("Content-Type", "application/json")
 	makeAnonymous(r)
-	client := newHTTPClient(s.pin, callTimeout)
+	client := newHTTPClient(s.keyPin, callTimeout)
 	defer client.CloseIdleConnections()
 	resp, err := client.Do(r)
 	if err != nil {

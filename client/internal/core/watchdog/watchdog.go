@@ -13,18 +13,18 @@ import (
 	"time"
 )
 
-// Probe checks one component. Ping must return immediately and call answered, on any goroutine, once the component has
-// handled it.
+// Probe checks that one component responds. Ping must return immediately. It must call answered, on any goroutine, once
+// the component has handled the ping.
 type Probe struct {
 	Component string
 	Ping      func(answered func())
 }
 
 const (
-	probeInterval   = time.Second
-	maxMissedRounds = 15 // counted in rounds, so that device sleep does not count
-	maxReports      = 5  // maximum number of files in the report directory
-	maxReportBytes  = 4 << 20
+	probeInterval            = time.Second
+	maxUnansweredProbeRounds = 15 // counted in rounds, so that device sleep does not count
+	maxDumpFiles             = 5  // maximum number of files in the report directory
+	maxDumpBytes             = 4 << 20
 )
 
 // probeState is a probe and its progress.
@@ -32,11 +32,11 @@ type probeState struct {
 	Probe
 	answers         chan struct{}
 	roundsSincePing int // 0 means that the next ping is due
-	reported        bool
+	hangReported    bool
 }
 
-// Watch probes every second until ctx ends. It calls report once when a component misses maxMissedRounds rounds, and
-// once when it recovers.
+// Watch probes every second until ctx ends. It calls report once when a component misses maxUnansweredProbeRounds
+// rounds, and once when it recovers.
 func Watch(ctx context.Context, probes []Probe, report func(component string, hung bool)) {
 	all := make([]*probeState, len(probes))
 	for i, q := range probes {
@@ -59,18 +59,18 @@ func Watch(ctx context.Context, probes []Probe, report func(component string, hu
 func (a *probeState) tick(report func(component string, hung bool)) {
 	select {
 	case <-a.answers:
-		if a.reported {
+		if a.hangReported {
 			report(a.Component, false)
 		}
-		a.roundsSincePing, a.reported = 0, false
+		a.roundsSincePing, a.hangReported = 0, false
 	default:
 	}
 	if a.roundsSincePing == 0 {
 		a.Ping(func() { a.answers <- struct{}{} })
 	}
 	a.roundsSincePing++
-	if a.roundsSincePing > maxMissedRounds && !a.reported {
-		a.reported = true
+	if a.roundsSincePing > maxUnansweredProbeRounds && !a.hangReported {
+		a.hangReported = true
 		report(a.Component, true)
 	}
 }
@@ -89,7 +89,7 @@ func NewReporter(dir string, now func() time.Time, log io.Writer) func(component
 			name := filepath.Join(dir, "stuck-"+at+".txt")
 			if err := os.WriteFile(name, text, 0o600); err == nil {
 				_, _ = fmt.Fprintf(log, "phonghop: %s: %s does not answer: see %s\n", at, part, name)
-				pruneReports(dir)
+				deleteOldDumps(dir)
 				return
 			}
 		}
@@ -97,14 +97,14 @@ func NewReporter(dir string, now func() time.Time, log io.Writer) func(component
 	}
 }
 
-// pruneReports deletes all but the newest maxReports dumps.
-func pruneReports(dir string) {
+// deleteOldDumps deletes all but the newest maxDumpFiles dumps.
+func deleteOldDumps(dir string) {
 	names, err := filepath.Glob(filepath.Join(dir, "stuck-*.txt"))
-	if err != nil || len(names) <= maxReports {
+	if err != nil || len(names) <= maxDumpFiles {
 		return
 	}
 	slices.Sort(names)
-	for _, name := range names[:len(names)-maxReports] {
+	for _, name := range names[:len(names)-maxDumpFiles] {
 		_ = os.Remove(name) // retried after the next dump
 	}
 }
@@ -113,7 +113,7 @@ func pruneReports(dir string) {
 func goroutineDump() []byte {
 	for size := 64 << 10; ; size *= 4 {
 		text := make([]byte, size)
-		if n := runtime.Stack(text, true); n < size || size >= maxReportBytes {
+		if n := runtime.Stack(text, true); n < size || size >= maxDumpBytes {
 			return text[:n]
 		}
 	}

@@ -72,11 +72,11 @@ func TestReportContainsBlockedGoroutine(t *testing.T) {
 	at := time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
 	var log bytes.Buffer
 	report := NewReporter(dir, func() time.Time { at = at.Add(time.Minute); return at }, &log)
-	for range maxReports + 3 {
+	for range maxDumpFiles + 3 {
 		report("screen", true)
 	}
 	names, _ := filepath.Glob(filepath.Join(dir, "*"))
-	if len(names) != maxReports || !strings.HasSuffix(names[maxReports-1], "stuck-2026-11-23T09-08-00.txt") {
+	if len(names) != maxDumpFiles || !strings.HasSuffix(names[maxDumpFiles-1], "stuck-2026-11-23T09-08-00.txt") {
 		t.Fatalf("kept: %q", names)
 	}
 	text, err := os.ReadFile(names[0])

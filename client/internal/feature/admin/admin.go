@@ -20,11 +20,11 @@ type MeetingService struct {
 // NewMeetingService creates the service and registers its hooks with d.
 func NewMeetingService(d device.Host) *MeetingService {
 	svc := &MeetingService{device: d}
-	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, Reconcile: svc.resumeUploads})
+	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart, Reconcile: svc.resumeUploads})
 	return svc
 }
 
-func (svc *MeetingService) onEnter(*device.Login) {
+func (svc *MeetingService) onLoginStart(*device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.uploads = nil

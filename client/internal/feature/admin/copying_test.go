@@ -18,10 +18,10 @@ func TestCopyMeetingSkipsWithdrawnItems(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Withdrawn, Reason: "trùng"})
-	d := devicetest.New(t, m.View("van"), agendatest.Noon)
+	d := devicetest.New(t, m.View("van"), agendatest.CommandTime)
 	c := NewMeetingService(d)
 	d.Enter()
-	if n, ok := c.PreviewCopy("m"); !ok || n != (CopySummary{People: 3, Items: 1, Documents: 1}) {
+	if n, ok := c.PreviewCopy("m"); !ok || n != (CopySummary{PersonCount: 3, ItemCount: 1, DocumentCount: 1}) {
 		t.Errorf("copyable: %+v", n)
 	}
 	if _, err := c.CopyMeeting("m", MeetingForm{Title: "Phiên sau"}, true); err != nil {

@@ -11,7 +11,7 @@ import (
 
 // CopySummary counts what copying a meeting would include.
 type CopySummary struct {
-	People, Items, Documents int
+	PersonCount, ItemCount, DocumentCount int
 	// SkippedCount counts what cannot be copied: people no longer on the roster and items hidden from the user.
 	SkippedCount int
 }
@@ -25,7 +25,7 @@ func (svc *MeetingService) PreviewCopy(sourceID string) (summary CopySummary, ok
 	}
 	for id := range s.People {
 		if _, known := v.Roster.People[id]; known {
-			summary.People++
+			summary.PersonCount++
 		} else {
 			summary.SkippedCount++
 		}
@@ -36,8 +36,8 @@ func (svc *MeetingService) PreviewCopy(sourceID string) (summary CopySummary, ok
 		case !readable:
 			summary.SkippedCount++
 		default:
-			summary.Items++
-			summary.Documents += len(s.Contents[id].Documents)
+			summary.ItemCount++
+			summary.DocumentCount += len(s.Contents[id].Documents)
 		}
 	}
 	return summary, true
@@ -60,7 +60,7 @@ func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, withDocum
 
 func (svc *MeetingService) copyContents(meetingID string, v session.View, s meeting.State, withDocuments bool) error {
 	included := map[meeting.PersonID]bool{v.Me.ID: true}
-	for _, p := range agenda.ByPrecedence(s) {
+	for _, p := range agenda.ParticipantsByPrecedence(s) {
 		if _, known := v.Roster.People[p.Person]; !known {
 			continue
 		}

@@ -14,7 +14,7 @@ func TestDraftPublishChecks(t *testing.T) {
 	m := agendatest.New(t)
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường"}})
 	keys := func(uploads ...Upload) (all []string) {
-		for _, c := range buildEditorView(m.View("van"), "m", uploads, agendatest.Noon).Checks {
+		for _, c := range buildEditorView(m.View("van"), "m", uploads, agendatest.CommandTime).PublishProblems {
 			all = append(all, c.MessageKey)
 		}
 		return all
@@ -27,14 +27,14 @@ func TestDraftPublishChecks(t *testing.T) {
 	if got, want := keys(), []string{"desk.lacking", "desk.lacking_reporter", "desk.lacking_chairman", "desk.lacking_rules"}; !slices.Equal(got, want) {
 		t.Errorf("an item without documents: %v, want %v", got, want)
 	}
-	if v := buildEditorView(m.View("van"), "m", nil, agendatest.Noon); !v.CanPublish {
+	if v := buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime); !v.CanPublish {
 		t.Error("missing documents alone block publishing")
 	}
 	busy := Upload{ID: "u", Item: "1", Stage: UploadSending}
-	if v := buildEditorView(m.View("van"), "m", []Upload{busy}, agendatest.Noon); v.CanPublish || v.Checks[0].MessageKey != "desk.lacking_uploads" {
+	if v := buildEditorView(m.View("van"), "m", []Upload{busy}, agendatest.CommandTime); v.CanPublish || v.PublishProblems[0].MessageKey != "desk.lacking_uploads" {
 		t.Error("sent while a file is still uploading")
 	}
-	if v := buildEditorView(m.View("ngan"), "m", nil, agendatest.Noon); v.CanPublish || v.CanEdit {
+	if v := buildEditorView(m.View("ngan"), "m", nil, agendatest.CommandTime); v.CanPublish || v.CanEdit {
 		t.Error("a delegate prepares the meeting")
 	}
 }
@@ -47,7 +47,7 @@ func TestCheckWarnsOfGuestsWithoutItems(t *testing.T) {
 	m.AddItem("1", 3)
 	m.AddItem("2", 3)
 	invited := func() int {
-		for _, c := range buildEditorView(m.View("van"), "m", nil, agendatest.Noon).Checks {
+		for _, c := range buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime).PublishProblems {
 			if c.MessageKey == "desk.lacking_invitation" && !c.BlocksPublishing {
 				return c.Count
 			}
@@ -69,13 +69,13 @@ func TestCheckWarnsOfGuestsWithoutItems(t *testing.T) {
 
 func TestSecretaryIsNotCountedAsDelegate(t *testing.T) {
 	m := agendatest.New(t)
-	v := buildEditorView(m.View("van"), "m", nil, agendatest.Noon)
-	if v.Members != 1 || v.Delegates != 1 || v.Guests != 0 {
-		t.Errorf("with a member and a non-member chair: %d members, %d delegates, %d guests", v.Members, v.Delegates, v.Guests)
+	v := buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime)
+	if v.MemberCount != 1 || v.DelegateCount != 1 || v.GuestCount != 0 {
+		t.Errorf("with a member and a non-member chair: %d members, %d delegates, %d guests", v.MemberCount, v.DelegateCount, v.GuestCount)
 	}
 	m.MustExecute("van", meeting.RemoveParticipant{Person: "ngan"})
 	lacks := func() bool {
-		return slices.ContainsFunc(buildEditorView(m.View("van"), "m", nil, agendatest.Noon).Checks, func(c PublishCheck) bool { return c.MessageKey == "desk.lacking_people" })
+		return slices.ContainsFunc(buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime).PublishProblems, func(c PublishProblem) bool { return c.MessageKey == "desk.lacking_people" })
 	}
 	if !lacks() {
 		t.Error("no warning for a meeting with only a chair and a secretary")
@@ -89,9 +89,9 @@ func TestSecretaryIsNotCountedAsDelegate(t *testing.T) {
 func TestCheckWarnsOfFailedUploads(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 3)
-	v := buildEditorView(m.View("van"), "m", []Upload{{ID: "u", Item: "1", Stage: UploadFailed}}, agendatest.Noon)
-	at := slices.IndexFunc(v.Checks, func(c PublishCheck) bool { return c.MessageKey == "desk.failed_files" })
-	if at < 0 || v.Checks[at].Count != 1 || v.Checks[at].Items[0] != "1" || !v.CanPublish {
-		t.Errorf("a failed file: %+v, can be sent: %t", v.Checks, v.CanPublish)
+	v := buildEditorView(m.View("van"), "m", []Upload{{ID: "u", Item: "1", Stage: UploadFailed}}, agendatest.CommandTime)
+	at := slices.IndexFunc(v.PublishProblems, func(c PublishProblem) bool { return c.MessageKey == "desk.failed_files" })
+	if at < 0 || v.PublishProblems[at].Count != 1 || v.PublishProblems[at].Items[0] != "1" || !v.CanPublish {
+		t.Errorf("a failed file: %+v, can be sent: %t", v.PublishProblems, v.CanPublish)
 	}
 }

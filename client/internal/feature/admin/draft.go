@@ -12,7 +12,7 @@ import (
 )
 
 // CreateMeeting creates a draft with the user as its secretary and subscribes to it. The draft appears in
-// MeetingEditor immediately.
+// MeetingEditorView immediately.
 func (svc *MeetingService) CreateMeeting(f MeetingForm) (id string, err error) {
 	id = uuid.NewString()
 	if err = svc.device.Submit(id, "", meeting.Create{Description: f.description()}); err != nil {
@@ -22,13 +22,13 @@ func (svc *MeetingService) CreateMeeting(f MeetingForm) (id string, err error) {
 	return id, nil
 }
 
-// SetMeeting updates a meeting's title, place and time.
-func (svc *MeetingService) SetMeeting(meetingID string, f MeetingForm) error {
+// UpdateMeeting updates a meeting's title, place and time.
+func (svc *MeetingService) UpdateMeeting(meetingID string, f MeetingForm) error {
 	return svc.device.Submit(meetingID, "", meeting.Describe{Description: f.description()})
 }
 
-// DiscardMeeting deletes a draft, with a reason that its secretaries can still see. It is never queued offline, because
-// a colleague might edit the draft meanwhile. done is called once, on any goroutine.
+// DiscardMeeting deletes a draft meeting. The meeting's secretaries can still see the reason. The command is never
+// queued offline, because a colleague might edit the draft meanwhile. done is called once, on any goroutine.
 func (svc *MeetingService) DiscardMeeting(meetingID, reason string, done func(error)) {
 	command := uuid.NewString()
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
@@ -45,7 +45,7 @@ func (svc *MeetingService) RestoreMeeting(meetingID string) error {
 func (svc *MeetingService) AddItem(meetingID string, f ItemForm, before meeting.ItemID) (item meeting.ItemID, err error) {
 	item = meeting.ItemID(uuid.NewString())
 	err = svc.device.Submit(meetingID, "", meeting.AddItem{ID: item, Parent: f.Parent, Before: before, Type: f.Kind, Details: f.details(), Minutes: f.PlannedMinutes,
-		Restricted: f.Restricted, Audience: f.Audience, Wider: f.WiderThanParent})
+		Restricted: f.Restricted, Audience: f.Audience, Wider: f.AudienceWiderThanParent})
 	if err != nil {
 		return "", err
 	}
@@ -72,8 +72,8 @@ func (svc *MeetingService) RemoveItem(meetingID string, item meeting.ItemID) err
 	return svc.device.Submit(meetingID, item, meeting.RemoveItem{ID: item})
 }
 
-// SetAudience sets who may see an item. widerThanParent allows a sub-item's audience to exceed that of its restricted
-// parent.
+// SetAudience sets who may see an item. If widerThanParent is set, a sub-item may be shown to people who may not see
+// its restricted parent.
 func (svc *MeetingService) SetAudience(meetingID string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, widerThanParent bool) error {
 	return svc.device.Submit(meetingID, item, meeting.SetAudience{ID: item, Restricted: restricted, Audience: audience, Wider: widerThanParent})
 }
@@ -104,8 +104,8 @@ func (svc *MeetingService) MoveDocument(meetingID string, item meeting.ItemID, d
 	return svc.device.Submit(meetingID, item, meeting.MoveDocument{Item: item, Document: doc, Before: before})
 }
 
-// DocumentOf returns a document with all its versions, e.g. for undo. ok is false if it does not exist.
-func (svc *MeetingService) DocumentOf(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (d meeting.Document, ok bool) {
+// FindDocument returns a document with all its versions, e.g. for undo. ok is false if it does not exist.
+func (svc *MeetingService) FindDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (d meeting.Document, ok bool) {
 	return svc.device.SessionView().Meetings[meetingID].Contents[item].Document(doc)
 }
 
@@ -129,7 +129,7 @@ func (svc *MeetingService) RestoreDocument(meetingID string, item meeting.ItemID
 
 // OriginalFile fetches the file from which a document was converted. done is called once, on any goroutine.
 func (svc *MeetingService) OriginalFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, err error)) {
-	d, _ := svc.DocumentOf(meetingID, item, doc)
+	d, _ := svc.FindDocument(meetingID, item, doc)
 	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
 		return s.OriginalFile(ctx, session.DocumentRef{Meeting: meetingID, Item: item, Hash: d.LatestVersion().Hash})
 	})
@@ -138,7 +138,7 @@ func (svc *MeetingService) OriginalFile(meetingID string, item meeting.ItemID, d
 // RotatePages creates a new version of a document with the given pages (1-based; all if empty) rotated clockwise by a
 // multiple of 90 degrees. Annotations stay on the old version. done is called once, on any goroutine.
 func (svc *MeetingService) RotatePages(meetingID string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(error)) {
-	d, ok := svc.DocumentOf(meetingID, item, doc)
+	d, ok := svc.FindDocument(meetingID, item, doc)
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
 		if !ok {
 			done(device.NewError(protocol.CodeNotFound))
@@ -146,13 +146,13 @@ func (svc *MeetingService) RotatePages(meetingID string, item meeting.ItemID, do
 		}
 		got, err := s.RotatePages(ctx, session.DocumentRef{Meeting: meetingID, Item: item, Hash: d.LatestVersion().Hash}, pages, degrees)
 		if err == nil {
-			err = svc.UseVersion(meetingID, item, doc, meeting.Version{Hash: got.Hash, Name: got.Name, Pages: got.Pages, Bytes: got.Bytes})
+			err = svc.SetLatestVersion(meetingID, item, doc, meeting.Version{Hash: got.Hash, Name: got.Name, Pages: got.Pages, Bytes: got.Bytes})
 		}
 		done(err)
 	}, done)
 }
 
-// UseVersion makes the given content, e.g. an earlier version, the document's latest version.
-func (svc *MeetingService) UseVersion(meetingID string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) error {
+// SetLatestVersion makes the given content, e.g. an earlier version, the document's latest version.
+func (svc *MeetingService) SetLatestVersion(meetingID string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) error {
 	return svc.device.Submit(meetingID, item, meeting.ReplaceDocument{Item: item, Document: doc, Hash: v.Hash, Name: v.Name, Pages: v.Pages, Bytes: v.Bytes})
 }

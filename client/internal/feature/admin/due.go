@@ -8,21 +8,21 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// Working days before a regular or an extraordinary meeting by which its documents are due.
+// Documents are due this many working days before a regular or an extraordinary meeting.
 const (
-	dueWorkingDays              = 3
-	dueWorkingDaysExtraordinary = 1
+	documentLeadWorkingDays      = 3
+	extraordinaryLeadWorkingDays = 1
 )
 
-// documentDeadline returns the document deadline for a meeting (midnight in the zone of starts) and how many working
-// days it lies before the start. The day is zero if starts is zero.
+// documentDeadline returns the day by which a meeting's documents are due (midnight in the time zone of starts), and
+// the number of working days from that day to the meeting. The day is zero if starts is zero.
 func documentDeadline(calendar workday.Calendar, kind string, starts time.Time) (day time.Time, days int) {
 	if starts.IsZero() {
 		return day, 0
 	}
-	days = dueWorkingDays
+	days = documentLeadWorkingDays
 	if k := strings.ToLower(kind); strings.Contains(k, "đột xuất") || strings.Contains(k, "bất thường") {
-		days = dueWorkingDaysExtraordinary
+		days = extraordinaryLeadWorkingDays
 	}
 	y, m, d := starts.Date()
 	for n := days; n > 0; {
@@ -40,8 +40,8 @@ func isAfterDay(t, day time.Time) bool {
 }
 
 // checkLateDocuments counts the documents whose latest version arrived after the deadline.
-func (c meetingContext) checkLateDocuments(v EditorView) PublishCheck {
-	out := PublishCheck{MessageKey: "desk.late_documents"}
+func (c meetingContext) checkLateDocuments(v EditorView) PublishProblem {
+	out := PublishProblem{MessageKey: "desk.late_documents"}
 	for _, i := range v.Items {
 		n := 0
 		for _, d := range c.State.Contents[i.ID].Documents {
@@ -59,8 +59,8 @@ func (c meetingContext) checkLateDocuments(v EditorView) PublishCheck {
 
 // checkMissingReporters counts the waiting items without a reporter. Items of kind Other, such as conclusions, need
 // none.
-func checkMissingReporters(v EditorView) PublishCheck {
-	out := PublishCheck{MessageKey: "desk.lacking_reporter"}
+func checkMissingReporters(v EditorView) PublishProblem {
+	out := PublishProblem{MessageKey: "desk.lacking_reporter"}
 	for _, i := range v.Items {
 		if i.Readable && i.ReporterID == "" && i.Kind != meeting.ItemOther && i.State == meeting.Waiting {
 			out.Count++

@@ -50,5 +50,5 @@ func (svc *RoomService) Contacts(done func(found map[meeting.PersonID]roster.Con
 
 // SetContact stores a person's contact details.
 func (svc *RoomService) SetContact(person meeting.PersonID, contact roster.Contact, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetContact(ctx, person, contact) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetContact(ctx, person, contact) })
 }

@@ -17,26 +17,26 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 		return out
 	}
 	s := c.State
-	out.Form = MeetingForm{Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Starts: s.Starts, Ends: s.Ends, Address: s.Address}
-	out.CanAttach = out.IsSecretary && !s.IsDiscarded()
+	out.Form = MeetingForm{Title: s.Title, Kind: s.Description.Kind, Place: s.Place, Starts: s.Starts, Ends: s.Ends, FormOfAddress: s.Address}
+	out.CanAttachDocuments = out.IsSecretary && !s.IsDiscarded()
 	out.CanEdit = out.IsSecretary && s.Phase != meeting.Closed && !s.IsDiscarded()
 	out.CanDiscard = out.CanEdit && s.Phase == meeting.Draft
 	if d := s.Discarded; s.IsDiscarded() {
-		out.Discarded = Discarded{d.Reason, c.Name(d.By), d.At}
+		out.DraftDeletion = DraftDeletion{d.Reason, c.PersonName(d.By), d.At}
 	}
-	for _, p := range agenda.ByPrecedence(s) {
+	for _, p := range agenda.ParticipantsByPrecedence(s) {
 		_, known := v.Roster.People[p.Person]
-		out.People = append(out.People, ParticipantRow{Participant: p, RoleKey: roleKey(p), InRoster: known})
+		out.People = append(out.People, ParticipantRow{Participant: p, RoleMessageKey: roleMessageKey(p), InRoster: known})
 		switch {
 		case p.HasRole(meeting.Projector):
 		case p.HasRole(meeting.Guest):
-			out.Guests++
+			out.GuestCount++
 		case p.Member:
-			out.Members++
+			out.MemberCount++
 		case p.HasRole(meeting.Secretary):
 			// secretaries do not count as delegates
 		default:
-			out.Delegates++
+			out.DelegateCount++
 		}
 	}
 	for _, p := range v.Roster.SortedPeople() {
@@ -50,21 +50,21 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	}
 	if !s.Starts.IsZero() {
 		out.DocumentDeadline, out.DeadlineWorkingDays = documentDeadline(v.Roster.DaysOff, s.Description.Kind, s.Starts.Local())
-		out.Overdue = isAfterDay(c.Now.Local(), out.DocumentDeadline)
+		out.DocumentDeadlinePassed = isAfterDay(c.Now.Local(), out.DocumentDeadline)
 		out.DeadlineUncertain = !v.Roster.DaysOff.HasSchedule(out.DocumentDeadline) || !v.Roster.DaysOff.HasSchedule(s.Starts)
 	}
-	out.Answers = c.answers()
+	out.InvitationResponses = c.invitationResponses()
 	out.Submissions = c.submissions(out.Items)
-	out.Checks = c.publishChecks(out)
-	out.CanPublish = s.Phase == meeting.Draft && c.Can(meeting.Publish{})
-	for _, k := range out.Checks {
+	out.PublishProblems = c.findPublishProblems(out)
+	out.CanPublish = s.Phase == meeting.Draft && c.WouldAccept(meeting.Publish{})
+	for _, k := range out.PublishProblems {
 		out.CanPublish = out.CanPublish && !k.BlocksPublishing
 	}
 	return out
 }
 
-// roleKey returns the translation key of a participant's most important role.
-func roleKey(p meeting.Participant) string {
+// roleMessageKey returns the translation key for the name of a participant's most important role.
+func roleMessageKey(p meeting.Participant) string {
 	switch {
 	case p.HasRole(meeting.Projector):
 		return "role.projector"
@@ -82,12 +82,12 @@ func roleKey(p meeting.Participant) string {
 	return "role.delegate"
 }
 
-// publishChecks lists the problems to fix before publishing, blocking ones first.
-func (c meetingContext) publishChecks(v EditorView) []PublishCheck {
+// findPublishProblems lists the problems to fix before publishing, blocking ones first.
+func (c meetingContext) findPublishProblems(v EditorView) []PublishProblem {
 	if v.Phase != meeting.Draft || c.State.IsDiscarded() {
 		return nil
 	}
-	var out []PublishCheck
+	var out []PublishProblem
 	chairs := 0
 	for _, p := range c.State.People {
 		if p.HasRole(meeting.Chair) {
@@ -95,37 +95,37 @@ func (c meetingContext) publishChecks(v EditorView) []PublishCheck {
 		}
 	}
 	if chairs == 0 {
-		out = append(out, PublishCheck{MessageKey: "desk.lacking_chair", BlocksPublishing: true})
+		out = append(out, PublishProblem{MessageKey: "desk.lacking_chair", BlocksPublishing: true})
 	}
 	if len(v.Items) == 0 {
-		out = append(out, PublishCheck{MessageKey: "desk.lacking_items", BlocksPublishing: true})
+		out = append(out, PublishProblem{MessageKey: "desk.lacking_items", BlocksPublishing: true})
 	}
 	busy, failed := checkUploads(v.Uploads)
 	noDocuments, tinyAudience := checkItems(v.Items)
-	for _, k := range []PublishCheck{busy, failed, noDocuments, tinyAudience, c.checkGuestsWithoutItems(v), checkMissingReporters(v), c.checkLateDocuments(v)} {
+	for _, k := range []PublishProblem{busy, failed, noDocuments, tinyAudience, c.checkGuestsWithoutItems(v), checkMissingReporters(v), c.checkLateDocuments(v)} {
 		if k.Count > 0 {
 			out = append(out, k)
 		}
 	}
 	if v.Starts.IsZero() {
-		out = append(out, PublishCheck{MessageKey: "desk.lacking_time"})
+		out = append(out, PublishProblem{MessageKey: "desk.lacking_time"})
 	}
-	if v.Members > 0 && !slices.ContainsFunc(v.People, func(p ParticipantRow) bool { return p.Chairman }) {
-		out = append(out, PublishCheck{MessageKey: "desk.lacking_chairman"})
+	if v.MemberCount > 0 && !slices.ContainsFunc(v.People, func(p ParticipantRow) bool { return p.Chairman }) {
+		out = append(out, PublishProblem{MessageKey: "desk.lacking_chairman"})
 	}
-	if v.Members > 0 && len(c.View.Roster.Rules) == 0 && c.View.Me.Admin {
-		out = append(out, PublishCheck{MessageKey: "desk.lacking_rules"})
+	if v.MemberCount > 0 && len(c.View.Roster.Rules) == 0 && c.View.Me.Admin {
+		out = append(out, PublishProblem{MessageKey: "desk.lacking_rules"})
 	}
 	if !c.hasDelegates() {
-		out = append(out, PublishCheck{MessageKey: "desk.lacking_people"})
+		out = append(out, PublishProblem{MessageKey: "desk.lacking_people"})
 	}
 	return out
 }
 
 // checkUploads counts the running and the failed uploads.
-func checkUploads(uploads []Upload) (running, failed PublishCheck) {
-	running = PublishCheck{MessageKey: "desk.lacking_uploads", BlocksPublishing: true}
-	failed = PublishCheck{MessageKey: "desk.failed_files"}
+func checkUploads(uploads []Upload) (running, failed PublishProblem) {
+	running = PublishProblem{MessageKey: "desk.lacking_uploads", BlocksPublishing: true}
+	failed = PublishProblem{MessageKey: "desk.failed_files"}
 	for _, u := range uploads {
 		switch u.Stage {
 		case UploadDone:
@@ -141,9 +141,9 @@ func checkUploads(uploads []Upload) (running, failed PublishCheck) {
 }
 
 // checkItems counts the items without documents and the restricted items with fewer than two people in the audience.
-func checkItems(items []agenda.ItemRow) (noDocuments, tinyAudience PublishCheck) {
-	noDocuments = PublishCheck{MessageKey: "desk.lacking"}
-	tinyAudience = PublishCheck{MessageKey: "desk.lacking_audience"}
+func checkItems(items []agenda.ItemRow) (noDocuments, tinyAudience PublishProblem) {
+	noDocuments = PublishProblem{MessageKey: "desk.lacking"}
+	tinyAudience = PublishProblem{MessageKey: "desk.lacking_audience"}
 	for _, i := range items {
 		if i.Readable && len(i.Documents) == 0 {
 			noDocuments.Count++
@@ -159,8 +159,8 @@ func checkItems(items []agenda.ItemRow) (noDocuments, tinyAudience PublishCheck)
 
 // checkGuestsWithoutItems counts the guests who would see no item, since guests see only the items they are invited
 // to.
-func (c meetingContext) checkGuestsWithoutItems(v EditorView) PublishCheck {
-	out := PublishCheck{MessageKey: "desk.lacking_invitation"}
+func (c meetingContext) checkGuestsWithoutItems(v EditorView) PublishProblem {
+	out := PublishProblem{MessageKey: "desk.lacking_invitation"}
 	if len(v.Items) == 0 {
 		return out
 	}
@@ -183,7 +183,7 @@ func (c meetingContext) hasDelegates() bool {
 }
 
 func (f MeetingForm) description() meeting.Description {
-	return meeting.Description{Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends, Address: f.Address}
+	return meeting.Description{Title: f.Title, Kind: f.Kind, Place: f.Place, Starts: f.Starts, Ends: f.Ends, Address: f.FormOfAddress}
 }
 
 func (f ItemForm) details() meeting.ItemDetails {
@@ -193,10 +193,10 @@ func (f ItemForm) details() meeting.ItemDetails {
 // ItemFormOf returns the editable fields of an item.
 func ItemFormOf(i agenda.ItemRow) ItemForm {
 	return ItemForm{Title: i.Title, Unit: i.Unit, Reporter: i.ReporterID, Kind: i.Kind, PlannedMinutes: int(i.PlannedTime / time.Minute),
-		Parent: i.Parent, Restricted: i.Restricted, Audience: i.Audience, WiderThanParent: i.WiderThanParent}
+		Parent: i.Parent, Restricted: i.Restricted, Audience: i.Audience, AudienceWiderThanParent: i.AudienceWiderThanParent}
 }
 
-// MeetingEditor returns the view model of the secretary's screen for one meeting.
-func (svc *MeetingService) MeetingEditor(meetingID string) EditorView {
+// MeetingEditorView returns the view model of the secretary's screen for one meeting.
+func (svc *MeetingService) MeetingEditorView(meetingID string) EditorView {
 	return buildEditorView(svc.device.SessionView(), meetingID, svc.uploadsOf(meetingID, false), svc.device.Now())
 }

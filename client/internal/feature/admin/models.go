@@ -8,8 +8,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// PublishCheck is a problem found before a meeting is published.
-type PublishCheck struct {
+// PublishProblem is a problem found before a meeting is published.
+type PublishProblem struct {
 	// MessageKey is the translation key of the message, and Count the number shown in it. Items lists the affected
 	// items.
 	MessageKey       string
@@ -21,7 +21,7 @@ type PublishCheck struct {
 // ParticipantRow is one participant in the meeting editor.
 type ParticipantRow struct {
 	meeting.Participant
-	RoleKey string
+	RoleMessageKey string
 	// InRoster is false if the person was removed from the room's roster.
 	InRoster bool
 }
@@ -32,48 +32,48 @@ type EditorView struct {
 	Form            MeetingForm
 	People          []ParticipantRow   // sorted by order of precedence
 	NonParticipants []device.PersonRow // on the roster, not in the meeting
-	Checks          []PublishCheck
+	PublishProblems []PublishProblem
 	Uploads         []Upload
 	// CanPublish means that the meeting is a draft and no check blocks it.
 	CanPublish bool
 	// CanEdit means that the user is a secretary of the meeting and it is neither closed nor deleted.
 	CanEdit bool
 	// CanDiscard means that the meeting is a draft that can be deleted. Discarded.At is non-zero if it was deleted.
-	CanDiscard bool
-	Discarded  Discarded
-	// CanAttach means that the user may add documents, even after the meeting is closed.
-	CanAttach bool
-	// Members, Delegates and Guests count the invitees.
-	Members, Delegates, Guests int
-	DocumentCount              int
-	PlannedMinutes             int
-	// DocumentDeadline is the document deadline, or zero if the start is unknown. DeadlineWorkingDays is the number of
-	// working days from it to the start.
+	CanDiscard    bool
+	DraftDeletion DraftDeletion
+	// CanAttachDocuments means that the user may add documents, even after the meeting is closed.
+	CanAttachDocuments bool
+	// MemberCount, DelegateCount and GuestCount count the invitees.
+	MemberCount, DelegateCount, GuestCount int
+	DocumentCount                          int
+	PlannedMinutes                         int
+	// DocumentDeadline is the day by which documents are due, or zero if the meeting has no start time.
+	// DeadlineWorkingDays is the number of working days from that day to the meeting.
 	DocumentDeadline    time.Time
 	DeadlineWorkingDays int
-	// Overdue means that the deadline has passed. DeadlineUncertain means that the year's days off are unknown, so the
-	// user should check the date.
-	Overdue, DeadlineUncertain bool
-	// Answers summarises the invitation responses.
-	Answers AnswersView
+	// DocumentDeadlinePassed means that the deadline has passed. DeadlineUncertain means that the year's days off are
+	// unknown, so the user should check the date.
+	DocumentDeadlinePassed, DeadlineUncertain bool
+	// InvitationResponses summarises the invitation responses.
+	InvitationResponses InvitationResponsesView
 	// Submissions lists the items with requested or pending submissions, overdue ones first.
 	Submissions []ItemSubmissionsRow
 }
 
-// Discarded records why, by whom and when a draft was deleted.
-type Discarded struct {
+// DraftDeletion records why, by whom and when a draft was deleted.
+type DraftDeletion struct {
 	Reason, By string
 	At         time.Time
 }
 
 // MeetingForm holds the editable fields of a meeting.
 type MeetingForm struct {
-	Title   string
-	Kind    string
-	Place   string
-	Starts  time.Time
-	Ends    time.Time
-	Address meeting.FormOfAddress
+	Title         string
+	Kind          string
+	Place         string
+	Starts        time.Time
+	Ends          time.Time
+	FormOfAddress meeting.FormOfAddress
 }
 
 // ItemForm holds the editable fields of an agenda item.
@@ -87,7 +87,7 @@ type ItemForm struct {
 	// later.
 	Restricted bool
 	Audience   []meeting.PersonID
-	// WiderThanParent allows a larger audience than that of the restricted parent.
-	WiderThanParent bool
-	Parent          meeting.ItemID
+	// AudienceWiderThanParent is true if people who may not see the restricted parent item may see this sub-item.
+	AudienceWiderThanParent bool
+	Parent                  meeting.ItemID
 }

@@ -18,7 +18,7 @@ import (
 // PeopleView is the view model of the room's roster, for secretaries.
 type PeopleView struct {
 	Status   agenda.Status
-	RoomName string             // room name
+	RoomName string
 	People   []device.PersonRow // sorted by order of precedence
 	// SuggestionLists holds the suggestion lists that the room has customised.
 	SuggestionLists map[roster.ListName][]string
@@ -42,7 +42,7 @@ func (svc *RoomService) AddPerson(p roster.Person, pin string, contact roster.Co
 	if p.ID == "" {
 		p.ID = meeting.PersonID(uuid.NewString())
 	}
-	svc.request(done, func(ctx context.Context, s *session.Server) error {
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
 		return s.AddPerson(ctx, protocol.CreatePersonRequest{Person: p, PIN: pin, Contact: contact})
 	})
 	return p.ID
@@ -58,40 +58,40 @@ func (svc *RoomService) FindPeople(query string, done func(found []protocol.Dire
 
 // SetPerson updates a person's roster entry.
 func (svc *RoomService) SetPerson(p roster.Person, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetPerson(ctx, p) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetPerson(ctx, p) })
 }
 
 // RemovePerson removes a person from the roster.
 func (svc *RoomService) RemovePerson(id meeting.PersonID, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.RemovePerson(ctx, id) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.RemovePerson(ctx, id) })
 }
 
 // SetPIN sets a person's PIN. oldPIN is the current PIN when users change their own, and "" otherwise.
 func (svc *RoomService) SetPIN(id meeting.PersonID, oldPIN, newPIN string, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetPIN(ctx, id, oldPIN, newPIN) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetPIN(ctx, id, oldPIN, newPIN) })
 }
 
 // SetRoomName renames the room.
 func (svc *RoomService) SetRoomName(name string, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetRoomName(ctx, name) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetRoomName(ctx, name) })
 }
 
-// SetList replaces one of the room's suggestion lists.
-func (svc *RoomService) SetList(list roster.ListName, entries []string, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error {
-		return s.SetList(ctx, list, protocol.SuggestionList{Entries: entries})
+// SetSuggestionList replaces one of the room's suggestion lists.
+func (svc *RoomService) SetSuggestionList(list roster.ListName, entries []string, done func(error)) {
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
+		return s.SetSuggestionList(ctx, list, protocol.SuggestionList{Entries: entries})
 	})
 }
 
-// ResetList restores the default entries of a suggestion list.
-func (svc *RoomService) ResetList(list roster.ListName, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error {
-		return s.SetList(ctx, list, protocol.SuggestionList{Defaults: true})
+// ResetSuggestionList restores the default entries of a suggestion list.
+func (svc *RoomService) ResetSuggestionList(list roster.ListName, done func(error)) {
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
+		return s.SetSuggestionList(ctx, list, protocol.SuggestionList{Defaults: true})
 	})
 }
 
-// request runs a server request in the background. If done is nil, a failure is posted as a notice.
-func (svc *RoomService) request(done func(error), send func(context.Context, *session.Server) error) {
+// runRequest runs a server request in the background. If done is nil, a failure is posted as a notice.
+func (svc *RoomService) runRequest(done func(error), send func(context.Context, *session.Server) error) {
 	if done == nil {
 		done = func(err error) {
 			if err != nil {
@@ -111,8 +111,8 @@ func (v PeopleView) Person(id meeting.PersonID) (device.PersonRow, bool) {
 	return v.People[at], true
 }
 
-// Entries returns the entries of a suggestion list: the room's own, or else the built-in ones.
-func (v PeopleView) Entries(list roster.ListName) []string {
+// SuggestionEntries returns the entries of a suggestion list: the room's own, or else the built-in ones.
+func (v PeopleView) SuggestionEntries(list roster.ListName) []string {
 	if own, ok := v.SuggestionLists[list]; ok {
 		return own
 	}

@@ -12,14 +12,14 @@ import (
 
 // PINBatch is the progress of setting new PINs for many people. The PINs exist only in this value and are never saved.
 type PINBatch struct {
-	Done, Total int
-	// Failed lists the people whose PIN could not be set. ErrorCode is the last such error, or the error from
+	DoneCount, Total int
+	// FailedPeople lists the people whose PIN could not be set. ErrorCode is the last such error, or the error from
 	// generating the handouts.
-	Failed    []meeting.PersonID
-	ErrorCode string
+	FailedPeople []meeting.PersonID
+	ErrorCode    string
 	// HandoutPDF has one handout for each person whose PIN was set.
 	HandoutPDF []byte
-	// Finished means that no more updates follow. If Done > 0 but HandoutPDF is nil, PrintPINs can retry.
+	// Finished means that no more updates follow. If DoneCount > 0 but HandoutPDF is nil, RetryPINHandouts can retry.
 	Finished bool
 
 	handouts []protocol.PINHandout
@@ -32,9 +32,9 @@ const (
 	maxNetworkRetries = 3
 )
 
-// SetPINs sets new PINs one by one and then generates the handouts. onProgress is called on a background goroutine
-// after each person and at the end. A person whose update failed keeps the old PIN, unless only the response was lost;
-// they then need another new PIN.
+// SetPINs sets new PINs one by one and then generates the printable handouts. onProgress is called on a background
+// goroutine after each person and at the end. If an update fails, the person usually keeps the old PIN. If only the
+// response was lost, the PIN has changed and must be set again.
 func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(PINBatch)) {
 	all := append([]meeting.PersonID(nil), people...)
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
@@ -42,9 +42,9 @@ func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string,
 		for _, who := range all {
 			pin, err := setPIN(ctx, s, who, newPIN)
 			if err != nil {
-				p.Failed, p.ErrorCode = append(p.Failed, who), device.ErrorCode(err)
+				p.FailedPeople, p.ErrorCode = append(p.FailedPeople, who), device.ErrorCode(err)
 			} else {
-				p.Done++
+				p.DoneCount++
 				p.handouts = append(p.handouts, protocol.PINHandout{Person: string(who), PIN: pin})
 			}
 			if ctx.Err() != nil {
@@ -54,12 +54,12 @@ func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string,
 		}
 		svc.generateHandouts(ctx, s, p, onProgress)
 	}, func(err error) {
-		onProgress(PINBatch{Total: len(all), Failed: all, ErrorCode: device.ErrorCode(err), Finished: true})
+		onProgress(PINBatch{Total: len(all), FailedPeople: all, ErrorCode: device.ErrorCode(err), Finished: true})
 	})
 }
 
-// setPIN sets one PIN, retrying with a new PIN if it is too weak and with the same one (which is idempotent) after a
-// network error.
+// setPIN sets one person's PIN. If the server rejects the PIN as weak, setPIN retries with a new PIN. After a network
+// error, it retries with the same PIN.
 func setPIN(ctx context.Context, s *session.Server, person meeting.PersonID, newPIN func() string) (pin string, err error) {
 	pin = newPIN()
 	for weak, net := 0, 0; ; {
@@ -76,8 +76,8 @@ func setPIN(ctx context.Context, s *session.Server, person meeting.PersonID, new
 	}
 }
 
-// PrintPINs retries generating the handouts.
-func (svc *RoomService) PrintPINs(batch PINBatch, onProgress func(PINBatch)) {
+// RetryPINHandouts retries generating the handouts.
+func (svc *RoomService) RetryPINHandouts(batch PINBatch, onProgress func(PINBatch)) {
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) { svc.generateHandouts(ctx, s, batch, onProgress) },
 		func(err error) {
 			batch.ErrorCode = device.ErrorCode(err)
@@ -87,7 +87,7 @@ func (svc *RoomService) PrintPINs(batch PINBatch, onProgress func(PINBatch)) {
 
 func (svc *RoomService) generateHandouts(ctx context.Context, s *session.Server, batch PINBatch, onProgress func(PINBatch)) {
 	batch.Finished = true
-	if batch.Done > 0 {
+	if batch.DoneCount > 0 {
 		pdf, err := s.PINHandouts(ctx, protocol.PINHandoutRequest{Address: strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"), Handouts: batch.handouts})
 		if err != nil {
 			batch.ErrorCode = device.ErrorCode(err)

@@ -14,7 +14,7 @@ import (
 func TestTaskReviewIsUploadedOnce(t *testing.T) {
 	m := agendatest.New(t)
 	m.MustExecute("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: task.TaskReviewItemTitle}})
-	c := NewMeetingService(devicetest.New(t, m.View("van"), agendatest.Noon))
+	c := NewMeetingService(devicetest.New(t, m.View("van"), agendatest.CommandTime))
 	list := File{Name: task.TaskReviewItemTitle + ".pdf", Title: task.TaskReviewItemTitle}
 	last := ""
 	for _, x := range []struct {

@@ -10,66 +10,69 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// AnswerRow is one invitee and their response.
-type AnswerRow struct {
+// InviteeResponseRow is one invitee and their response.
+type InviteeResponseRow struct {
 	device.PersonRow
 	IsMember bool
 	Answer   meeting.RSVP // Reply is "" if there is none yet
 	// RecordedBy is the name of the secretary who recorded the response, or "" if the invitee gave it.
 	RecordedBy string
-	// StandInName is the name of the participant who stands in, or "" if no account was added for them yet.
+	// StandInName is the name of the participant who attends instead of the invitee, or "" if that person has no
+	// account yet.
 	StandInName string
 }
 
-// AnswersView summarises the responses to a meeting's invitation. Rows are sorted by precedence.
-type AnswersView struct {
-	Coming, Absent, StandIns, Unanswered int
-	Rows                                 []AnswerRow
-	// CanRecord means that the user may record responses and send reminders.
-	CanRecord bool
+// InvitationResponsesView summarises the responses to a meeting's invitation. Rows are sorted by precedence.
+type InvitationResponsesView struct {
+	AttendingCount, AbsentCount, StandInCount, UnansweredCount int
+	Rows                                                       []InviteeResponseRow
+	// CanRecordResponses means that the user may record responses and send reminders.
+	CanRecordResponses bool
 	// RemindedAt is when the last reminder was sent, or zero.
 	RemindedAt time.Time
 }
 
-// Total returns the number of invitees.
-func (v AnswersView) Total() int { return v.Coming + v.Absent + v.StandIns + v.Unanswered }
+// InviteeCount returns the number of invitees.
+func (v InvitationResponsesView) InviteeCount() int {
+	return v.AttendingCount + v.AbsentCount + v.StandInCount + v.UnansweredCount
+}
 
-// RemindInvited sends a reminder to the invitees who have not responded.
-func (svc *MeetingService) RemindInvited(meetingID string) error {
+// RemindUnansweredInvitees sends a reminder to the invitees who have not responded.
+func (svc *MeetingService) RemindUnansweredInvitees(meetingID string) error {
 	return svc.device.Submit(meetingID, "", meeting.RemindInvited{})
 }
 
-func (c meetingContext) answers() AnswersView {
-	out := AnswersView{CanRecord: c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, RemindedAt: c.State.RemindedAt}
-	for _, p := range agenda.ByPrecedence(c.State) {
+func (c meetingContext) invitationResponses() InvitationResponsesView {
+	out := InvitationResponsesView{CanRecordResponses: c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed, RemindedAt: c.State.RemindedAt}
+	for _, p := range agenda.ParticipantsByPrecedence(c.State) {
 		if !p.ExpectsRSVP() {
 			continue
 		}
-		row := AnswerRow{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, Answer: c.State.InvitationAnswerOf(p.Person)}
+		row := InviteeResponseRow{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, Answer: c.State.InvitationAnswerOf(p.Person)}
 		if by := row.Answer.By; by != "" && by != p.Person {
-			row.RecordedBy = c.Name(by)
+			row.RecordedBy = c.PersonName(by)
 		}
 		if s, ok := c.State.StandInOf(p.Person); ok {
 			row.StandInName = s.Name
 		}
 		switch row.Answer.Reply {
 		case meeting.Coming:
-			out.Coming++
+			out.AttendingCount++
 		case meeting.Absent:
-			out.Absent++
+			out.AbsentCount++
 		case meeting.StandsIn:
-			out.StandIns++
+			out.StandInCount++
 		default:
-			out.Unanswered++
+			out.UnansweredCount++
 		}
 		out.Rows = append(out.Rows, row)
 	}
 	return out
 }
 
-// AddStandIn adds a room account to the meeting as a stand-in for another person. The stand-in sees that person's
-// unrestricted items and may speak, but cannot vote. Access to restricted items is left to the secretary. The account
-// is passed in full, because a new one may not be in the local roster yet.
+// AddStandIn adds a person to the meeting as a stand-in, who attends instead of an absent invitee. The stand-in sees
+// the invitee's unrestricted items and may speak, but cannot vote. The secretary grants access to restricted items
+// separately. The caller passes the whole account, because a new account may not be in the local roster yet.
 func (svc *MeetingService) AddStandIn(meetingID string, absentee meeting.PersonID, account roster.Person) (err error) {
 	s := svc.device.SessionView().Meetings[meetingID]
 	p := meeting.Participant{Person: account.ID, Name: account.Name, Position: account.Position, Unit: account.Unit, Order: account.Order, StandInFor: absentee}

@@ -20,23 +20,24 @@ type RuleRow struct {
 	Rule roster.Rule
 	// Name is the rule's display name. Source cites where the rule is defined.
 	Name, Source poll.Phrase
-	// Threshold is the required share of votes. Examples shows it as vote counts.
+	// Threshold is the share of votes that a proposal needs. Examples gives the needed number of votes for sample
+	// committee sizes.
 	Threshold poll.Phrase
 	Examples  []poll.Phrase
 }
 
 // RulesView is the view model of the room's voting rules and working-day calendar.
 type RulesView struct {
-	Status  agenda.Status
-	Custom  []RuleRow // sorted by name
-	BuiltIn []RuleRow // with their legal sources
+	Status       agenda.Status
+	CustomRules  []RuleRow // sorted by name
+	BuiltInRules []RuleRow // with their legal sources
 	// Years holds this year, next year, and later years whose days off were entered.
-	Years   []YearRow
+	Years   []YearDaysOffRow
 	CanEdit bool
 }
 
-// YearRow holds one year's days off.
-type YearRow struct {
+// YearDaysOffRow holds one year's days off.
+type YearDaysOffRow struct {
 	Year int
 	workday.Schedule
 	// DaysOffEntered means that the office entered the year's days off. DaysOffKnown means that they are available,
@@ -45,7 +46,7 @@ type YearRow struct {
 }
 
 // yearRows lists the current and future years of the calendar.
-func yearRows(calendar workday.Calendar, now time.Time) (out []YearRow) {
+func yearRows(calendar workday.Calendar, now time.Time) (out []YearDaysOffRow) {
 	this := now.In(workday.VietnamTimeZone).Year()
 	years := []int{this, this + 1}
 	for year := range calendar {
@@ -57,7 +58,7 @@ func yearRows(calendar workday.Calendar, now time.Time) (out []YearRow) {
 	for _, year := range years {
 		_, entered := calendar[year]
 		day := time.Date(year, time.January, 1, 0, 0, 0, 0, workday.VietnamTimeZone)
-		out = append(out, YearRow{Year: year, Schedule: calendar.ScheduleFor(year), DaysOffEntered: entered, DaysOffKnown: calendar.HasSchedule(day)})
+		out = append(out, YearDaysOffRow{Year: year, Schedule: calendar.ScheduleFor(year), DaysOffEntered: entered, DaysOffKnown: calendar.HasSchedule(day)})
 	}
 	return out
 }
@@ -72,11 +73,11 @@ func (svc *RoomService) Rules() RulesView {
 	out := RulesView{Status: agenda.StatusOf(v), CanEdit: v.Me.Admin}
 	out.Years = yearRows(v.Roster.DaysOff, v.Now(svc.device.Now()))
 	for _, r := range v.Roster.SortedRules() {
-		out.Custom = append(out.Custom, RuleRowOf(r))
+		out.CustomRules = append(out.CustomRules, RuleRowOf(r))
 	}
 	for _, r := range poll.BuiltinRules() {
 		if r.Need != (poll.Share{}) {
-			out.BuiltIn = append(out.BuiltIn, RuleRow{Name: poll.Phrase{Key: "vote.set." + r.Set}, Source: r.SourceWithStatus(), Threshold: r.Need.Phrase(r.Base), Examples: r.Examples(exampleCommitteeSizes...)})
+			out.BuiltInRules = append(out.BuiltInRules, RuleRow{Name: poll.Phrase{Key: "vote.set." + r.Set}, Source: r.SourceWithStatus(), Threshold: r.Need.Phrase(r.Base), Examples: r.Examples(exampleCommitteeSizes...)})
 		}
 	}
 	return out
@@ -93,20 +94,20 @@ func (svc *RoomService) SetRule(r roster.Rule, done func(error)) {
 	if r.ID == "" {
 		r.ID = roster.RuleID(uuid.NewString())
 	}
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetRule(ctx, r) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetRule(ctx, r) })
 }
 
 // RemoveRule deletes a rule. Existing votes are not affected.
 func (svc *RoomService) RemoveRule(id roster.RuleID, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.RemoveRule(ctx, id) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.RemoveRule(ctx, id) })
 }
 
 // SetDaysOff stores the official list of days off for a year.
 func (svc *RoomService) SetDaysOff(year int, schedule workday.Schedule, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SetDaysOff(ctx, year, schedule) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SetDaysOff(ctx, year, schedule) })
 }
 
 // RemoveDaysOff deletes the list of days off for a year.
 func (svc *RoomService) RemoveDaysOff(year int, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.RemoveDaysOff(ctx, year) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.RemoveDaysOff(ctx, year) })
 }

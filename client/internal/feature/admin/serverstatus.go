@@ -30,5 +30,5 @@ func (svc *RoomService) ServerLog(done func(found protocol.ServerLog, err error)
 
 // SignOutDevice ends a person's sign-in on one device without wiping its data.
 func (svc *RoomService) SignOutDevice(person meeting.PersonID, signInID string, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.SignOutDevice(ctx, person, signInID) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.SignOutDevice(ctx, person, signInID) })
 }

@@ -38,12 +38,13 @@ func (svc *RoomService) Devices(person meeting.PersonID, done func(found []proto
 
 // ReportDeviceLost revokes the sign-in of a lost device. The device wipes the person's data when it next connects.
 func (svc *RoomService) ReportDeviceLost(person meeting.PersonID, signInID string, done func(error)) {
-	svc.request(done, func(ctx context.Context, s *session.Server) error { return s.ReportDeviceLost(ctx, person, signInID) })
+	svc.runRequest(done, func(ctx context.Context, s *session.Server) error { return s.ReportDeviceLost(ctx, person, signInID) })
 }
 
-// Admit fetches an admission code for a blocked person. done is called once, on any goroutine.
-func (svc *RoomService) Admit(person meeting.PersonID, done func(admission protocol.Admission, err error)) {
+// RequestAdmissionCode fetches a code that lets a locked-out person try the PIN again. done is called once, on any
+// goroutine.
+func (svc *RoomService) RequestAdmissionCode(person meeting.PersonID, done func(admission protocol.Admission, err error)) {
 	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) (protocol.Admission, error) {
-		return s.Admit(ctx, person)
+		return s.RequestAdmissionCode(ctx, person)
 	})
 }

@@ -73,26 +73,26 @@ func registerSubmission(login *device.Login, u *uploadJob, response protocol.Upl
 type ItemSubmissionsRow struct {
 	Item          meeting.ItemID
 	Number, Title string
-	// DueDate is the deadline, and Submitter and SubmitterName identify the person asked. They are empty if nobody was
-	// asked.
+	// DueDate is the deadline for the documents. Submitter and SubmitterName identify the person who must submit them.
+	// All three are empty if nobody was asked.
 	DueDate       string
 	Submitter     meeting.PersonID
 	SubmitterName string
-	// Awaited means that a submission is still expected. Overdue means that its deadline has passed.
-	Awaited, Overdue bool
-	RemindedAt       time.Time
-	AwaitingReview   []SubmissionRow
+	// SubmissionExpected means that a submission is still expected. Overdue means that its deadline has passed.
+	SubmissionExpected, Overdue bool
+	RemindedAt                  time.Time
+	AwaitingReview              []SubmissionRow
 }
 
 // SubmissionRow is a submitted document.
 type SubmissionRow struct {
 	secretariat.Submission
-	SubmitterName string // submitter's name
-	FileName      string // file name
-	// Replaces is the document that would get this file as a new version, or "" for a new document. ReplacesTitle is
-	// its title.
-	Replaces      meeting.DocumentID
-	ReplacesTitle string
+	SubmitterName string
+	FileName      string
+	// ReplacedDocument is the document that would get this file as a new version, or "" for a new document.
+	// ReplacedDocumentTitle is its title.
+	ReplacedDocument      meeting.DocumentID
+	ReplacedDocumentTitle string
 }
 
 // submissions lists the items with requested or pending submissions: overdue ones first, then in agenda order.
@@ -106,24 +106,24 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 		}
 		asked, _ := s.Person(d.Request.From)
 		row := ItemSubmissionsRow{Item: i.ID, Number: i.Number, Title: i.Title, Submitter: d.Request.From, DueDate: d.Request.Due, SubmitterName: asked.Name,
-			RemindedAt: d.Request.RemindedAt, Awaited: s.AwaitsSubmission(i.ID)}
-		row.Overdue = row.Awaited && row.DueDate < today
+			RemindedAt: d.Request.RemindedAt, SubmissionExpected: s.AwaitsSubmission(i.ID)}
+		row.Overdue = row.SubmissionExpected && row.DueDate < today
 		for _, p := range d.Submissions {
 			if p.State == secretariat.Submitted && s.AcceptsSubmissions(i.ID) {
 				by, _ := s.Person(p.By)
 				next := documentByFileName(s.Contents[i.ID], p.Name)
-				row.AwaitingReview = append(row.AwaitingReview, SubmissionRow{Submission: p, FileName: p.Name, SubmitterName: by.Name, Replaces: next.ID, ReplacesTitle: next.Title})
+				row.AwaitingReview = append(row.AwaitingReview, SubmissionRow{Submission: p, FileName: p.Name, SubmitterName: by.Name, ReplacedDocument: next.ID, ReplacedDocumentTitle: next.Title})
 			}
 		}
 		if row.Submitter != "" || len(row.AwaitingReview) > 0 {
 			out = append(out, row)
 		}
 	}
-	slices.SortStableFunc(out, func(a, b ItemSubmissionsRow) int { return lateRank(b) - lateRank(a) })
+	slices.SortStableFunc(out, func(a, b ItemSubmissionsRow) int { return overdueSortKey(b) - overdueSortKey(a) })
 	return out
 }
 
-func lateRank(r ItemSubmissionsRow) int {
+func overdueSortKey(r ItemSubmissionsRow) int {
 	if r.Overdue {
 		return 1
 	}

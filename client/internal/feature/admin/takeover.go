@@ -12,12 +12,13 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// TakeoverCandidate is a meeting that other secretaries manage.
+// TakeoverCandidate is a meeting that other secretaries manage and that the user, a secretary of the room, can take
+// over.
 type TakeoverCandidate struct {
 	ID, Title string
 	PhaseKey  string
 	Starts    time.Time // zero if not scheduled
-	// Secretaries holds the names of its secretaries.
+	// Secretaries holds the names of the meeting's current secretaries.
 	Secretaries []string
 }
 
@@ -26,7 +27,7 @@ type TakeoverCandidate struct {
 func (svc *MeetingService) TakeoverCandidates() (out []TakeoverCandidate) {
 	v := svc.device.SessionView()
 	for _, m := range v.TakeoverCandidates {
-		row := TakeoverCandidate{ID: m.ID, Title: m.Title, PhaseKey: agenda.PhaseKeys[meeting.Phase(m.Phase)], Starts: m.Starts}
+		row := TakeoverCandidate{ID: m.ID, Title: m.Title, PhaseKey: agenda.MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts}
 		for _, id := range m.Secretaries {
 			if p, ok := v.Roster.People[roster.PersonID(id)]; ok {
 				row.Secretaries = append(row.Secretaries, p.Name)

@@ -47,7 +47,7 @@ type uploadJob struct {
 	onDone         func(response protocol.UploadResponse) error
 	file           File
 	cancel         context.CancelFunc // non-nil while running
-	backingOff     bool               // waiting before the next attempt
+	waitingToRetry bool               // waiting before the next attempt
 	failedAttempts int                // attempts that failed with a network error
 	started        bool               // the server may have partial data
 }
@@ -59,8 +59,8 @@ const (
 )
 
 // AttachFile uploads a file and adds it to an item as a new document. It returns the upload's ID, which is also the
-// document's ID. Progress and errors appear in MeetingEditor(id).Uploads until the upload succeeds. It resumes after a
-// network failure.
+// document's ID. Progress and errors appear in MeetingEditorView(id).Uploads until the upload succeeds. It resumes
+// after a network failure.
 func (svc *MeetingService) AttachFile(meetingID string, item meeting.ItemID, f File) (uploadID string) {
 	uploadID = uuid.NewString()
 	return svc.uploadDocument(uploadID, meetingID, item, meeting.DocumentID(uploadID), false, f)
@@ -161,7 +161,7 @@ func (svc *MeetingService) startNextUpload() {
 		if u.cancel != nil {
 			return
 		}
-		if next == nil && u.Stage == UploadWaiting && !u.backingOff {
+		if next == nil && u.Stage == UploadWaiting && !u.waitingToRetry {
 			next = u
 		}
 	}
@@ -179,7 +179,7 @@ func (svc *MeetingService) startNextUpload() {
 
 func (svc *MeetingService) runUpload(ctx context.Context, login *device.Login, u *uploadJob) (protocol.UploadResponse, error) {
 	return login.Session.Server().Upload(ctx, session.UploadFile{ID: u.ID, Name: u.file.Name, Size: u.file.Size, Resume: u.started, Open: u.file.Open,
-		Progress: func(n int64) {
+		OnProgress: func(n int64) {
 			svc.mu.Lock()
 			u.SentBytes, u.started = n, true
 			if n >= u.file.Size && u.file.Size >= 0 {
@@ -204,7 +204,7 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 	}
 	svc.mu.Unlock()
 	if err == nil {
-		err = svc.attach(login, u, response)
+		err = svc.attachUploadedFile(login, u, response)
 	}
 	svc.mu.Lock()
 	switch code := device.ErrorCode(err); {
@@ -214,9 +214,9 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 			svc.uploads = slices.DeleteFunc(svc.uploads, func(o *uploadJob) bool { return o == u })
 		}
 	case (code == session.CodeNetwork || code == protocol.CodeUnavailable) && u.failedAttempts < maxUploadRetries:
-		u.Stage, u.backingOff = UploadWaiting, true
+		u.Stage, u.waitingToRetry = UploadWaiting, true
 		u.failedAttempts++
-		login.Session.Wake() // check whether the socket is still alive
+		login.Session.CheckConnection() // check whether the socket is still alive
 		svc.device.Go(func() { svc.retryAfterDelay(login, u) })
 	default:
 		u.Stage, u.ErrorCode = UploadFailed, code
@@ -236,12 +236,12 @@ func (svc *MeetingService) retryAfterDelay(login *device.Login, u *uploadJob) {
 	case <-t.C:
 	}
 	svc.mu.Lock()
-	u.backingOff = false
+	u.waitingToRetry = false
 	svc.startNextUpload()
 	svc.mu.Unlock()
 }
 
-func (svc *MeetingService) attach(login *device.Login, u *uploadJob, response protocol.UploadResponse) error {
+func (svc *MeetingService) attachUploadedFile(login *device.Login, u *uploadJob, response protocol.UploadResponse) error {
 	if u.onDone != nil {
 		return u.onDone(response)
 	}

@@ -19,11 +19,11 @@ import (
 
 // Limits for ZIP archives. Entries are streamed during upload and never extracted all at once.
 const (
-	maxZipEntries       = 5_000   // counts both files and folders
-	maxUnzippedBytes    = 4 << 30 // total size of all entries
-	maxBufferedZipBytes = 256 << 20
-	maxCompressionRatio = 200 // applies above ratioCheckMinBytes bytes
-	ratioCheckMinBytes  = 100 << 20
+	maxZipEntries         = 5_000   // counts both files and folders
+	maxUnzippedBytes      = 4 << 30 // total size of all entries
+	maxBufferedZipBytes   = 256 << 20
+	maxCompressionRatio   = 200 // applies above minBytesForRatioCheck bytes
+	minBytesForRatioCheck = 100 << 20
 )
 
 // IsZip reports whether name has the .zip extension.
@@ -41,11 +41,11 @@ func ListZip(archive File) (files []File, err error) {
 	for _, f := range z.File {
 		total, packed = total+f.UncompressedSize64, packed+f.CompressedSize64
 	}
-	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || total > ratioCheckMinBytes && total/maxCompressionRatio > packed {
+	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || total > minBytesForRatioCheck && total/maxCompressionRatio > packed {
 		return nil, device.NewError("pdf_too_large")
 	}
 	for n, f := range z.File {
-		name := zipName(f)
+		name := decodeZipEntryName(f)
 		if strings.HasSuffix(name, "/") || f.Mode().IsDir() || isJunkFile(name) {
 			continue
 		}
@@ -91,7 +91,7 @@ func openZip(f File) (z *zip.Reader, closeArchive func(), err error) {
 	return z, closeArchive, nil
 }
 
-// zipEntryReader reads one entry and closes the archive with it.
+// zipEntryReader reads one entry of a ZIP archive. Closing the reader also closes the archive.
 type zipEntryReader struct {
 	io.ReadCloser
 	closeArchive func()
@@ -120,8 +120,9 @@ func openZipEntry(archive File, index int) (io.ReadCloser, error) {
 	return zipEntryReader{r, end}, nil
 }
 
-// zipName returns an entry's name in NFC with forward slashes, decoding legacy Windows code pages if needed.
-func zipName(f *zip.File) string {
+// decodeZipEntryName returns an entry's name in NFC with forward slashes, decoding legacy Windows code pages if
+// needed.
+func decodeZipEntryName(f *zip.File) string {
 	name := f.Name
 	if f.NonUTF8 && !utf8.ValidString(name) {
 		name = decodeLegacyName(name)
@@ -129,8 +130,8 @@ func zipName(f *zip.File) string {
 	return norm.NFC.String(strings.ReplaceAll(strings.ToValidUTF8(name, "_"), `\`, "/"))
 }
 
-// decodeLegacyName decodes a name as Windows-1258 (Vietnamese), or as CP437 if it has a byte in 0x80-0xa5, which are
-// not Vietnamese letters.
+// decodeLegacyName decodes a file name as Windows-1258 (Vietnamese). It uses CP437 instead if the name has a byte in
+// 0x80-0xa5, because those bytes are not Vietnamese letters.
 func decodeLegacyName(name string) string {
 	from := charmap.Windows1258
 	if slices.ContainsFunc([]byte(name), func(c byte) bool { return c >= 0x80 && c <= 0xa5 }) {

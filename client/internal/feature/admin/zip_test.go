@@ -13,8 +13,8 @@ import (
 	"phonghop/client/internal/core/device"
 )
 
-// archiveOf builds a ZIP archive with the given files and directories.
-func archiveOf(t *testing.T, modifyHeader func(*zip.FileHeader), names ...string) File {
+// buildZipArchive builds a ZIP archive with the given files and directories.
+func buildZipArchive(t *testing.T, modifyHeader func(*zip.FileHeader), names ...string) File {
 	t.Helper()
 	var out bytes.Buffer
 	z := zip.NewWriter(&out)
@@ -49,8 +49,8 @@ func TestListZip(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, from := range []File{
-		archiveOf(t, nil, "3. Dự toán/", norm.NFD.String(name), "__MACOSX/._x.docx", "~$x.docx", "Thumbs.db", "Bé é.pdf"),
-		archiveOf(t, func(h *zip.FileHeader) { h.NonUTF8 = true }, home, abroad),
+		buildZipArchive(t, nil, "3. Dự toán/", norm.NFD.String(name), "__MACOSX/._x.docx", "~$x.docx", "Thumbs.db", "Bé é.pdf"),
+		buildZipArchive(t, func(h *zip.FileHeader) { h.NonUTF8 = true }, home, abroad),
 	} {
 		files, err := ListZip(from)
 		if err != nil || len(files) != 2 {
@@ -73,14 +73,14 @@ func TestListZip(t *testing.T) {
 }
 
 func TestListZipRejectsBadArchives(t *testing.T) {
-	total := archiveOf(t, nil, "a.pdf")
+	total := buildZipArchive(t, nil, "a.pdf")
 	body, err := total.Open()
 	if err != nil {
 		t.Fatal(err)
 	}
 	for want, from := range map[string]File{
-		"pdf_encrypted": archiveOf(t, func(h *zip.FileHeader) { h.Flags |= 1 }, "a.pdf"),
-		"pdf_too_large": archiveOf(t, nil, strings.Split(strings.Repeat("a/,", maxZipEntries)+"b/", ",")...),
+		"pdf_encrypted": buildZipArchive(t, func(h *zip.FileHeader) { h.Flags |= 1 }, "a.pdf"),
+		"pdf_too_large": buildZipArchive(t, nil, strings.Split(strings.Repeat("a/,", maxZipEntries)+"b/", ",")...),
 		"pdf_broken":    {Name: "x.zip", Size: 9, Open: func() (io.ReadCloser, error) { return io.NopCloser(io.LimitReader(body, total.Size-9)), nil }},
 	} {
 		if files, err := ListZip(from); device.ErrorCode(err) != want || len(files) > 0 {

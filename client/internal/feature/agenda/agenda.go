@@ -24,12 +24,12 @@ type Service struct {
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
 	svc := &Service{device: d}
-	svc.onEnter(nil)
-	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, OnChange: svc.onChange})
+	svc.onLoginStart(nil)
+	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange})
 	return svc
 }
 
-func (svc *Service) onEnter(*device.Login) {
+func (svc *Service) onLoginStart(*device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.lastPresentedItem, svc.anchorMaps, svc.anchorMapCount = map[string]meeting.ItemID{}, map[[2]string]*anchorMapEntry{}, 0
@@ -55,7 +55,7 @@ func (svc *Service) Meetings() MeetingsView {
 // RefreshMeetings reloads the meeting list from the server. The list also reloads automatically on changes.
 func (svc *Service) RefreshMeetings() {
 	if login := svc.device.CurrentLogin(); login != nil {
-		login.Session.RefreshList()
+		login.Session.RefreshMeetingList()
 	}
 }
 
@@ -71,8 +71,9 @@ func (svc *Service) Meeting(meetingID string) MeetingView {
 	return NewMeetingView(svc.device.SessionView(), meetingID, svc.device.Now())
 }
 
-// HasPresented reports whether item is the last one in which this device saw the user present.
-func (svc *Service) HasPresented(meetingID string, item meeting.ItemID) bool {
+// WasLastPresentedByUser reports whether item is the last agenda item that the user presented, as far as this device
+// knows.
+func (svc *Service) WasLastPresentedByUser(meetingID string, item meeting.ItemID) bool {
 	login := svc.device.CurrentLogin()
 	svc.mu.Lock()
 	defer svc.mu.Unlock()

@@ -19,9 +19,9 @@ func TestMeetingListOrder(t *testing.T) {
 		return protocol.MeetingSummary{ID: id, Phase: string(phase), Starts: starts}
 	}
 	list := []protocol.MeetingSummary{
-		row("closed", meeting.Closed, agendatest.Noon), row("old", meeting.Published, agendatest.Noon.Add(-72*time.Hour)),
-		row("next week", meeting.Published, agendatest.Noon.Add(7*24*time.Hour)), row("today", meeting.Published, agendatest.Noon.Add(time.Minute)),
-		row("draft", meeting.Draft, time.Time{}), row("adjourned", meeting.Adjourned, agendatest.Noon.Add(-72*time.Hour)),
+		row("closed", meeting.Closed, agendatest.CommandTime), row("old", meeting.Published, agendatest.CommandTime.Add(-72*time.Hour)),
+		row("next week", meeting.Published, agendatest.CommandTime.Add(7*24*time.Hour)), row("today", meeting.Published, agendatest.CommandTime.Add(time.Minute)),
+		row("draft", meeting.Draft, time.Time{}), row("adjourned", meeting.Adjourned, agendatest.CommandTime.Add(-72*time.Hour)),
 	}
 	ids := func(rows []MeetingRow) (out []string) {
 		for _, r := range rows {
@@ -29,7 +29,7 @@ func TestMeetingListOrder(t *testing.T) {
 		}
 		return out
 	}
-	v := meetingsView(session.View{MeetingList: list}, agendatest.Noon)
+	v := meetingsView(session.View{MeetingList: list}, agendatest.CommandTime)
 	if got := ids(v.Upcoming); !slices.Equal(got, []string{"draft", "adjourned", "today", "next week"}) {
 		t.Errorf("coming: %v", got)
 	}
@@ -39,12 +39,12 @@ func TestMeetingListOrder(t *testing.T) {
 	if v.Past[0].Missed || !v.Past[1].Missed || v.Past[1].PhaseKey != "meetings.not_opened" {
 		t.Errorf("unopened: %+v", v.Past)
 	}
-	list = append(list, row("forgotten", meeting.Open, agendatest.Noon.Add(-27*time.Hour)))
-	if v := meetingsView(session.View{MeetingList: list}, agendatest.Noon); v.AutoOpenID != "today" || len(v.Running) != 1 {
+	list = append(list, row("forgotten", meeting.Open, agendatest.CommandTime.Add(-27*time.Hour)))
+	if v := meetingsView(session.View{MeetingList: list}, agendatest.CommandTime); v.AutoOpenID != "today" || len(v.Running) != 1 {
 		t.Errorf("stale sitting: %+v, auto-open %q", v.Running, v.AutoOpenID)
 	}
-	list = append(list, row("now", meeting.Paused, agendatest.Noon.Add(-time.Hour)))
-	if v := meetingsView(session.View{MeetingList: list}, agendatest.Noon); v.AutoOpenID != "now" || len(v.Running) != 2 {
+	list = append(list, row("now", meeting.Paused, agendatest.CommandTime.Add(-time.Hour)))
+	if v := meetingsView(session.View{MeetingList: list}, agendatest.CommandTime); v.AutoOpenID != "now" || len(v.Running) != 2 {
 		t.Errorf("running: %+v, direct %q", v.Running, v.AutoOpenID)
 	}
 }
@@ -53,19 +53,19 @@ func TestPendingCommandIsNotShownAsSent(t *testing.T) {
 	m := agendatest.New(t)
 	m.MustExecute("van", meeting.Publish{})
 	v := m.View("van")
-	if got := NewMeetingView(v, "m", agendatest.Noon).PhaseKey; got != "meetings.published" {
+	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseKey; got != "meetings.published" {
 		t.Errorf("sent: %q", got)
 	}
 	v.Outbox = []replica.Pending{{Stream: protocol.MeetingStream("m"), Command: meeting.Publish{}}}
-	if got := NewMeetingView(v, "m", agendatest.Noon).PhaseKey; got != "meetings.publishing" {
+	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseKey; got != "meetings.publishing" {
 		t.Errorf("waiting: %q", got)
 	}
 	v.Outbox[0].Stream = protocol.MeetingStream("other")
-	if got := NewMeetingView(v, "m", agendatest.Noon).PhaseKey; got != "meetings.published" {
+	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseKey; got != "meetings.published" {
 		t.Errorf("another one waits: %q", got)
 	}
 	for link, want := range map[session.ConnState]string{session.Live: "answer.thanks", session.Offline: "state.will_send", session.Connecting: "state.will_send"} {
-		if got := (Status{ConnState: link}).ConfirmationKey("answer.thanks"); got != want {
+		if got := (Status{ConnState: link}).ConfirmationMessageKey("answer.thanks"); got != want {
 			t.Errorf("%s: %q", link, got)
 		}
 	}

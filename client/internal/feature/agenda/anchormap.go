@@ -16,7 +16,7 @@ type anchorMapEntry struct {
 	retryAt          time.Time // set after a failed fetch
 }
 
-// anchorMapRetryDelay is the delay before a failed anchor map is fetched again.
+// anchorMapRetryDelay is the delay before a failed download of a page mapping between document versions is retried.
 const anchorMapRetryDelay = 5 * time.Second
 
 // AnchorMap returns the map of positions between two versions of a document. If it is not cached, it starts a download
@@ -63,16 +63,17 @@ func (svc *Service) fetchAnchorMap(login *device.Login, ref session.DocumentRef,
 	}
 }
 
-// AnchorMapCount returns the number of loaded anchor maps. Callers use it to invalidate their caches.
+// AnchorMapCount returns the number of loaded page mappings between document versions. When the number changes, callers
+// must recompute their cached results.
 func (svc *Service) AnchorMapCount() int {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	return svc.anchorMapCount
 }
 
-// MapPage maps a page from one version to another. exactPage is the matching page, or 0 if it is uncertain or not
-// loaded yet. nearestPage is the best page at which to continue reading.
-func (svc *Service) MapPage(meetingID string, layerID meeting.LayerID, fromVersion, page, toVersion int) (exactPage, nearestPage int) {
+// MapPageToVersion maps a page from one version to another. exactPage is the matching page, or 0 if it is uncertain or
+// not loaded yet. nearestPage is the best page at which to continue reading.
+func (svc *Service) MapPageToVersion(meetingID string, layerID meeting.LayerID, fromVersion, page, toVersion int) (exactPage, nearestPage int) {
 	if fromVersion == toVersion {
 		return page, page
 	}
@@ -83,9 +84,9 @@ func (svc *Service) MapPage(meetingID string, layerID meeting.LayerID, fromVersi
 	return m.MapPage(page), m.NearestPage(page)
 }
 
-// PositionAsOf maps a position to the version that was the latest at the given time (now, if zero). It returns the
-// position unchanged if there is no certain match.
-func (svc *Service) PositionAsOf(meetingID string, pos Position, when time.Time) Position {
+// PositionInVersionAt maps a position to the version that was the latest at the given time (now, if zero). It returns
+// the position unchanged if there is no certain match.
+func (svc *Service) PositionInVersionAt(meetingID string, pos Position, when time.Time) Position {
 	d, ok := svc.device.SessionView().Meetings[meetingID].Contents[pos.Item].Document(pos.Place.Document)
 	if !ok || pos.Place.Page == 0 || pos.Place.Version == 0 {
 		return pos
@@ -96,7 +97,7 @@ func (svc *Service) PositionAsOf(meetingID string, pos Position, when time.Time)
 			newest = v.Number
 		}
 	}
-	if page, _ := svc.MapPage(meetingID, LayerAt(pos), pos.Place.Version, pos.Place.Page, newest); page > 0 {
+	if page, _ := svc.MapPageToVersion(meetingID, LayerAt(pos), pos.Place.Version, pos.Place.Page, newest); page > 0 {
 		pos.Place.Version, pos.Place.Page = newest, page
 	}
 	return pos

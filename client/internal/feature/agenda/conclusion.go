@@ -10,7 +10,7 @@ import (
 type Conclusion struct {
 	Revision   int // 1-based; 0 if there is none
 	Text       string
-	AuthorName string // author's name
+	AuthorName string
 	At         time.Time
 	// IsCorrection means that this revision replaced an earlier text after the item or sitting ended.
 	IsCorrection bool
@@ -32,7 +32,7 @@ func (c MeetingContext) Conclusions(item meeting.ItemID) (out []Conclusion) {
 }
 
 func (c MeetingContext) conclusion(number int, revision meeting.Conclusion) Conclusion {
-	return Conclusion{Revision: number, Text: revision.Text, AuthorName: c.Name(revision.By), At: revision.At, IsCorrection: revision.Correction, ApprovedAt: revision.ApprovedAt, ApprovedBy: c.Name(revision.ApprovedBy)}
+	return Conclusion{Revision: number, Text: revision.Text, AuthorName: c.PersonName(revision.By), At: revision.At, IsCorrection: revision.Correction, ApprovedAt: revision.ApprovedAt, ApprovedBy: c.PersonName(revision.ApprovedBy)}
 }
 
 // currentConclusion returns the latest revision. Its Number is 0 if there is none.

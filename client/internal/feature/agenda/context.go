@@ -13,19 +13,19 @@ import (
 	"phonghop/shared/text"
 )
 
-// Translation keys that are shown in place of data.
+// Translation keys of the placeholder texts for a restricted item and a deleted meeting.
 const (
-	keyRestricted = "state.restricted"
-	keyDiscarded  = "meetings.discarded"
+	restrictedMessageKey = "state.restricted"
+	discardedMessageKey  = "meetings.discarded"
 )
 
-// PhaseKeys maps meeting phases to translation keys.
-var PhaseKeys = map[meeting.Phase]string{
+// MessageKeyByPhase maps meeting phases to translation keys.
+var MessageKeyByPhase = map[meeting.Phase]string{
 	meeting.Draft: "meetings.draft", meeting.Published: "meetings.published", meeting.Open: "meetings.open",
 	meeting.Paused: "meetings.paused", meeting.Adjourned: "meetings.adjourned", meeting.Closed: "meetings.closed",
 }
 
-var stateKeys = map[meeting.ItemState]string{
+var messageKeyByItemState = map[meeting.ItemState]string{
 	meeting.Waiting: "agenda.planned", meeting.Running: "agenda.running", meeting.Suspended: "agenda.paused",
 	meeting.Done: "agenda.done", meeting.Postponed: "agenda.postponed", meeting.Withdrawn: "agenda.withdrawn",
 }
@@ -44,8 +44,8 @@ func NewMeetingContext(v session.View, meetingID string, deviceTime time.Time) M
 	return MeetingContext{View: v, ID: meetingID, State: v.Meetings[meetingID], Me: v.Me.ID, Now: v.Now(deviceTime)}
 }
 
-// Can reports whether the command would be accepted.
-func (c MeetingContext) Can(cmd meeting.Command) bool {
+// WouldAccept reports whether the command would be accepted.
+func (c MeetingContext) WouldAccept(cmd meeting.Command) bool {
 	_, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsAdmin: c.View.Me.Admin}, cmd, c.Now)
 	return err == nil
 }
@@ -62,7 +62,7 @@ func (c MeetingContext) Status() Status {
 	for _, content := range c.State.Contents {
 		for _, d := range content.Documents {
 			st.TotalDocuments++
-			if c.View.Documents[d.LatestVersion().Hash].Complete() {
+			if c.View.DownloadProgressByHash[d.LatestVersion().Hash].IsComplete() {
 				st.CachedDocuments++
 			}
 		}
@@ -75,7 +75,7 @@ const maxMissingTitlesShown = 3
 
 // StatusOf returns the header status for a screen without a meeting.
 func StatusOf(v session.View) Status {
-	st := Status{ConnState: v.ConnState, PendingCommands: v.PendingCommands, CacheFailing: v.CacheFailing}
+	st := Status{ConnState: v.ConnState, PendingCommands: v.PendingCommandCount, CacheFailing: v.CacheFailing}
 	lacks := v.RestoreReport.MissingTitles
 	few := min(len(lacks), maxMissingTitlesShown)
 	st.ResentNotes, st.LostTitles, st.MoreLostCount = v.RestoreReport.ResentNotes, strings.Join(lacks[:few], "; "), len(lacks)-few
@@ -85,19 +85,19 @@ func StatusOf(v session.View) Status {
 	return st
 }
 
-// Name returns a person's name from the meeting or the room's roster.
-func (c MeetingContext) Name(person meeting.PersonID) string {
+// PersonName returns a person's name from the meeting or the room's roster.
+func (c MeetingContext) PersonName(person meeting.PersonID) string {
 	if p, ok := c.State.Person(person); ok {
 		return p.Name
 	}
 	return c.View.Roster.People[person].Name
 }
 
-// Document builds the row of one document of an item.
-func (c MeetingContext) Document(item meeting.ItemID, d meeting.Document) DocumentRow {
+// BuildDocumentRow builds the row of one document of an item.
+func (c MeetingContext) BuildDocumentRow(item meeting.ItemID, d meeting.Document) DocumentRow {
 	v := d.LatestVersion()
 	row := DocumentRow{Item: item, ID: d.ID, Title: d.Title, Kind: d.Kind, FileName: v.Name, Hash: v.Hash, Version: v.Number,
-		Pages: v.Pages, Bytes: v.Bytes, Progress: c.View.Documents[v.Hash]}
+		PageCount: v.Pages, SizeBytes: v.Bytes, Progress: c.View.DownloadProgressByHash[v.Hash]}
 	row.Progress.TotalPages = v.Pages
 	row.UploadedAt, row.AddedAfterClose = v.At, d.AddedAfterClose
 	if p, ok := c.View.Notes[c.ID].ReadingPosition(meeting.LayerID{Item: item, Document: d.ID}); ok {
@@ -109,26 +109,26 @@ func (c MeetingContext) Document(item meeting.ItemID, d meeting.Document) Docume
 	return row
 }
 
-// Item builds the row of one agenda item.
-func (c MeetingContext) Item(id meeting.ItemID) ItemRow {
+// BuildItemRow builds the row of one agenda item.
+func (c MeetingContext) BuildItemRow(id meeting.ItemID) ItemRow {
 	return c.itemWithNumber(id, c.State.ItemNumber(id))
 }
 
 func (c MeetingContext) itemWithNumber(id meeting.ItemID, number string) ItemRow {
 	i := c.State.Items[id]
 	b := c.State.ItemDetails(id)
-	row := ItemRow{ID: id, Number: number, Parent: i.Parent, WiderThanParent: i.Wider, Title: b.Title, Unit: b.Unit, Reporter: c.Name(b.Reporter), ReporterID: b.Reporter,
-		Kind: i.Kind, State: i.State, StateKey: stateKeys[i.State], IsCurrent: c.State.Current == id, Restricted: i.Restricted,
+	row := ItemRow{ID: id, Number: number, Parent: i.Parent, AudienceWiderThanParent: i.Wider, Title: b.Title, Unit: b.Unit, Reporter: c.PersonName(b.Reporter), ReporterID: b.Reporter,
+		Kind: i.Kind, State: i.State, StateKey: messageKeyByItemState[i.State], IsCurrent: c.State.Current == id, Restricted: i.Restricted,
 		Readable: c.State.MaySeeItem(c.Me, id), Audience: i.Audience, PlannedTime: time.Duration(i.Minutes) * time.Minute, UsedTime: i.ElapsedTime(c.Now)}
 	if row.Title == "" {
-		row.TitleKey = keyRestricted
+		row.TitleKey = restrictedMessageKey
 	}
-	row.Overtime = row.PlannedTime > 0 && row.UsedTime > row.PlannedTime
-	row.AddedLate, row.Unseen = !i.AddedAt.IsZero(), i.AddedAt.After(c.lastViewed()) && !c.lastViewed().IsZero()
+	row.ExceedsPlannedTime = row.PlannedTime > 0 && row.UsedTime > row.PlannedTime
+	row.AddedAfterInvitation, row.Unseen = !i.AddedAt.IsZero(), i.AddedAt.After(c.lastViewedAt()) && !c.lastViewedAt().IsZero()
 	content := c.State.Contents[id]
 	row.Reason = content.Reason
 	for _, d := range content.Documents {
-		row.Documents = append(row.Documents, c.Document(id, d))
+		row.Documents = append(row.Documents, c.BuildDocumentRow(id, d))
 	}
 	row.Votes, row.Conclusion = c.itemVotes(id), c.currentConclusion(id)
 	return row
@@ -137,10 +137,10 @@ func (c MeetingContext) itemWithNumber(id meeting.ItemID, number string) ItemRow
 // Redacted returns the row with only its public fields: number, state and timing, but no text.
 func (i ItemRow) Redacted() ItemRow {
 	return ItemRow{ID: i.ID, Number: i.Number, Parent: i.Parent, Kind: i.Kind, State: i.State, StateKey: i.StateKey, IsCurrent: i.IsCurrent,
-		Restricted: i.Restricted, PlannedTime: i.PlannedTime, UsedTime: i.UsedTime, Overtime: i.Overtime, TitleKey: keyRestricted}
+		Restricted: i.Restricted, PlannedTime: i.PlannedTime, UsedTime: i.UsedTime, ExceedsPlannedTime: i.ExceedsPlannedTime, TitleKey: restrictedMessageKey}
 }
 
-func (c MeetingContext) items() []ItemRow {
+func (c MeetingContext) buildItemRows() []ItemRow {
 	out := make([]ItemRow, 0, len(c.State.Agenda))
 	numbers, at := c.State.ItemNumbers(), map[meeting.ItemID]int{}
 	for n, id := range c.State.Agenda {
@@ -159,36 +159,36 @@ func (c MeetingContext) IsCurrentItemHidden() bool {
 	return c.State.Current != "" && !c.State.MaySeeItem(c.Me, c.State.Current)
 }
 
-// Presenting returns the current presentation, as far as the user may see it.
-func (c MeetingContext) Presenting() PresentingView {
+// CurrentPresentation returns the current presentation, as far as the user may see it.
+func (c MeetingContext) CurrentPresentation() PresentationView {
 	pos := PresentedPosition(c.State)
 	content := c.State.Contents[c.State.Current]
 	if c.State.Current == "" || c.IsCurrentItemHidden() {
-		return PresentingView{}
+		return PresentationView{}
 	}
-	out := PresentingView{Position: pos, PresenterName: c.Name(content.Presenter), IsMe: c.ControlsPresentation(content)}
+	out := PresentationView{Position: pos, PresenterName: c.PersonName(content.Presenter), UserIsPresenter: c.ControlsPresentation(content)}
 	if d, ok := content.Document(pos.Place.Document); ok {
 		v, _ := d.Version(pos.Place.Version)
-		out.DocumentTitle, out.Pages, out.HasNewerVersion = d.Title, v.Pages, d.LatestVersion().Number > v.Number
+		out.DocumentTitle, out.PageCount, out.HasNewerVersion = d.Title, v.Pages, d.LatestVersion().Number > v.Number
 	}
-	out.PageTurnUnsent = out.IsMe && c.hasUnsentPageTurn()
+	out.PageTurnUnsent = out.UserIsPresenter && c.hasUnsentPageTurn()
 	return out
 }
 
-// unsentThreshold is how long a command may be unacknowledged before it is shown as unsent.
-const unsentThreshold = 2 * time.Second
+// unsentWarningDelay is how long a command may be unacknowledged before it is shown as unsent.
+const unsentWarningDelay = 2 * time.Second
 
 // hasUnsentPageTurn reports whether the user's page turn is visible only on this device, because the server is
 // unreachable or slow.
 func (c MeetingContext) hasUnsentPageTurn() bool {
 	return slices.ContainsFunc(c.View.Outbox, func(p replica.Pending) bool {
 		show, ok := p.Command.(meeting.ShowPage)
-		return ok && !p.Acknowledged && show.Item == c.State.Current && (c.View.ConnState != session.Live || c.Now.Sub(p.At) > unsentThreshold)
+		return ok && !p.Acknowledged && show.Item == c.State.Current && (c.View.ConnState != session.Live || c.Now.Sub(p.At) > unsentWarningDelay)
 	})
 }
 
-// ControlsPresentation reports whether the user turns the pages for everyone: as the presenter, or as a secretary
-// acting for a presenting chair.
+// ControlsPresentation reports whether the user turns the pages for everyone. The presenter does so. If the chair is
+// the presenter, a secretary who acts for the chair does so too.
 func (c MeetingContext) ControlsPresentation(content meeting.Content) bool {
 	if content.Presenter == "" {
 		return false
@@ -202,17 +202,17 @@ func (c MeetingContext) ControlsPresentation(content meeting.Content) bool {
 // NewMeetingView builds the agenda view of a meeting.
 func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) MeetingView {
 	c := NewMeetingContext(v, meetingID, deviceTime)
-	out := MeetingView{Status: c.Status(), ID: meetingID, Exists: c.State.Exists(), UnavailableCode: device.UICode(v.UnavailableMeetings[meetingID]), Now: c.Now}
+	out := MeetingView{Status: c.Status(), ID: meetingID, Exists: c.State.Exists(), UnavailableCode: device.UICode(v.ErrorCodeByDeniedMeeting[meetingID]), Now: c.Now}
 	if !out.Exists {
 		return out
 	}
 	s := c.State
 	me := s.People[c.Me]
-	out.Title, out.Kind, out.Place, out.Address = s.Title, s.Description.Kind, s.Place, s.Address
+	out.Title, out.Kind, out.Place, out.FormOfAddress = s.Title, s.Description.Kind, s.Place, s.Address
 	out.Phase, out.PhaseKey = s.Phase, c.phaseKey()
-	out.Starts, out.Ends, out.ResumesAt = s.Starts, s.Ends, s.ResumesAt
-	out.PresidingName = c.Name(s.Presiding)
-	out.Items, out.CurrentItem = c.items(), s.Current
+	out.Starts, out.Ends, out.BreakEndsAt = s.Starts, s.Ends, s.ResumesAt
+	out.PresidingName = c.PersonName(s.Presiding)
+	out.Items, out.CurrentItem = c.buildItemRows(), s.Current
 	if n := len(s.Sittings); n > 0 && s.Sittings[n-1].Ended.IsZero() {
 		out.OpenedAt = s.Sittings[n-1].Started
 	}
@@ -222,7 +222,7 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	out.IsProjector = me.HasRole(meeting.Projector)
 	out.Invitation, out.CheckIn = c.invitation(), c.checkIn()
 	out.CurrentItemHidden = c.IsCurrentItemHidden()
-	out.Presenting = c.Presenting()
+	out.Presenting = c.CurrentPresentation()
 	return out
 }
 
@@ -237,9 +237,9 @@ func (c MeetingContext) phaseKey() string {
 		return "meetings.publishing"
 	}
 	if c.State.IsDiscarded() {
-		return keyDiscarded
+		return discardedMessageKey
 	}
-	return PhaseKeys[c.State.Phase]
+	return MessageKeyByPhase[c.State.Phase]
 }
 
 // PersonRowOf converts a participant to a PersonRow.
@@ -247,8 +247,8 @@ func PersonRowOf(p meeting.Participant) device.PersonRow {
 	return device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit, IsProjector: p.HasRole(meeting.Projector), Precedence: p.Order}
 }
 
-// ByPrecedence returns a meeting's participants sorted by precedence, name and ID.
-func ByPrecedence(s meeting.State) []meeting.Participant {
+// ParticipantsByPrecedence returns a meeting's participants sorted by precedence, name and ID.
+func ParticipantsByPrecedence(s meeting.State) []meeting.Participant {
 	out := make([]meeting.Participant, 0, len(s.People))
 	for _, p := range s.People {
 		out = append(out, p)
@@ -257,12 +257,12 @@ func ByPrecedence(s meeting.State) []meeting.Participant {
 	return out
 }
 
-// InSitting reports whether a sitting is in progress, including breaks.
-func InSitting(p meeting.Phase) bool { return p == meeting.Open || p == meeting.Paused }
+// IsSittingInProgress reports whether a sitting is in progress, including breaks.
+func IsSittingInProgress(p meeting.Phase) bool { return p == meeting.Open || p == meeting.Paused }
 
-// isMissed reports whether a published meeting's scheduled day passed without a sitting. Adjourned meetings never
-// count, because their next date is unknown.
-func isMissed(m MeetingRow, now time.Time) bool {
+// wasNeverOpened reports whether a published meeting was not opened on its scheduled day. It is false for adjourned
+// meetings, because their next date is unknown.
+func wasNeverOpened(m MeetingRow, now time.Time) bool {
 	end := m.Ends
 	if end.IsZero() {
 		end = m.Starts
@@ -273,14 +273,14 @@ func isMissed(m MeetingRow, now time.Time) bool {
 // maxSittingDuration is the longest plausible sitting, including one that runs into the night.
 const maxSittingDuration = 12 * time.Hour
 
-// IsStaleSitting reports whether a sitting was left open: it began long ago and the meeting is not scheduled for
+// IsSittingLeftOpen reports whether a sitting was left open: it began long ago and the meeting is not scheduled for
 // today.
-func IsStaleSitting(m protocol.MeetingSummary, now time.Time) bool {
+func IsSittingLeftOpen(m protocol.MeetingSummary, now time.Time) bool {
 	began := m.Since
 	if began.IsZero() {
 		began = m.Starts
 	}
-	return InSitting(meeting.Phase(m.Phase)) && !IsScheduledToday(m, now) && !began.IsZero() && now.Sub(began) > maxSittingDuration
+	return IsSittingInProgress(meeting.Phase(m.Phase)) && !IsScheduledToday(m, now) && !began.IsZero() && now.Sub(began) > maxSittingDuration
 }
 
 // IsScheduledToday reports whether today, in local time, is one of the meeting's scheduled days.

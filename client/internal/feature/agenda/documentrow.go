@@ -9,16 +9,16 @@ import (
 
 // DocumentRow is the view model of one document of an item.
 type DocumentRow struct {
-	Item     meeting.ItemID
-	ID       meeting.DocumentID
-	Title    string
-	Kind     string // e.g. "Tờ trình"
-	FileName string // file name
-	Hash     string
-	Version  int // number of the newest version
-	Pages    int
-	Bytes    int64
-	Progress session.DownloadProgress
+	Item      meeting.ItemID
+	ID        meeting.DocumentID
+	Title     string
+	Kind      string // e.g. "Tờ trình"
+	FileName  string
+	Hash      string
+	Version   int // number of the newest version
+	PageCount int
+	SizeBytes int64
+	Progress  session.DownloadProgress
 	// PresentedPage is the presenter's page in this document, or 0 if it is not being presented.
 	PresentedPage int
 	// LastReadPage is the last page of LastReadVersion that the user read on any device, or 0 if they never opened the
@@ -39,8 +39,8 @@ func (d DocumentRow) HasUnreadVersion() bool {
 	return d.LastReadPage > 0 && d.LastReadVersion < d.Version
 }
 
-// openedRank is a sort key: 1 if the latest version was opened, otherwise 0.
-func (d DocumentRow) openedRank() int {
+// openedSortKey is a sort key: 1 if the latest version was opened, otherwise 0.
+func (d DocumentRow) openedSortKey() int {
 	if d.HasOpenedLatest() {
 		return 1
 	}

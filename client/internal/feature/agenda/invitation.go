@@ -38,8 +38,9 @@ func invitationFromSummary(m protocol.MeetingSummary) Invitation {
 	return Invitation{Answer: meeting.RSVP{Reply: meeting.RSVPReply(m.RSVP)}}
 }
 
-// rowInvitation prefers the loaded meeting state, which includes a response that was just given.
-func rowInvitation(v session.View, m protocol.MeetingSummary, deviceTime time.Time) Invitation {
+// invitationForMeetingRow returns the user's invitation for a row of the meeting list. It uses the loaded meeting
+// state if possible, because that state includes a response that the user just gave.
+func invitationForMeetingRow(v session.View, m protocol.MeetingSummary, deviceTime time.Time) Invitation {
 	if c := NewMeetingContext(v, m.ID, deviceTime); c.State.Exists() {
 		return c.invitation()
 	}

@@ -25,7 +25,7 @@ type ItemVote struct {
 	Deadline               time.Time // zero if the vote is closed manually
 }
 
-// itemVotes lists the announced results and the written opinions that are open to the user.
+// itemVotes lists an item's announced vote results, and the requests for a written opinion that the user may answer.
 func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 	if !c.State.MaySeeItem(c.Me, item) {
 		return nil
@@ -46,8 +46,8 @@ func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 	return out
 }
 
-// pendingOpinions counts the written opinions that the user has yet to give in the meeting.
-func (c MeetingContext) pendingOpinions() (n int) {
+// countPendingOpinions counts the written opinions that the user has yet to give in the meeting.
+func (c MeetingContext) countPendingOpinions() (n int) {
 	for _, item := range c.State.Agenda {
 		for _, v := range c.itemVotes(item) {
 			if v.NeedsOpinion {

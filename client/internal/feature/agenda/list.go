@@ -15,14 +15,14 @@ import (
 
 func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	now := v.Now(deviceTime)
-	out := MeetingsView{Status: StatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.ListLoaded, CanCreate: v.Me.Admin, Maintenance: maintenanceAlerts(v)}
+	out := MeetingsView{Status: StatusOf(v), Me: device.NewPersonRow(v.Me), Loaded: v.MeetingListLoaded, CanCreate: v.Me.Admin, Maintenance: maintenanceAlerts(v)}
 	for _, row := range meetingRows(v, deviceTime) {
 		switch {
-		case row.PhaseKey == keyDiscarded:
+		case row.PhaseKey == discardedMessageKey:
 			out.Past = append(out.Past, row)
-		case InSitting(row.Phase):
+		case IsSittingInProgress(row.Phase):
 			out.Running = append(out.Running, row)
-		case isMissed(row, now):
+		case wasNeverOpened(row, now):
 			row.Missed, row.PhaseKey = true, "meetings.not_opened"
 			out.Past = append(out.Past, row)
 		case row.Phase == meeting.Closed:
@@ -37,7 +37,7 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	slices.SortFunc(out.Running, byStart)
 	slices.SortFunc(out.Upcoming, byStart)
 	slices.SortFunc(out.Past, func(a, b MeetingRow) int { return byStart(b, a) })
-	out.AutoOpenID = autoOpenMeeting(out)
+	out.AutoOpenID = meetingIDToAutoOpen(out)
 	return out
 }
 
@@ -47,9 +47,9 @@ func meetingRows(v session.View, deviceTime time.Time) []MeetingRow {
 	now := v.Now(deviceTime)
 	for _, m := range v.MeetingList {
 		row, at := meetingRow(m, now), NewMeetingContext(v, m.ID, deviceTime)
-		row.PendingOpinions, row.Invitation = at.pendingOpinions(), rowInvitation(v, m, deviceTime)
+		row.PendingOpinions, row.Invitation = at.countPendingOpinions(), invitationForMeetingRow(v, m, deviceTime)
 		row.TakenOver = recentTakeover(v, m, now)
-		row.Unseen = v.NotesLoaded[row.ID] && at.isUpcoming() && at.lastViewed().IsZero()
+		row.Unseen = v.NotesLoaded[row.ID] && at.isUpcoming() && at.lastViewedAt().IsZero()
 		out = append(out, row)
 	}
 	for _, e := range v.OtherRoomMeetings {
@@ -63,20 +63,20 @@ func meetingRows(v session.View, deviceTime time.Time) []MeetingRow {
 	return out
 }
 
-// takeoverNoticeDuration is how long the list mentions a takeover.
+// takeoverNoticeDuration is how long the meeting list shows that another secretary took over a meeting.
 const takeoverNoticeDuration = 14 * 24 * time.Hour
 
-func recentTakeover(v session.View, m protocol.MeetingSummary, now time.Time) Takeover {
+func recentTakeover(v session.View, m protocol.MeetingSummary, now time.Time) SecretaryTakeover {
 	by, known := v.Roster.People[roster.PersonID(m.TakenOver.By)]
 	if !known || by.ID == v.Me.ID || now.Sub(m.TakenOver.At) > takeoverNoticeDuration {
-		return Takeover{}
+		return SecretaryTakeover{}
 	}
-	return Takeover{by.Name, m.TakenOver.At}
+	return SecretaryTakeover{by.Name, m.TakenOver.At}
 }
 
-// autoOpenMeeting returns the meeting to open automatically: the only running one, or else today's only one. It
-// ignores stale sittings and never picks a meeting in another room.
-func autoOpenMeeting(v MeetingsView) string {
+// meetingIDToAutoOpen returns the ID of the meeting to open automatically: the only running meeting, or else today's
+// only meeting. It ignores sittings that were left open on an earlier day, and meetings in other rooms.
+func meetingIDToAutoOpen(v MeetingsView) string {
 	at := slices.DeleteFunc(slices.Clone(v.Running), func(m MeetingRow) bool { return m.StaleSitting })
 	if len(at) == 0 {
 		at = slices.DeleteFunc(slices.Clone(v.Upcoming), func(m MeetingRow) bool { return m.Phase == meeting.Draft || !m.StartsToday })
@@ -89,10 +89,10 @@ func autoOpenMeeting(v MeetingsView) string {
 
 func meetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 	row := MeetingRow{ID: m.ID, Title: m.Title, Kind: m.Kind, Place: m.Place, Phase: meeting.Phase(m.Phase),
-		PhaseKey: PhaseKeys[meeting.Phase(m.Phase)], Starts: m.Starts, Ends: m.Ends, ItemCount: m.Items,
-		StartsToday: sameDay(m.Starts, now), StaleSitting: IsStaleSitting(m, now)}
+		PhaseKey: MessageKeyByPhase[meeting.Phase(m.Phase)], Starts: m.Starts, Ends: m.Ends, ItemCount: m.Items,
+		StartsToday: sameDay(m.Starts, now), StaleSitting: IsSittingLeftOpen(m, now)}
 	if m.Discarded != "" {
-		row.PhaseKey = keyDiscarded
+		row.PhaseKey = discardedMessageKey
 	}
 	for _, f := range m.Roles {
 		row.Roles = append(row.Roles, meeting.Role(f))

@@ -10,18 +10,18 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Meetings of other rooms are sorted into the list by time, and their place names the room.
+// Meetings of other rooms are sorted into the list by time, and their Place field includes the room's name.
 func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 	ward := protocol.OtherRoom{ID: "r2", Name: "UBND phường Đông Sơn", Port: 9102, Fingerprint: "k"}
 	at := func(id, place string, after time.Duration) protocol.MeetingSummary {
-		return protocol.MeetingSummary{ID: id, Title: id, Place: place, Phase: "published", Starts: agendatest.Noon.Add(after), RSVP: "coming"}
+		return protocol.MeetingSummary{ID: id, Title: id, Place: place, Phase: "published", Starts: agendatest.CommandTime.Add(after), RSVP: "coming"}
 	}
 	v := session.View{
 		MeetingList:       []protocol.MeetingSummary{at("third", "Phòng họp A", 72*time.Hour), at("first", "", time.Hour)},
 		OtherRoomMeetings: []protocol.OtherRoomMeeting{{Room: ward, Meeting: at("second", "Hội trường tầng 2", 2*time.Hour)}, {Room: ward, Meeting: at("fourth", "", 96*time.Hour)}},
 	}
 	seen := func() (ids, places []string, all MeetingsView) {
-		all = meetingsView(v, agendatest.Noon)
+		all = meetingsView(v, agendatest.CommandTime)
 		for _, m := range all.Upcoming {
 			ids, places = append(ids, m.ID), append(places, m.Place)
 		}

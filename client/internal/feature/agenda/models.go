@@ -21,8 +21,8 @@ type Status struct {
 	// CacheFailing means that the cache cannot save data, e.g. because the disk is full.
 	CacheFailing bool
 	// ResentNotes counts the user's notes that were resent after the server was restored from a backup. LostTitles
-	// joins the first few titles of lost items and MoreLostCount counts the rest; MaintenanceAlerts has them all.
-	// DismissRestoreReport clears these fields.
+	// lists the first few titles that the restore lost, and MoreLostCount counts the other titles. MaintenanceAlerts
+	// lists all of them. DismissRestoreReport clears these fields.
 	ResentNotes   int
 	LostTitles    string
 	MoreLostCount int
@@ -31,9 +31,9 @@ type Status struct {
 	TotalDocuments, CachedDocuments int
 }
 
-// ConfirmationKey returns the message key that confirms an accepted command: onlineKey when online, otherwise the
-// "will be sent" key.
-func (s Status) ConfirmationKey(onlineKey string) (key string) {
+// ConfirmationMessageKey returns the message key that confirms an accepted command: onlineKey when online, otherwise
+// the "will be sent" key.
+func (s Status) ConfirmationMessageKey(onlineKey string) (key string) {
 	if s.ConnState != session.Live {
 		return "state.will_send"
 	}
@@ -62,8 +62,9 @@ type MeetingRow struct {
 	StartsToday, Unseen bool
 	// Invitation is the user's response. It is read-only if the meeting is not loaded.
 	Invitation Invitation
-	// TakenOver tells the meeting's earlier secretaries that another secretary took it over.
-	TakenOver Takeover
+	// TakenOver is set if another secretary recently took over the meeting. It is shown to the meeting's earlier
+	// secretaries.
+	TakenOver SecretaryTakeover
 	// OtherRoom is set if the meeting is in another room. Place then includes the room's name, and Device.SwitchRoom
 	// goes there.
 	OtherRoom protocol.OtherRoom
@@ -72,8 +73,8 @@ type MeetingRow struct {
 // IsInCurrentRoom reports whether the meeting belongs to the room that the user is signed in to.
 func (m MeetingRow) IsInCurrentRoom() bool { return m.OtherRoom == protocol.OtherRoom{} }
 
-// Takeover names the secretary who took over a meeting, and when. It is zero if there is nothing to show.
-type Takeover struct {
+// SecretaryTakeover names the secretary who took over a meeting, and when. It is zero if there is nothing to show.
+type SecretaryTakeover struct {
 	Name string
 	At   time.Time
 }
@@ -117,18 +118,19 @@ type ItemRow struct {
 	// Readable means that the user may read the item's documents.
 	Readable bool
 	Audience []meeting.PersonID
-	// WiderThanParent marks a sub-item with a larger audience than its restricted parent.
-	WiderThanParent bool
-	PlannedTime     time.Duration // 0 if not planned
-	UsedTime        time.Duration
-	// Overtime means that UsedTime exceeds PlannedTime.
-	Overtime bool
-	Reason   string // why it was postponed or withdrawn
-	// AddedLate means that the item was added after the invitation. Unseen means that the user has not seen it yet.
-	AddedLate, Unseen bool
-	Documents         []DocumentRow
-	Votes             []ItemVote
-	Conclusion        Conclusion
+	// AudienceWiderThanParent is true for a sub-item that more people may see than its restricted parent.
+	AudienceWiderThanParent bool
+	PlannedTime             time.Duration // 0 if not planned
+	UsedTime                time.Duration
+	// ExceedsPlannedTime means that UsedTime exceeds PlannedTime.
+	ExceedsPlannedTime bool
+	Reason             string // why it was postponed or withdrawn
+	// AddedAfterInvitation means that the item was added after the invitation. Unseen means that the user has not seen
+	// it yet.
+	AddedAfterInvitation, Unseen bool
+	Documents                    []DocumentRow
+	Votes                        []ItemVote
+	Conclusion                   Conclusion
 }
 
 // MeetingView is the view model of a meeting's agenda screen.
@@ -143,38 +145,38 @@ type MeetingView struct {
 	Title         string
 	Kind          string
 	Place         string
-	Address       meeting.FormOfAddress
+	FormOfAddress meeting.FormOfAddress
 	Phase         meeting.Phase
 	PhaseKey      string
 	Starts, Ends  time.Time
-	PresidingName string // name
+	PresidingName string
 	Items         []ItemRow
 	CurrentItem   meeting.ItemID
 	// OpenedAt is the start of the current sitting, or zero between sittings.
 	OpenedAt time.Time
-	// ResumesAt is the planned end of the break, or zero if unknown.
-	ResumesAt time.Time
-	Now       time.Time // server time
-	Me        meeting.Participant
-	// The user's roles in this meeting.
+	// BreakEndsAt is the planned end of the break, or zero if unknown.
+	BreakEndsAt time.Time
+	Now         time.Time // server time
+	Me          meeting.Participant
+	// The following fields hold the user's roles in this meeting.
 	IsChair           bool // acts as chair now, or is eligible to preside
 	IsSecretary       bool
 	IsProjector       bool
 	Invitation        Invitation
-	CheckIn           CheckIn
+	CheckIn           CheckInStatus
 	CurrentItemHidden bool
 	// Presenting is the current presentation, as far as the user may see it.
-	Presenting PresentingView
+	Presenting PresentationView
 }
 
-// PresentingView describes what the presenter is showing.
-type PresentingView struct {
+// PresentationView describes what the presenter is showing.
+type PresentationView struct {
 	Position      Position
-	DocumentTitle string // title
-	Pages         int
-	PresenterName string // name
-	// IsMe means that the user controls the presentation.
-	IsMe bool
+	DocumentTitle string
+	PageCount     int
+	PresenterName string
+	// UserIsPresenter means that the user controls the presentation.
+	UserIsPresenter bool
 	// HasNewerVersion means that the document has a newer version than the presented one.
 	HasNewerVersion bool
 	// PageTurnUnsent means that the user's last page turn has not reached the server.

@@ -9,34 +9,34 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// maxReadingListLen limits each list of a ReadingListView.
-const maxReadingListLen = 60
+// maxReadingListEntries limits each list of a ReadingListView.
+const maxReadingListEntries = 60
 
 // UpdateKind is the kind of change to a meeting.
 type UpdateKind string
 
 // Update kinds.
 const (
-	UpdateSchedule UpdateKind = "time"     // the time or place changed
-	UpdateItem     UpdateKind = "item"     // an item was added
-	UpdateDocument UpdateKind = "document" // a document was added
-	UpdateVersion  UpdateKind = "version"  // a document was replaced
+	UpdateKindSchedule UpdateKind = "time"     // the time or place changed
+	UpdateKindItem     UpdateKind = "item"     // an item was added
+	UpdateKindDocument UpdateKind = "document" // a document was added
+	UpdateKindVersion  UpdateKind = "version"  // a document was replaced
 )
 
 // ReadingListEntry is a link to a meeting, item or document that needs the user's attention.
 type ReadingListEntry struct {
-	MeetingID    string // meeting ID
-	MeetingTitle string // meeting title
+	MeetingID    string
+	MeetingTitle string
 	Starts       time.Time
 	// Item and Document are empty if the entry concerns the whole meeting. ItemNumber and ItemTitle describe the item,
 	// and are "" if the user may not see them.
 	Item                  meeting.ItemID
 	ItemNumber, ItemTitle string
 	Document              DocumentRow
-	// Kind and ChangedAt are set for updates.
+	// Kind is the kind of change, and ChangedAt is its time. They are set only in ReadingListView.Updates.
 	Kind      UpdateKind
 	ChangedAt time.Time
-	// Duty is the reason why a document has priority.
+	// Duty is the user's responsibility for the item, which explains why the user should read the document first.
 	Duty Duty
 }
 
@@ -54,9 +54,9 @@ const (
 type ReadingListView struct {
 	// Updates lists the changes since the user last viewed each meeting, earliest meeting first.
 	Updates []ReadingListEntry
-	// Priority lists unfinished documents of items on which the user reports, decides or votes. They are sorted by
-	// meeting start, with unopened latest versions first.
-	Priority []ReadingListEntry
+	// PriorityDocuments lists the documents that the user has not finished reading, for the items on which the user
+	// reports, decides or votes. They are sorted by meeting start, with unopened latest versions first.
+	PriorityDocuments []ReadingListEntry
 }
 
 // ReadingList returns the user's reading list for upcoming meetings.
@@ -69,7 +69,7 @@ func (svc *Service) ReadingList() ReadingListView {
 func (svc *Service) MarkMeetingSeen(meetingID string) {
 	v := svc.device.SessionView()
 	at := NewMeetingContext(v, meetingID, svc.device.Now())
-	if v.NotesLoaded[meetingID] && at.isUpcoming() && (at.lastViewed().IsZero() || len(at.updates()) > 0) {
+	if v.NotesLoaded[meetingID] && at.isUpcoming() && (at.lastViewedAt().IsZero() || len(at.updatesSinceLastView()) > 0) {
 		// This fails only if the outbox is full. The updates then stay marked as new.
 		_ = svc.device.SubmitInk(meetingID, meeting.LayerID{}, true, meeting.MarkMeetingSeen{})
 	}
@@ -82,32 +82,32 @@ func readingListView(v session.View, deviceTime time.Time) ReadingListView {
 		if !c.isUpcoming() {
 			continue
 		}
-		out.Updates = append(out.Updates, c.updates()...)
-		out.Priority = append(out.Priority, c.priorityDocuments()...)
+		out.Updates = append(out.Updates, c.updatesSinceLastView()...)
+		out.PriorityDocuments = append(out.PriorityDocuments, c.priorityDocuments()...)
 	}
 	byMeeting := func(a, b ReadingListEntry) int {
 		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.MeetingID, b.MeetingID))
 	}
 	slices.SortStableFunc(out.Updates, byMeeting)
-	slices.SortStableFunc(out.Priority, func(a, b ReadingListEntry) int {
-		return cmp.Or(byMeeting(a, b), cmp.Compare(a.Document.openedRank(), b.Document.openedRank()))
+	slices.SortStableFunc(out.PriorityDocuments, func(a, b ReadingListEntry) int {
+		return cmp.Or(byMeeting(a, b), cmp.Compare(a.Document.openedSortKey(), b.Document.openedSortKey()))
 	})
-	out.Updates, out.Priority = out.Updates[:min(len(out.Updates), maxReadingListLen)], out.Priority[:min(len(out.Priority), maxReadingListLen)]
+	out.Updates, out.PriorityDocuments = out.Updates[:min(len(out.Updates), maxReadingListEntries)], out.PriorityDocuments[:min(len(out.PriorityDocuments), maxReadingListEntries)]
 	return out
 }
 
 // isUpcoming reports whether the meeting is published and not over.
 func (c MeetingContext) isUpcoming() bool {
-	return c.State.Exists() && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed && !isMissed(MeetingRow{Phase: c.State.Phase, Starts: c.State.Starts, Ends: c.State.Ends}, c.Now)
+	return c.State.Exists() && c.State.Phase != meeting.Draft && c.State.Phase != meeting.Closed && !wasNeverOpened(MeetingRow{Phase: c.State.Phase, Starts: c.State.Starts, Ends: c.State.Ends}, c.Now)
 }
 
-// lastViewed returns when the user last viewed the meeting, or zero if never.
-func (c MeetingContext) lastViewed() time.Time { return c.View.Notes[c.ID].LastSeenAt() }
+// lastViewedAt returns when the user last viewed the meeting, or zero if never.
+func (c MeetingContext) lastViewedAt() time.Time { return c.View.Notes[c.ID].LastSeenAt() }
 
-// updates lists the changes since the user last viewed the meeting. It returns nil for a meeting that was never
-// viewed, because the whole meeting is then marked as new.
-func (c MeetingContext) updates() []ReadingListEntry {
-	since := c.lastViewed()
+// updatesSinceLastView lists the changes since the user last viewed the meeting. It returns nil for a meeting that was
+// never viewed, because the whole meeting is then marked as new.
+func (c MeetingContext) updatesSinceLastView() []ReadingListEntry {
+	since := c.lastViewedAt()
 	if since.IsZero() {
 		return nil
 	}
@@ -117,7 +117,7 @@ func (c MeetingContext) updates() []ReadingListEntry {
 		out = append(out, e)
 	}
 	if c.State.Rescheduled.At.After(since) {
-		add(UpdateSchedule, c.State.Rescheduled.At, c.newEntry(""))
+		add(UpdateKindSchedule, c.State.Rescheduled.At, c.newReadingListEntry(""))
 	}
 	for _, id := range c.State.Agenda {
 		i := c.State.Items[id]
@@ -125,22 +125,22 @@ func (c MeetingContext) updates() []ReadingListEntry {
 			continue
 		}
 		if i.AddedAt.After(since) {
-			add(UpdateItem, i.AddedAt, c.newEntry(id))
+			add(UpdateKindItem, i.AddedAt, c.newReadingListEntry(id))
 			continue // the entry covers the item's documents too
 		}
 		if !c.State.MaySeeItem(c.Me, id) {
 			continue
 		}
 		for _, d := range c.State.Contents[id].Documents {
-			row := c.Document(id, d)
+			row := c.BuildDocumentRow(id, d)
 			if !d.LatestVersion().At.After(since) || row.HasOpenedLatest() {
 				continue
 			}
-			e := c.newEntry(id)
+			e := c.newReadingListEntry(id)
 			e.Document = row
-			kind := UpdateVersion
+			kind := UpdateKindVersion
 			if v, _ := d.Version(1); v.At.After(since) && row.LastReadPage == 0 {
-				kind = UpdateDocument
+				kind = UpdateKindDocument
 			}
 			add(kind, d.LatestVersion().At, e)
 		}
@@ -148,7 +148,7 @@ func (c MeetingContext) updates() []ReadingListEntry {
 	return out
 }
 
-func (c MeetingContext) newEntry(item meeting.ItemID) ReadingListEntry {
+func (c MeetingContext) newReadingListEntry(item meeting.ItemID) ReadingListEntry {
 	e := ReadingListEntry{MeetingID: c.ID, MeetingTitle: c.State.Title, Starts: c.State.Starts}
 	if item != "" {
 		e.Item, e.ItemNumber, e.ItemTitle = item, c.State.ItemNumber(item), c.State.ItemDetails(item).Title
@@ -156,21 +156,22 @@ func (c MeetingContext) newEntry(item meeting.ItemID) ReadingListEntry {
 	return e
 }
 
-// priorityDocuments lists the unfinished documents that the user needs for their duties in the meeting.
+// priorityDocuments lists the documents that the user has not finished reading, for the items on which the user
+// reports, decides or votes.
 func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 	var out []ReadingListEntry
 	for _, id := range c.State.Agenda {
 		i := c.State.Items[id]
-		duty := c.duty(id)
+		duty := c.userDutyForItem(id)
 		if duty == "" || !c.State.MaySeeItem(c.Me, id) || i.State != meeting.Waiting && i.State != meeting.Running && i.State != meeting.Suspended {
 			continue
 		}
 		for _, d := range c.State.Contents[id].Documents {
-			row := c.Document(id, d)
-			if row.HasOpenedLatest() && row.LastReadPage >= row.Pages-1 { // the last two pages may be shown side by side
+			row := c.BuildDocumentRow(id, d)
+			if row.HasOpenedLatest() && row.LastReadPage >= row.PageCount-1 { // the last two pages may be shown side by side
 				continue
 			}
-			e := c.newEntry(id)
+			e := c.newReadingListEntry(id)
 			e.Document, e.Duty = row, duty
 			out = append(out, e)
 		}
@@ -178,7 +179,7 @@ func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 	return out
 }
 
-func (c MeetingContext) duty(item meeting.ItemID) Duty {
+func (c MeetingContext) userDutyForItem(item meeting.ItemID) Duty {
 	i, me := c.State.Items[item], c.State.People[c.Me]
 	switch {
 	case c.State.ItemDetails(item).Reporter == c.Me && c.Me != "":

@@ -12,12 +12,12 @@ import (
 func (svc *Service) Download(meetingID string, variant session.DownloadVariant, file io.WriteCloser, done func(error)) {
 	v := svc.reader.View(meetingID)
 	login := svc.device.CurrentLogin()
-	if login == nil || v.Hash == "" {
+	if login == nil || v.DocumentHash == "" {
 		_ = file.Close()
 		svc.device.Go(func() { done(device.NewError(protocol.CodeNotFound)) })
 		return
 	}
-	ref := session.DocumentRef{Meeting: meetingID, Item: v.Position.Item, Hash: v.Hash}
+	ref := session.DocumentRef{Meeting: meetingID, Item: v.Position.Item, Hash: v.DocumentHash}
 	svc.device.Go(func() {
 		err := login.Session.Server().Download(login.Context, ref, variant, file)
 		if closed := file.Close(); err == nil && closed != nil {
@@ -31,8 +31,8 @@ func (svc *Service) Download(meetingID string, variant session.DownloadVariant, 
 func (svc *Service) DownloadURL(meetingID string, variant session.DownloadVariant) string {
 	v := svc.reader.View(meetingID)
 	login := svc.device.CurrentLogin()
-	if login == nil || v.Hash == "" {
+	if login == nil || v.DocumentHash == "" {
 		return ""
 	}
-	return login.Session.Server().DownloadURL(session.DocumentRef{Meeting: meetingID, Item: v.Position.Item, Hash: v.Hash}, variant)
+	return login.Session.Server().DownloadURL(session.DocumentRef{Meeting: meetingID, Item: v.Position.Item, Hash: v.DocumentHash}, variant)
 }

@@ -29,16 +29,16 @@ type OutputFile interface {
 
 // DownloadProgress is the progress of DownloadAll.
 type DownloadProgress struct {
-	Total     int // number of documents
-	Attempted int // number of documents attempted so far
+	Total          int // number of documents
+	AttemptedCount int // number of documents attempted so far
 	// FailedTitles holds the titles of the documents that were not saved. ErrorCode is the last error.
 	FailedTitles []string
 	ErrorCode    string
 	Finished     bool // this is the final update
 }
 
-// Saved returns the number of documents saved.
-func (t DownloadProgress) Saved() int { return t.Attempted - len(t.FailedTitles) }
+// SavedCount returns the number of documents saved.
+func (t DownloadProgress) SavedCount() int { return t.AttemptedCount - len(t.FailedTitles) }
 
 type downloadItem struct {
 	ref         session.DocumentRef
@@ -59,8 +59,8 @@ func (svc *Service) DownloadAll(meetingID string, folder Folder, onProgress func
 	}, func(err error) { onProgress(DownloadProgress{ErrorCode: device.ErrorCode(err), Finished: true}) })
 }
 
-// annotatedDocuments lists the documents with private annotations in agenda order: the latest version, and each
-// earlier one with annotations that could not be re-anchored.
+// annotatedDocuments lists the documents with private annotations, in agenda order. It includes the latest version, and
+// each earlier version whose annotations could not be moved to the latest one.
 func (svc *Service) annotatedDocuments(meetingID string) []downloadItem {
 	var out []downloadItem
 	m := svc.device.SessionView().Meetings[meetingID]
@@ -77,7 +77,7 @@ func (svc *Service) annotatedDocuments(meetingID string) []downloadItem {
 		if row.OnOldVersion {
 			name += fmt.Sprintf(" (bản %d)", v.Number)
 		}
-		out = append(out, downloadItem{session.DocumentRef{Meeting: meetingID, Item: layerID.Item, Hash: v.Hash}, name, copyFileName(row.ItemNumber, name)})
+		out = append(out, downloadItem{session.DocumentRef{Meeting: meetingID, Item: layerID.Item, Hash: v.Hash}, name, annotatedCopyFileName(row.ItemNumber, name)})
 	}
 	return out
 }
@@ -92,7 +92,7 @@ func downloadEach(ctx context.Context, docs []downloadItem, folder Folder, fetch
 		if networkFailures < maxNetworkFailures {
 			code = device.ErrorCode(downloadOne(ctx, d, folder, fetch))
 		}
-		t.Attempted++
+		t.AttemptedCount++
 		switch code {
 		case "":
 			networkFailures = 0
@@ -125,18 +125,18 @@ func downloadOne(ctx context.Context, doc downloadItem, folder Folder, fetch fun
 	return nil
 }
 
-// copySuffix marks a file name as an annotated copy.
-const copySuffix = " (bản sao kèm ghi chú)"
+// annotatedCopySuffix marks a file name as an annotated copy.
+const annotatedCopySuffix = " (bản sao kèm ghi chú)"
 
-// copyFileName returns the file name of a document's annotated copy.
-func copyFileName(number, title string) string {
-	return SanitizeFileName(number+" "+title) + copySuffix + ".pdf"
+// annotatedCopyFileName returns the file name of a document's annotated copy.
+func annotatedCopyFileName(number, title string) string {
+	return SanitizeFileName(number+" "+title) + annotatedCopySuffix + ".pdf"
 }
 
 // SanitizeFileName converts a title such as "Tờ trình 12/TTr-UBND" to a file name that is valid on every platform. The
-// result plus copySuffix fits in 150 bytes.
+// result plus annotatedCopySuffix fits in 150 bytes.
 func SanitizeFileName(title string) string {
-	const limit = 150 - len(copySuffix)
+	const limit = 150 - len(annotatedCopySuffix)
 	name := strings.Map(func(r rune) rune {
 		switch {
 		case strings.ContainsRune(`/\:|`, r):

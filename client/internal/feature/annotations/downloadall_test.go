@@ -17,9 +17,9 @@ import (
 
 // memFolder is an in-memory Folder that can fail for one name.
 type memFolder struct {
-	files        map[string]*memFile
-	failName     string
-	discardCount int
+	files           map[string]*memFile
+	failingFileName string
+	discardCount    int
 }
 
 type memFile struct {
@@ -32,7 +32,7 @@ func (*memFile) Close() error { return nil }
 func (l *memFile) Discard() { l.onDiscard() }
 
 func (f *memFolder) Create(name string) (OutputFile, error) {
-	if name == f.failName {
+	if name == f.failingFileName {
 		return nil, errors.New("no room")
 	}
 	l := &memFile{onDiscard: func() { delete(f.files, name); f.discardCount++ }}
@@ -50,7 +50,7 @@ func TestDownloadAllContinuesAfterFailure(t *testing.T) {
 	}
 	run := func(refuses string, codes ...string) (DownloadProgress, *memFolder, []int) {
 		to := newFolder()
-		to.failName = refuses
+		to.failingFileName = refuses
 		var steps []int
 		last := downloadEach(context.Background(), docs, to, func(_ context.Context, r session.DocumentRef, _ session.DownloadVariant, w io.Writer) error {
 			if _, err := io.WriteString(w, "%PDF of "+r.Hash); err != nil {
@@ -60,7 +60,7 @@ func TestDownloadAllContinuesAfterFailure(t *testing.T) {
 				return &session.Error{Code: code}
 			}
 			return nil
-		}, func(t DownloadProgress) { steps = append(steps, t.Attempted) })
+		}, func(t DownloadProgress) { steps = append(steps, t.AttemptedCount) })
 		return last, to, steps
 	}
 	for _, c := range []struct {
@@ -77,11 +77,11 @@ func TestDownloadAllContinuesAfterFailure(t *testing.T) {
 		{"the network stays away", "", []string{"", "network", "network", "", "", ""}, "1 2 3 4 5", "network", 2},
 	} {
 		last, to, steps := run(c.refuses, c.codes...)
-		if got := strings.Join(last.FailedTitles, " "); got != c.failed || last.ErrorCode != c.code || !last.Finished || last.Attempted != 6 || to.discardCount != c.discards {
+		if got := strings.Join(last.FailedTitles, " "); got != c.failed || last.ErrorCode != c.code || !last.Finished || last.AttemptedCount != 6 || to.discardCount != c.discards {
 			t.Errorf("%s: %+v, %d files discarded", c.name, last, to.discardCount)
 		}
-		if len(to.files) != last.Saved() {
-			t.Errorf("%s: %d files, %d saved", c.name, len(to.files), last.Saved())
+		if len(to.files) != last.SavedCount() {
+			t.Errorf("%s: %d files, %d saved", c.name, len(to.files), last.SavedCount())
 		}
 		if fmt.Sprint(steps) != "[0 1 2 3 4 5]" {
 			t.Errorf("%s: steps %v", c.name, steps)
@@ -96,11 +96,11 @@ func TestFileNames(t *testing.T) {
 		{"1", "a\x00\n<b>:\"c\"?*|\\", "1 ab-c-- (bản sao kèm ghi chú).pdf"},
 		{"1", "\xff\xfe", "1 (bản sao kèm ghi chú).pdf"},
 	} {
-		if got := copyFileName(c[0], c[1]); got != c[2] {
+		if got := annotatedCopyFileName(c[0], c[1]); got != c[2] {
 			t.Errorf("%q %q: %q, want %q", c[0], c[1], got, c[2])
 		}
 	}
-	if got := copyFileName("10", strings.Repeat("ngân sách ", 100)); len(got) > 154 || !utf8.ValidString(got) || !strings.HasSuffix(got, copySuffix+".pdf") {
+	if got := annotatedCopyFileName("10", strings.Repeat("ngân sách ", 100)); len(got) > 154 || !utf8.ValidString(got) || !strings.HasSuffix(got, annotatedCopySuffix+".pdf") {
 		t.Errorf("%d bytes: %q", len(got), got)
 	}
 }

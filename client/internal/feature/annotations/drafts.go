@@ -7,8 +7,8 @@ import (
 	"phonghop/client/internal/core/cache"
 )
 
-// recordDraft is the prefix of the cache records with unsent text.
-const recordDraft = "typed/"
+// draftRecordPrefix is the prefix of the cache records with unsent text.
+const draftRecordPrefix = "typed/"
 
 // draftSaveDelay is the longest delay before typed text is saved.
 const draftSaveDelay = 200 * time.Millisecond
@@ -19,10 +19,10 @@ type draftStore struct {
 	area    *cache.Area
 	writeMu sync.Mutex // held while flushing
 
-	mu      sync.Mutex
-	unsaved map[string]string // "" deletes the draft
-	timer   *time.Timer
-	closed  bool
+	mu                 sync.Mutex
+	unsavedTextByField map[string]string // "" deletes the draft
+	timer              *time.Timer
+	closed             bool
 }
 
 func (t *draftStore) set(name, text string) {
@@ -31,10 +31,10 @@ func (t *draftStore) set(name, text string) {
 	if t.closed {
 		return
 	}
-	if t.unsaved == nil {
-		t.unsaved = map[string]string{}
+	if t.unsavedTextByField == nil {
+		t.unsavedTextByField = map[string]string{}
 	}
-	t.unsaved[name] = text
+	t.unsavedTextByField[name] = text
 	if t.timer == nil {
 		t.timer = time.AfterFunc(draftSaveDelay, t.flush)
 	}
@@ -44,10 +44,10 @@ func (t *draftStore) get(name string) string {
 	t.writeMu.Lock()
 	defer t.writeMu.Unlock()
 	t.mu.Lock()
-	text, ok := t.unsaved[name]
+	text, ok := t.unsavedTextByField[name]
 	t.mu.Unlock()
 	if !ok {
-		data, _ := t.area.Load(recordDraft + name)
+		data, _ := t.area.Load(draftRecordPrefix + name)
 		text = string(data)
 	}
 	return text
@@ -59,14 +59,14 @@ func (t *draftStore) flush() {
 	t.writeMu.Lock()
 	defer t.writeMu.Unlock()
 	t.mu.Lock()
-	texts := t.unsaved
-	t.unsaved, t.timer = nil, nil
+	texts := t.unsavedTextByField
+	t.unsavedTextByField, t.timer = nil, nil
 	t.mu.Unlock()
 	for name, text := range texts {
 		if text == "" {
-			_ = t.area.Delete(recordDraft + name)
+			_ = t.area.Delete(draftRecordPrefix + name)
 		} else {
-			_ = t.area.SaveAsync(recordDraft+name, []byte(text))
+			_ = t.area.SaveAsync(draftRecordPrefix+name, []byte(text))
 		}
 	}
 }

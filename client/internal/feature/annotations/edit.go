@@ -15,21 +15,22 @@ import (
 	"phonghop/shared/replica"
 )
 
-// historyKey identifies one page of one layer, so that undo never changes anything off screen.
-type historyKey struct {
+// undoHistoryKey identifies one page of one annotation layer. Each page has its own undo history, so that undo never
+// changes a page that is not shown.
+type undoHistoryKey struct {
 	meeting string
 	target  InkTarget
 }
 
-// history holds the user's undo and redo stacks for one page of a layer.
-type history struct{ done, undone []inkEdit }
+// undoHistory holds the user's undo and redo stacks for one page of a layer.
+type undoHistory struct{ undoStack, redoStack []inkEdit }
 
 // inkEdit is one undoable change: strokes removed and added.
 type inkEdit struct{ removed, added []ink.Stroke }
 
-func historyKeyOf(meetingID string, t InkTarget) historyKey {
+func undoHistoryKeyOf(meetingID string, t InkTarget) undoHistoryKey {
 	t.Version = 0
-	return historyKey{meetingID, t}
+	return undoHistoryKey{meetingID, t}
 }
 
 // NewStrokeID returns a new unique stroke ID.
@@ -39,7 +40,7 @@ func NewStrokeID() string { return uuid.NewString() }
 // is saved privately and a notice is posted.
 func (svc *Service) AddStroke(meetingID string, target InkTarget, s ink.Stroke) (err error) {
 	s.Page, s.Version, s.Author, s.At = target.Page, target.Version, "", 0
-	err = svc.add(meetingID, target, s)
+	err = svc.submitAddStroke(meetingID, target, s)
 	if target.IsShared && isSharingDenied(device.ErrorCode(err)) {
 		return svc.saveAsPrivate(meetingID, target, s)
 	}
@@ -51,11 +52,11 @@ func (svc *Service) AddStroke(meetingID string, target InkTarget, s ink.Stroke) 
 
 func (svc *Service) saveAsPrivate(meetingID string, target InkTarget, s ink.Stroke) error {
 	target.IsShared = false
-	if err := svc.add(meetingID, target, s); err != nil {
+	if err := svc.submitAddStroke(meetingID, target, s); err != nil {
 		return err
 	}
 	svc.pushUndo(meetingID, target, inkEdit{added: []ink.Stroke{s}})
-	svc.device.PostNotice(device.Notice{ErrorCode: codeInkPrivate, Meeting: meetingID})
+	svc.device.PostNotice(device.Notice{ErrorCode: codeStrokeSavedPrivately, Meeting: meetingID})
 	return nil
 }
 
@@ -64,14 +65,14 @@ func isSharingDenied(code string) bool {
 	return code == string(meeting.NotAllowed) || code == string(meeting.BadState)
 }
 
-// codeInkPrivate is the notice code for a shared stroke that was saved privately instead.
-const codeInkPrivate = "ink_private"
+// codeStrokeSavedPrivately is the notice code for a shared stroke that was saved privately instead.
+const codeStrokeSavedPrivately = "ink_private"
 
-func (svc *Service) add(meetingID string, target InkTarget, s ink.Stroke) error {
+func (svc *Service) submitAddStroke(meetingID string, target InkTarget, s ink.Stroke) error {
 	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.AddStroke{Item: target.Layer.Item, Document: target.Layer.Document, Stroke: s})
 }
 
-// EraseResult is a stroke and the pieces, if any, that an eraser or lasso left of it.
+// EraseResult holds an erased stroke and the pieces of it, if any, that remain.
 type EraseResult struct {
 	Stroke    ink.Stroke
 	Remainder []ink.Stroke
@@ -93,7 +94,7 @@ func (svc *Service) EraseStrokes(meetingID string, target InkTarget, results []E
 		for i := range r.Remainder {
 			r.Remainder[i] = withoutServerFields(r.Remainder[i])
 		}
-		if err = svc.replace(meetingID, target, []string{r.Stroke.ID}, r.Remainder); device.ErrorCode(err) == string(meeting.NotFound) {
+		if err = svc.submitReplaceStrokes(meetingID, target, []string{r.Stroke.ID}, r.Remainder); device.ErrorCode(err) == string(meeting.NotFound) {
 			continue
 		} else if err != nil {
 			break
@@ -101,7 +102,7 @@ func (svc *Service) EraseStrokes(meetingID string, target InkTarget, results []E
 		edit.removed, edit.added = append(edit.removed, withoutServerFields(r.Stroke)), append(edit.added, r.Remainder...)
 	}
 	for part := range slices.Chunk(whole, ink.MaxStrokesPerCommand) {
-		if eraseErr := svc.erase(meetingID, target, part); eraseErr != nil {
+		if eraseErr := svc.submitEraseStrokes(meetingID, target, part); eraseErr != nil {
 			err = eraseErr
 			edit.removed = slices.DeleteFunc(edit.removed, func(s ink.Stroke) bool { return slices.Contains(part, s.ID) })
 		}
@@ -116,11 +117,11 @@ func withoutServerFields(s ink.Stroke) ink.Stroke {
 	return s
 }
 
-func (svc *Service) erase(meetingID string, target InkTarget, ids []string) error {
+func (svc *Service) submitEraseStrokes(meetingID string, target InkTarget, ids []string) error {
 	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.EraseStrokes{Item: target.Layer.Item, Document: target.Layer.Document, IDs: ids})
 }
 
-func (svc *Service) replace(meetingID string, target InkTarget, ids []string, replacements []ink.Stroke) error {
+func (svc *Service) submitReplaceStrokes(meetingID string, target InkTarget, ids []string, replacements []ink.Stroke) error {
 	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.ReplaceStrokes{Item: target.Layer.Item, Document: target.Layer.Document, IDs: ids, Strokes: replacements})
 }
 
@@ -130,30 +131,30 @@ func (svc *Service) pushUndo(meetingID string, target InkTarget, edit inkEdit) {
 		return
 	}
 	svc.mu.Lock()
-	h := svc.histories[historyKeyOf(meetingID, target)]
+	h := svc.undoHistories[undoHistoryKeyOf(meetingID, target)]
 	if h == nil {
-		h = &history{}
-		svc.histories[historyKeyOf(meetingID, target)] = h
+		h = &undoHistory{}
+		svc.undoHistories[undoHistoryKeyOf(meetingID, target)] = h
 	}
-	h.done, h.undone = append(h.done, edit), nil
+	h.undoStack, h.redoStack = append(h.undoStack, edit), nil
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
 }
 
 // UndoInk undoes the user's last edit on the current page and layer.
 func (svc *Service) UndoInk(meetingID string) error {
-	return svc.replayHistory(meetingID, func(h *history) (from, to *[]inkEdit, reverse bool) { return &h.done, &h.undone, true })
+	return svc.undoOrRedo(meetingID, func(h *undoHistory) (from, to *[]inkEdit, reverse bool) { return &h.undoStack, &h.redoStack, true })
 }
 
 // RedoInk repeats the last edit undone by UndoInk.
 func (svc *Service) RedoInk(meetingID string) error {
-	return svc.replayHistory(meetingID, func(h *history) (from, to *[]inkEdit, reverse bool) { return &h.undone, &h.done, false })
+	return svc.undoOrRedo(meetingID, func(h *undoHistory) (from, to *[]inkEdit, reverse bool) { return &h.redoStack, &h.undoStack, false })
 }
 
-func (svc *Service) replayHistory(meetingID string, selectStacks func(*history) (from, to *[]inkEdit, reverse bool)) error {
+func (svc *Service) undoOrRedo(meetingID string, selectStacks func(*undoHistory) (from, to *[]inkEdit, reverse bool)) error {
 	target := svc.Ink(meetingID).Target
 	svc.mu.Lock()
-	h := svc.histories[historyKeyOf(meetingID, target)]
+	h := svc.undoHistories[undoHistoryKeyOf(meetingID, target)]
 	if h == nil {
 		svc.mu.Unlock()
 		return nil
@@ -170,22 +171,22 @@ func (svc *Service) replayHistory(meetingID string, selectStacks func(*history) 
 	if reverse {
 		edit.added, edit.removed = edit.removed, edit.added
 	}
-	err := svc.apply(meetingID, target, edit)
+	err := svc.submitEdit(meetingID, target, edit)
 	svc.device.MarkChanged()
 	return err
 }
 
-// apply submits an edit. Strokes that are already deleted stay deleted.
-func (svc *Service) apply(meetingID string, target InkTarget, edit inkEdit) (err error) {
+// submitEdit submits an edit. Strokes that are already deleted stay deleted.
+func (svc *Service) submitEdit(meetingID string, target InkTarget, edit inkEdit) (err error) {
 	ids := make([]string, len(edit.removed))
 	for i, s := range edit.removed {
 		ids[i] = s.ID
 	}
 	for part := range slices.Chunk(ids, ink.MaxStrokesPerCommand) {
-		err = cmp.Or(err, svc.erase(meetingID, target, part))
+		err = cmp.Or(err, svc.submitEraseStrokes(meetingID, target, part))
 	}
 	for _, s := range edit.added {
-		err = cmp.Or(err, svc.add(meetingID, target, s))
+		err = cmp.Or(err, svc.submitAddStroke(meetingID, target, s))
 	}
 	return err
 }
@@ -197,7 +198,7 @@ func (svc *Service) CopyInk(meetingID string, toShared bool) (err error) {
 	to.IsShared = toShared
 	if !toShared {
 		from = v.Shared
-	} else if !v.MayShare {
+	} else if !v.CanWriteSharedLayer {
 		return device.NewError(meeting.NotAllowed)
 	}
 	var edit inkEdit
@@ -207,7 +208,7 @@ func (svc *Service) CopyInk(meetingID string, toShared bool) (err error) {
 		}
 		s = withoutServerFields(s)
 		s.ID = NewStrokeID()
-		if err = svc.add(meetingID, to, s); err != nil {
+		if err = svc.submitAddStroke(meetingID, to, s); err != nil {
 			break
 		}
 		edit.added = append(edit.added, s)
@@ -216,9 +217,9 @@ func (svc *Service) CopyInk(meetingID string, toShared bool) (err error) {
 	return err
 }
 
-// onRefused saves a shared stroke privately if the server rejected it, e.g. because the layer was locked or the
+// onCommandRefused saves a shared stroke privately if the server rejected it, e.g. because the layer was locked or the
 // presenter changed.
-func (svc *Service) onRefused(r replica.RefusedCommand) bool {
+func (svc *Service) onCommandRefused(r replica.RefusedCommand) bool {
 	add, ok := r.Command.(meeting.AddStroke)
 	name, valid := protocol.ParseStream(r.Stream)
 	if !ok || !valid || name.Private || !isSharingDenied(r.Code) {
@@ -230,7 +231,7 @@ func (svc *Service) onRefused(r replica.RefusedCommand) bool {
 
 func loadPenSettings(a *cache.Area) PenSettings {
 	var pen PenSettings
-	if data, ok := a.Load(recordPenSettings); !ok || json.Unmarshal(data, &pen) != nil {
+	if data, ok := a.Load(penSettingsRecordName); !ok || json.Unmarshal(data, &pen) != nil {
 		pen = PenSettings{Width: 1, HighlighterWidth: 1}
 	}
 	return clampPenSettings(pen)
@@ -238,8 +239,8 @@ func loadPenSettings(a *cache.Area) PenSettings {
 
 func (svc *Service) savePenSettings(pen PenSettings) {
 	if data, err := json.Marshal(pen); err == nil {
-		_ = svc.device.DeviceCache().SaveAsync(recordPenSettings, data) // on failure the change is lost at the next start
+		_ = svc.device.DeviceCache().SaveAsync(penSettingsRecordName, data) // on failure the change is lost at the next start
 	}
 }
 
-const recordPenSettings = "hand"
+const penSettingsRecordName = "hand"

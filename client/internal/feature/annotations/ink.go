@@ -29,10 +29,10 @@ func (svc *Service) Ink(meetingID string) InkView {
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := svc.inkAt(s, pos)
 	out.Pen = pen
-	out.Target.IsShared = out.MayShare && !shared.IsZero() && shared == pos
+	out.Target.IsShared = out.CanWriteSharedLayer && !shared.IsZero() && shared == pos
 	svc.mu.Lock()
-	if h := svc.histories[historyKeyOf(meetingID, out.Target)]; h != nil {
-		out.CanUndo, out.CanRedo = len(h.done) > 0, len(h.undone) > 0
+	if h := svc.undoHistories[undoHistoryKeyOf(meetingID, out.Target)]; h != nil {
+		out.CanUndo, out.CanRedo = len(h.undoStack) > 0, len(h.redoStack) > 0
 	}
 	svc.mu.Unlock()
 	return out
@@ -41,11 +41,11 @@ func (svc *Service) Ink(meetingID string) InkView {
 // SharedInk returns only the shared layer at a position, which everyone may see.
 func (svc *Service) SharedInk(meetingID string, pos agenda.Position) InkView {
 	out := svc.inkAt(newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()), pos)
-	out.Private, out.Unanchored = ink.Layer{}, nil
+	out.Private, out.UnmatchedPages = ink.Layer{}, nil
 	return out
 }
 
-// inkAt returns the annotations at a position, re-anchored to its version.
+// inkAt returns the annotations at a position, including those moved there from other versions of the document.
 func (svc *Service) inkAt(s meetingContext, pos agenda.Position) InkView {
 	out := s.baseInkView(pos)
 	t := out.Target
@@ -53,16 +53,16 @@ func (svc *Service) inkAt(s meetingContext, pos agenda.Position) InkView {
 		return out
 	}
 	written := out
-	var mine, ours []UnanchoredPage
-	out.Private, mine = svc.reanchor(s.ID, t.Layer, t.Version, false, written.Private)
-	out.Shared, ours = svc.reanchor(s.ID, t.Layer, t.Version, true, written.Shared)
+	var mine, ours []UnmatchedPage
+	out.Private, mine = svc.remapLayerToVersion(s.ID, t.Layer, t.Version, false, written.Private)
+	out.Shared, ours = svc.remapLayerToVersion(s.ID, t.Layer, t.Version, true, written.Shared)
 	for _, l := range slices.Concat(mine, ours) {
 		if l.nearestPage == t.Page {
-			out.Unanchored = append(out.Unanchored, l)
+			out.UnmatchedPages = append(out.UnmatchedPages, l)
 		}
 	}
 	s.fillPageSummary(&out, written)
-	out.CanClear = out.CanEraseAny && out.SharedCount() > 0 && s.WouldChange(eraseCommand(t.Layer, out.Shared.StrokesOnPage(t.Page)[:1]))
+	out.CanClear = out.CanEraseOthersStrokes && out.SharedStrokeCount() > 0 && s.WouldChange(newEraseCommand(t.Layer, out.Shared.StrokesOnPage(t.Page)[:1]))
 	return out
 }
 
@@ -88,19 +88,20 @@ func (c meetingContext) baseInkView(pos agenda.Position) InkView {
 	if l, ok := c.View.Lasers[protocol.ItemStream(c.ID, string(pos.Item))]; ok && l.Page == pos.Place && !l.Hidden {
 		out.Laser = &l
 	}
-	out.CanEraseAny = c.State.MayChair(c.Me)
+	out.CanEraseOthersStrokes = c.State.MayChair(c.Me)
 	out.OpenToAll = c.State.Contents[pos.Item].InkOpen
 	out.ShareDeniedKey = c.shareDeniedKey(pos.Item, layer)
-	out.MayShare = out.ShareDeniedKey == ""
+	out.CanWriteSharedLayer = out.ShareDeniedKey == ""
 	out.CanUseLaser = pos == agenda.PresentedPosition(c.State) && c.State.Contents[pos.Item].Presenter == c.Me
-	out.CanOpenToAll = c.WouldChange(openInkCommand(pos.Item, !out.OpenToAll))
+	out.CanOpenToAll = c.WouldChange(newOpenToAllCommand(pos.Item, !out.OpenToAll))
 	out.CanLock = c.WouldChange(meeting.LockLayer{Item: layerID.Item, Document: layerID.Document, On: !layer.Locked})
 	out.CanHide = c.WouldChange(meeting.HideLayer{Item: layerID.Item, Document: layerID.Document, On: !layer.Hidden})
-	out.PendingCommands = c.View.PendingCommands
+	out.PendingCommandCount = c.View.PendingCommandCount
 	return out
 }
 
-// shareDeniedKey returns the translation key of why the user may not write on the shared layer, or "" if they may.
+// shareDeniedKey returns the translation key of the reason why the user may not write on the shared layer. It returns
+// "" if writing is allowed.
 func (c meetingContext) shareDeniedKey(item meeting.ItemID, l ink.Layer) string {
 	chairs := c.State.MayChair(c.Me)
 	switch {
@@ -116,8 +117,8 @@ func (c meetingContext) shareDeniedKey(item meeting.ItemID, l ink.Layer) string 
 	return ""
 }
 
-// fillPageSummary sets the page's authors and oldest source version, and the pages with private notes. original holds
-// the strokes before re-anchoring.
+// fillPageSummary sets out.Authors, out.OldestSourceVersion and out.AnnotatedPages. original holds the strokes before
+// they were moved to the displayed document version.
 func (c meetingContext) fillPageSummary(out *InkView, original InkView) {
 	older := func(l ink.Layer, id string) {
 		if s, _ := l.Stroke(id); s.Version < out.Target.Version && (out.OldestSourceVersion == 0 || s.Version < out.OldestSourceVersion) {
@@ -137,7 +138,7 @@ func (c meetingContext) fillPageSummary(out *InkView, original InkView) {
 		}
 	}
 	for _, by := range order {
-		out.Authors = append(out.Authors, Author{c.Name(by), strokes[by]})
+		out.Authors = append(out.Authors, Author{c.PersonName(by), strokes[by]})
 	}
 	out.AnnotatedPages = out.Private.PagesWithStrokes()
 }
@@ -163,7 +164,7 @@ func (svc *Service) SetPenSettings(pen PenSettings) {
 }
 
 func clampPenSettings(pen PenSettings) PenSettings {
-	if !slices.Contains(tools, pen.Tool) {
+	if !slices.Contains(allTools, pen.Tool) {
 		pen.Tool = ToolPen
 	}
 	pen.Colour, pen.HighlighterColour = min(max(pen.Colour, 0), ink.ColourCount-1), min(max(pen.HighlighterColour, 0), ink.ColourCount-1)
@@ -171,11 +172,11 @@ func clampPenSettings(pen PenSettings) PenSettings {
 	return pen
 }
 
-// ShareInk switches between the shared and the private layer. The shared layer stays selected until the user leaves the
-// page or loses permission.
-func (svc *Service) ShareInk(meetingID string, enabled bool) error {
+// SelectSharedLayer switches between the shared and the private layer. The shared layer stays selected until the user
+// leaves the page or loses permission.
+func (svc *Service) SelectSharedLayer(meetingID string, enabled bool) error {
 	v := svc.Ink(meetingID)
-	if enabled && !v.MayShare {
+	if enabled && !v.CanWriteSharedLayer {
 		return device.NewError(meeting.NotAllowed)
 	}
 	pos := svc.reader.CurrentPosition(meetingID)
@@ -213,17 +214,17 @@ func (svc *Service) MoveLaser(meetingID string, x, y float64, hide bool) {
 	login.Session.SendLaser(meetingID, t.Layer.Item, session.Laser{Page: meeting.PageRef{Document: t.Layer.Document, Version: t.Version, Page: t.Page}, X: x, Y: y, Hidden: hide})
 }
 
-func openInkCommand(item meeting.ItemID, enabled bool) meeting.Command {
+func newOpenToAllCommand(item meeting.ItemID, enabled bool) meeting.Command {
 	if enabled {
 		return meeting.OpenInk{Item: item}
 	}
 	return meeting.CloseInk{Item: item}
 }
 
-// SetInkOpenToAll sets whether the item's whole audience may write on the shared layer. Chair only.
+// SetInkOpenToAll sets whether everyone who may see the item may write on the shared layer. Only the chair may call it.
 func (svc *Service) SetInkOpenToAll(meetingID string, enabled bool) error {
 	item := svc.Ink(meetingID).Target.Layer.Item
-	return svc.device.Submit(meetingID, item, openInkCommand(item, enabled))
+	return svc.device.Submit(meetingID, item, newOpenToAllCommand(item, enabled))
 }
 
 // LockInk sets whether only the chair may write on the document's shared layer.
@@ -238,17 +239,17 @@ func (svc *Service) HideInk(meetingID string, hidden bool) error {
 	return svc.device.SubmitInk(meetingID, t.Layer, false, meeting.HideLayer{Item: t.Layer.Item, Document: t.Layer.Document, On: hidden})
 }
 
-// ClearInk erases all shared strokes on this page. Chair only. It erases by stroke ID, because re-anchored strokes may
-// have a different page number in their own version.
+// ClearInk erases all shared strokes on this page. Only the chair may call it. It erases by stroke ID, because strokes
+// from an earlier document version may have another page number in that version.
 func (svc *Service) ClearInk(meetingID string) (err error) {
 	v := svc.Ink(meetingID)
 	for part := range slices.Chunk(v.Shared.StrokesOnPage(v.Target.Page), ink.MaxStrokesPerCommand) {
-		err = cmp.Or(err, svc.device.SubmitInk(meetingID, v.Target.Layer, false, eraseCommand(v.Target.Layer, part)))
+		err = cmp.Or(err, svc.device.SubmitInk(meetingID, v.Target.Layer, false, newEraseCommand(v.Target.Layer, part)))
 	}
 	return err
 }
 
-func eraseCommand(layerID meeting.LayerID, strokes []ink.Stroke) meeting.EraseStrokes {
+func newEraseCommand(layerID meeting.LayerID, strokes []ink.Stroke) meeting.EraseStrokes {
 	out := meeting.EraseStrokes{Item: layerID.Item, Document: layerID.Document}
 	for _, s := range strokes {
 		out.IDs = append(out.IDs, s.ID)
@@ -256,8 +257,8 @@ func eraseCommand(layerID meeting.LayerID, strokes []ink.Stroke) meeting.EraseSt
 	return out
 }
 
-// MyNotes lists the pages with the user's private annotations, in agenda order. They refer to the latest version, or
-// to their own version if they could not be re-anchored.
+// MyNotes lists the pages with the user's private annotations, in agenda order. Each row refers to the document's
+// latest version, or to an earlier version if the latest one has no matching page.
 func (svc *Service) MyNotes(meetingID string) []NoteRow {
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	all := s.View.Notes[meetingID]
@@ -265,7 +266,7 @@ func (svc *Service) MyNotes(meetingID string) []NoteRow {
 	for _, item := range s.State.Agenda {
 		for _, d := range s.State.Contents[item].Documents {
 			layerID, newest := meeting.LayerID{Item: item, Document: d.ID}, d.LatestVersion().Number
-			layer, left := svc.reanchor(meetingID, layerID, newest, false, all.Layer(layerID))
+			layer, left := svc.remapLayerToVersion(meetingID, layerID, newest, false, all.Layer(layerID))
 			row := NoteRow{ItemNumber: s.State.ItemNumber(item), ItemTitle: s.State.ItemDetails(item).Title, DocumentTitle: d.Title}
 			for _, page := range layer.PagesWithStrokes() {
 				row.Position, row.StrokeCount, row.Text = agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: newest, Page: page}}, layer.CountOnPage(page), ""
@@ -283,7 +284,8 @@ func (svc *Service) MyNotes(meetingID string) []NoteRow {
 	return out
 }
 
-// InkAt returns a read-only view of the annotations at a position, including those re-anchored from earlier versions.
+// InkAt returns a read-only view of the annotations at a position, including those moved there from earlier versions of
+// the document.
 func (svc *Service) InkAt(meetingID string, pos agenda.Position) InkView {
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	if pos.IsZero() || agenda.ResolvePosition(s.State, pos) != pos {

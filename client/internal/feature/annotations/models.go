@@ -35,7 +35,7 @@ func (t Tool) InkTool() (tool ink.Tool, ok bool) {
 	return ink.Tool(t), true
 }
 
-var tools = []Tool{ToolPen, ToolHighlighter, ToolTextHighlight, ToolLine, ToolArrow, ToolRect, ToolEllipse, ToolNote, ToolEraser, ToolPartialEraser, ToolLasso, ToolLaser}
+var allTools = []Tool{ToolPen, ToolHighlighter, ToolTextHighlight, ToolLine, ToolArrow, ToolRect, ToolEllipse, ToolNote, ToolEraser, ToolPartialEraser, ToolLasso, ToolLaser}
 
 // PenSettings is the selected tool and its style. It is saved per device.
 type PenSettings struct {
@@ -77,8 +77,8 @@ func (h PenSettings) WithWidth(width int) PenSettings {
 	return h
 }
 
-// InkTarget is the page and layer that a stroke goes to. The UI captures it on pen down and passes it back with the
-// stroke, so a page turn in between cannot misplace the stroke.
+// InkTarget is the page and layer to which a stroke is added. The UI reads it when the pen touches the screen and
+// passes it back with the finished stroke. A page turn in between therefore cannot move the stroke to another page.
 type InkTarget struct {
 	Layer    meeting.LayerID `json:"Sheet"`
 	Page     int
@@ -98,14 +98,14 @@ type InkView struct {
 	Laser *session.Laser
 
 	Pen PenSettings
-	// MayShare means that the user may write on the shared layer. Otherwise ShareDeniedKey is the translation key of
-	// the reason.
-	MayShare       bool
-	ShareDeniedKey string
-	// CanEraseAny means that the user may erase anyone's shared strokes.
-	CanEraseAny      bool
-	CanUndo, CanRedo bool
-	CanUseLaser      bool // others can see the user's laser pointer
+	// CanWriteSharedLayer means that the user may write on the shared layer. Otherwise ShareDeniedKey is the
+	// translation key of the reason.
+	CanWriteSharedLayer bool
+	ShareDeniedKey      string
+	// CanEraseOthersStrokes means that the user may erase anyone's shared strokes.
+	CanEraseOthersStrokes bool
+	CanUndo, CanRedo      bool
+	CanUseLaser           bool // others can see the user's laser pointer
 
 	OpenToAll, Locked, Hidden bool
 	// These fields report which chair actions are enabled.
@@ -113,22 +113,22 @@ type InkView struct {
 	// OldestSourceVersion is the oldest version that strokes on this page were written on, or 0 if all belong to the
 	// displayed version.
 	OldestSourceVersion int
-	// Unanchored lists the corresponding pages of earlier versions whose strokes could not be re-anchored, private
-	// ones first.
-	Unanchored []UnanchoredPage
+	// UnmatchedPages lists the pages of earlier document versions whose strokes could not be moved to the displayed
+	// version and belong near this page. Private pages come first.
+	UnmatchedPages []UnmatchedPage
 	// AnnotatedPages lists the document's pages that have private strokes.
 	AnnotatedPages []int
 	// Authors lists who has strokes on this page's shared layer.
 	Authors []Author
-	// PendingCommands counts all commands, including strokes, that the server has not acknowledged.
-	PendingCommands int
+	// PendingCommandCount counts all commands, including strokes, that the server has not acknowledged.
+	PendingCommandCount int
 }
 
-// PrivateCount returns the number of private strokes on the page.
-func (v InkView) PrivateCount() int { return v.Private.CountOnPage(v.Target.Page) }
+// PrivateStrokeCount returns the number of private strokes on the page.
+func (v InkView) PrivateStrokeCount() int { return v.Private.CountOnPage(v.Target.Page) }
 
-// SharedCount returns the number of shared strokes on the page.
-func (v InkView) SharedCount() int { return v.Shared.CountOnPage(v.Target.Page) }
+// SharedStrokeCount returns the number of shared strokes on the page.
+func (v InkView) SharedStrokeCount() int { return v.Shared.CountOnPage(v.Target.Page) }
 
 // Author is a person and their number of strokes on a page.
 type Author struct {
@@ -139,8 +139,8 @@ type Author struct {
 // NoteRow is a page with private annotations.
 type NoteRow struct {
 	Position      agenda.Position
-	ItemNumber    string // item number
-	ItemTitle     string // item title
+	ItemNumber    string
+	ItemTitle     string
 	DocumentTitle string
 	StrokeCount   int
 	Text          string // text of the first text note on the page

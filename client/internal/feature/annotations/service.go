@@ -21,30 +21,30 @@ type Service struct {
 	pen PenSettings
 	// sharedLayerPages holds the page on which the user selected the shared layer, by meeting.
 	sharedLayerPages map[string]agenda.Position
-	histories        map[historyKey]*history
-	anchored         map[anchoredKey]*anchoredLayer // cache of re-anchored layers
+	undoHistories    map[undoHistoryKey]*undoHistory
+	remappedLayers   map[remappedLayerKey]*remappedLayer // cache of re-anchored layers
 	drafts           *draftStore
 }
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host, agendaService *agenda.Service, readerService *reader.Service) *Service {
 	svc := &Service{device: d, agenda: agendaService, reader: readerService, pen: loadPenSettings(d.DeviceCache())}
-	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, OnChange: svc.onChange, OnRefused: svc.onRefused, OnLeave: svc.onLeave})
+	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange, OnCommandRefused: svc.onCommandRefused, OnLoginEnd: svc.onLoginEnd})
 	return svc
 }
 
-func (svc *Service) onEnter(login *device.Login) {
+func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.sharedLayerPages, svc.histories, svc.anchored = map[string]agenda.Position{}, map[historyKey]*history{}, map[anchoredKey]*anchoredLayer{}
-	svc.drafts = &draftStore{area: login.Area}
+	svc.sharedLayerPages, svc.undoHistories, svc.remappedLayers = map[string]agenda.Position{}, map[undoHistoryKey]*undoHistory{}, map[remappedLayerKey]*remappedLayer{}
+	svc.drafts = &draftStore{area: login.UserCache}
 }
 
-func (svc *Service) onLeave(login *device.Login) {
+func (svc *Service) onLoginEnd(login *device.Login) {
 	svc.mu.Lock()
 	t := svc.drafts
 	svc.mu.Unlock()
-	if t.area == login.Area { // otherwise another user has signed in
+	if t.area == login.UserCache { // otherwise another user has signed in
 		t.close()
 	}
 }

@@ -20,7 +20,7 @@ func TestUndoAndRedo(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	d := devicetest.New(t, m.View("ngan"), agendatest.Noon)
+	d := devicetest.New(t, m.View("ngan"), agendatest.CommandTime)
 	a := agenda.New(d)
 	r := reader.New(d, a)
 	c := New(d, a, r)

@@ -21,20 +21,20 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	}
 	s := c.State
 	if s.MayChair(c.Me) && s.Presiding != c.Me {
-		out.ActingForName, out.ActsWithoutConsent = c.Name(s.Presiding), slices.Contains(s.ActingWithoutConsent, c.Me)
+		out.ActingForName, out.ActsWithoutConsent = c.PersonName(s.Presiding), slices.Contains(s.ActingWithoutConsent, c.Me)
 	} else if len(s.ActingWithoutConsent) > 0 && s.Presiding == c.Me {
 		out.CoveringSecretary = agenda.PersonRowOf(s.People[s.ActingWithoutConsent[0]])
 	}
-	out.NextStep, out.Quorum, out.Guests = c.nextStep(), rollcall.ListedQuorumOf(c.MeetingContext), rollcall.GuestsOf(c.MeetingContext)
-	if out.NextStep.Kind == StepOpen {
+	out.NextStep, out.Quorum, out.Guests = c.nextStep(), rollcall.ListedQuorumOf(c.MeetingContext), rollcall.BuildGuestsView(c.MeetingContext)
+	if out.NextStep.Kind == StepOpenSitting {
 		out.OpeningQuorum = rollcall.QuorumOf(c.MeetingContext)
 	}
 	out.Followers = v.Followers[protocol.ItemStream(meetingID, string(s.Current))]
 	for _, who := range s.Contents[s.Current].PresenterRequests {
 		p := s.People[who]
-		out.PresenterRequests = append(out.PresenterRequests, PresenterRequest{Person: who, Name: c.Name(who), Position: p.Position})
+		out.PresenterRequests = append(out.PresenterRequests, PresenterRequest{Person: who, Name: c.PersonName(who), Position: p.Position})
 	}
-	for _, p := range agenda.ByPrecedence(s) {
+	for _, p := range agenda.ParticipantsByPrecedence(s) {
 		if p.HasRole(meeting.Chair) && p.Person != s.Presiding {
 			out.Chairs = append(out.Chairs, agenda.PersonRowOf(p))
 		}
@@ -51,25 +51,25 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	}
 	out.ActingSecretaries = s.ActingSecretaries
 	out.CanTakeChair = s.People[c.Me].HasRole(meeting.Chair) && !s.MayChair(c.Me) && c.WouldChange(meeting.PassChair{To: c.Me})
-	out.CanPause = c.WouldChange(meeting.PauseSitting{})
-	out.CanExtendBreak = s.Phase == meeting.Paused && c.Can(meeting.PauseSitting{})
-	out.CanResume = c.WouldChange(meeting.ResumeSitting{})
+	out.CanStartBreak = c.WouldChange(meeting.PauseSitting{})
+	out.CanExtendBreak = s.Phase == meeting.Paused && c.WouldAccept(meeting.PauseSitting{})
+	out.CanEndBreak = c.WouldChange(meeting.ResumeSitting{})
 	out.CanEndSitting = c.WouldChange(meeting.EndSitting{})
-	out.CanUndoOpening = c.WouldChange(meeting.EndSitting{Undo: true})
-	out.CanClose = c.WouldChange(meeting.Close{})
-	out.ProjectorMode, out.CanSetProjectorMode, out.HasSeats = s.ProjectorView, c.Can(meeting.SetProjectorView{}), s.Seating.Shape != seating.None
+	out.CanUndoSittingOpening = c.WouldChange(meeting.EndSitting{Undo: true})
+	out.CanCloseMeeting = c.WouldChange(meeting.Close{})
+	out.ProjectorMode, out.CanSetProjectorMode, out.HasSeats = s.ProjectorView, c.WouldAccept(meeting.SetProjectorView{}), s.Seating.Shape != seating.None
 	_, number := s.Contents[s.Current].Conclusion()
 	out.CanApproveConclusion = c.WouldChange(meeting.ApproveConclusion{Item: s.Current, Number: number})
-	out.CanRecallFollowers = s.Current != "" && c.WouldChange(meeting.RecallFollowers{Item: s.Current})
-	out.FollowersHeld = s.Current != "" && s.Contents[s.Current].FollowersHeld
-	out.CanHoldFollowers = s.Current != "" && c.WouldChange(meeting.HoldFollowers{Item: s.Current, On: !out.FollowersHeld})
-	out.CanPassChair = slices.ContainsFunc(out.Chairs, func(p device.PersonRow) bool { return c.WouldChange(meeting.PassChair{To: p.ID}) })
-	out.PlannedTotal, out.UsedTotal = agendaTotals(out.Items)
+	out.CanReturnAllToPresenter = s.Current != "" && c.WouldChange(meeting.RecallFollowers{Item: s.Current})
+	out.ReadingAheadForbidden = s.Current != "" && s.Contents[s.Current].FollowersHeld
+	out.CanForbidReadingAhead = s.Current != "" && c.WouldChange(meeting.HoldFollowers{Item: s.Current, On: !out.ReadingAheadForbidden})
+	out.CanHandOverChair = slices.ContainsFunc(out.Chairs, func(p device.PersonRow) bool { return c.WouldChange(meeting.PassChair{To: p.ID}) })
+	out.TotalPlannedTime, out.TotalUsedTime = sumAgendaDurations(out.Items)
 	return out
 }
 
-// agendaTotals returns the planned and used time of an agenda.
-func agendaTotals(items []agenda.ItemRow) (planned, used time.Duration) {
+// sumAgendaDurations returns the planned and used time of an agenda.
+func sumAgendaDurations(items []agenda.ItemRow) (planned, used time.Duration) {
 	for _, i := range items {
 		if i.State != meeting.Postponed && i.State != meeting.Withdrawn {
 			planned += i.PlannedTime
@@ -95,56 +95,57 @@ func (c meetingContext) isHiddenFromProjector(item meeting.ItemID) bool {
 // nextStep returns the chair's next step (open the sitting, start an item, go to the next, end the last, close) and
 // whether it is enabled.
 func (c meetingContext) nextStep() Step {
-	st := c.stepForPhase()
+	st := c.nextStepForPhase()
 	if st.command != nil {
-		st.Enabled = !st.Pending && c.Can(st.command)
+		st.Enabled = !st.Pending && c.WouldAccept(st.command)
 	}
 	return st
 }
 
-func (c meetingContext) stepForPhase() Step {
+func (c meetingContext) nextStepForPhase() Step {
 	s := c.State
 	switch s.Phase {
 	case meeting.Draft:
-		return Step{Kind: StepPublish, LabelKey: "desk.publish", NeedsConfirmation: true, command: meeting.Publish{}}
+		return Step{Kind: StepPublishMeeting, LabelKey: "desk.publish", NeedsConfirmation: true, command: meeting.Publish{}}
 	case meeting.Published:
-		return Step{Kind: StepOpen, LabelKey: "chair.open_meeting", command: meeting.OpenSitting{}}
+		return Step{Kind: StepOpenSitting, LabelKey: "chair.open_meeting", command: meeting.OpenSitting{}}
 	case meeting.Adjourned:
 		if c.itemAfter("") == "" && len(s.Agenda) > 0 {
-			return Step{Kind: StepClose, LabelKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
+			return Step{Kind: StepCloseMeeting, LabelKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
 		}
-		return Step{Kind: StepOpen, LabelKey: "chair.open_meeting", command: meeting.OpenSitting{}}
+		return Step{Kind: StepOpenSitting, LabelKey: "chair.open_meeting", command: meeting.OpenSitting{}}
 	case meeting.Paused:
-		return Step{Kind: StepResume, LabelKey: "chair.resume", command: meeting.ResumeSitting{}}
+		return Step{Kind: StepEndBreak, LabelKey: "chair.resume", command: meeting.ResumeSitting{}}
 	case meeting.Open:
-		return c.stepInSitting()
+		return c.nextStepDuringSitting()
 	}
 	return Step{}
 }
 
-func (c meetingContext) stepInSitting() Step {
+func (c meetingContext) nextStepDuringSitting() Step {
 	cur := c.State.Current
-	if st := c.voteStep(cur); st.Kind != "" {
+	if st := c.nextVoteStep(cur); st.Kind != "" {
 		return st
 	}
 	to := c.itemAfter(cur)
 	switch {
 	case cur == "" && to == "":
-		return Step{Kind: StepClose, LabelKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
+		return Step{Kind: StepCloseMeeting, LabelKey: "chair.close_meeting", NeedsConfirmation: true, command: meeting.Close{}}
 	case to == "":
-		return Step{Kind: StepEnd, LabelKey: "chair.end_item", LabelArgs: []string{c.State.ItemNumber(cur)}, Item: cur,
+		return Step{Kind: StepEndLastItem, LabelKey: "chair.end_item", LabelArgs: []string{c.State.ItemNumber(cur)}, Item: cur,
 			command: meeting.SetItemState{Item: cur, To: meeting.Done}}
 	}
-	st := Step{Kind: StepStart, LabelKey: "chair.start_item", LabelArgs: []string{c.State.ItemNumber(to)}, Item: to,
+	st := Step{Kind: StepStartItem, LabelKey: "chair.start_item", LabelArgs: []string{c.State.ItemNumber(to)}, Item: to,
 		command: meeting.SetItemState{Item: to, To: meeting.Running}}
 	if cur != "" {
-		st.Kind, st.LabelKey = StepNext, "chair.next_item"
+		st.Kind, st.LabelKey = StepNextItem, "chair.next_item"
 	}
 	return st
 }
 
-// itemAfter returns the next item still to be discussed, wrapping around to skipped ones. If after is "", it starts at
-// the beginning. A parent item is skipped if after is its last open sub-item.
+// itemAfter returns the next agenda item that still has to be discussed. After the last item it continues with the
+// skipped ones. If after is "", it starts at the beginning. It skips a parent item if after is the parent's last
+// unfinished sub-item.
 func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 	open := func(id meeting.ItemID) bool {
 		st := c.State.Items[id].State
@@ -159,7 +160,7 @@ func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 	return ""
 }
 
-// endsWithSubItem reports whether last is the only remaining sub-item of id.
+// endsWithSubItem reports whether the item last is the only unfinished sub-item of the item id.
 func (c meetingContext) endsWithSubItem(id, last meeting.ItemID) bool {
 	return id == c.State.Items[last].Parent && !slices.ContainsFunc(c.State.SubItems(id), func(x meeting.ItemID) bool {
 		st := c.State.Items[x].State
@@ -167,20 +168,20 @@ func (c meetingContext) endsWithSubItem(id, last meeting.ItemID) bool {
 	})
 }
 
-// Console returns the view model of the chair's console.
-func (svc *Service) Console(meetingID string) ConsoleView {
+// ConsoleView returns the view model of the chair's console.
+func (svc *Service) ConsoleView(meetingID string) ConsoleView {
 	v := svc.device.SessionView()
 	out := consoleView(v, meetingID, svc.device.Now())
 	if item := svc.undoableItem(v, meetingID); item != "" {
 		out.Undo = UndoTarget{item, v.Meetings[meetingID].ItemNumber(item)}
 	}
-	out.HasPresented = svc.agenda.HasPresented(meetingID, out.CurrentItem)
+	out.HasPresented = svc.agenda.WasLastPresentedByUser(meetingID, out.CurrentItem)
 	return out
 }
 
-// voteStep returns the next step for the item's votes. A vote in progress has priority over a posed one, and that over
-// a prepared one.
-func (c meetingContext) voteStep(item meeting.ItemID) Step {
+// nextVoteStep returns the chair's next step for the item's votes. It prefers a vote in progress, then a vote whose
+// question is shown, and then a prepared vote.
+func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 	var posed, prepared Step
 	for _, v := range c.State.Contents[item].Votes {
 		st := Step{Item: item, Vote: v.ID, Pending: c.HasPendingVoteCommand(item, v.ID)}
@@ -191,16 +192,16 @@ func (c meetingContext) voteStep(item meeting.ItemID) Step {
 			st.Kind, st.LabelKey, st.NeedsConfirmation, st.command = StepCloseVote, "vote.chair.close", true, meeting.CloseVote{Item: item, Vote: v.ID}
 			return st
 		case v.State == meeting.PollClosed:
-			st.Kind, st.LabelKey = StepCounting, "vote.chair.counting"
+			st.Kind, st.LabelKey = StepCountingBallots, "vote.chair.counting"
 			return st
 		case v.State == meeting.Tallied:
-			st.Kind, st.LabelKey, st.NeedsConfirmation, st.command = StepAnnounce, "vote.chair.announce", true, meeting.AnnounceVote{Item: item, Vote: v.ID}
+			st.Kind, st.LabelKey, st.NeedsConfirmation, st.command = StepAnnounceResult, "vote.chair.announce", true, meeting.AnnounceVote{Item: item, Vote: v.ID}
 			return st
 		case v.State == meeting.Posed && posed.Kind == "":
 			st.Kind, st.LabelKey, st.command = StepOpenVote, "vote.chair.open", meeting.OpenVote{Item: item, Vote: v.ID}
 			posed = st
 		case v.State == meeting.Prepared && prepared.Kind == "":
-			st.Kind, st.LabelKey, st.command = StepPoseVote, "vote.chair.pose", meeting.PoseVote{Item: item, Vote: v.ID}
+			st.Kind, st.LabelKey, st.command = StepShowVoteQuestion, "vote.chair.pose", meeting.PoseVote{Item: item, Vote: v.ID}
 			prepared = st
 		}
 	}

@@ -25,22 +25,22 @@ func TestNextStepWalksThroughMeeting(t *testing.T) {
 		if m.State.Phase == meeting.Draft {
 			who = "van"
 		}
-		next := consoleView(m.View(who), "m", agendatest.Noon).NextStep
+		next := consoleView(m.View(who), "m", agendatest.CommandTime).NextStep
 		if next.Kind == "" {
 			break
 		}
 		if !next.Enabled {
 			t.Fatalf("%s is not available", next.Kind)
 		}
-		if next.Kind == StepEnd || next.Kind == StepNext {
-			if v := consoleView(m.View("ngan"), "m", agendatest.Noon).NextStep; v.Enabled {
+		if next.Kind == StepEndLastItem || next.Kind == StepNextItem {
+			if v := consoleView(m.View("ngan"), "m", agendatest.CommandTime).NextStep; v.Enabled {
 				t.Errorf("a delegate may %s", v.Kind)
 			}
 		}
 		got = append(got, step{next.Kind, next.Item})
 		m.MustExecute(who, next.command)
 	}
-	want := []step{{StepPublish, ""}, {StepOpen, ""}, {StepStart, "1"}, {StepNext, "2"}, {StepEnd, "2"}, {StepClose, ""}}
+	want := []step{{StepPublishMeeting, ""}, {StepOpenSitting, ""}, {StepStartItem, "1"}, {StepNextItem, "2"}, {StepEndLastItem, "2"}, {StepCloseMeeting, ""}}
 	if !slices.Equal(got, want) || m.State.Phase != meeting.Closed {
 		t.Errorf("steps %v, want %v; then %s", got, want, m.State.Phase)
 	}
@@ -53,22 +53,22 @@ func TestNextStepReturnsToSkippedItems(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
-	if next := consoleView(m.View("tuong"), "m", agendatest.Noon).NextStep; next.Kind != StepNext || next.Item != "1" {
+	if next := consoleView(m.View("tuong"), "m", agendatest.CommandTime).NextStep; next.Kind != StepNextItem || next.Item != "1" {
 		t.Errorf("after item 2: %+v", next)
 	}
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Withdrawn, Reason: "chưa đủ tài liệu"})
-	if next := consoleView(m.View("tuong"), "m", agendatest.Noon).NextStep; next.Kind != StepEnd {
+	if next := consoleView(m.View("tuong"), "m", agendatest.CommandTime).NextStep; next.Kind != StepEndLastItem {
 		t.Errorf("with nothing left: %+v", next)
 	}
 	m.MustExecute("tuong", meeting.PauseSitting{})
-	if v := consoleView(m.View("tuong"), "m", agendatest.Noon); v.NextStep.Kind != StepResume || v.CanPause || !v.CanResume || !v.CanExtendBreak {
+	if v := consoleView(m.View("tuong"), "m", agendatest.CommandTime); v.NextStep.Kind != StepEndBreak || v.CanStartBreak || !v.CanEndBreak || !v.CanExtendBreak {
 		t.Errorf("in a break: %+v", v.NextStep)
 	}
-	if consoleView(m.View("ngan"), "m", agendatest.Noon).CanExtendBreak {
+	if consoleView(m.View("ngan"), "m", agendatest.CommandTime).CanExtendBreak {
 		t.Error("a delegate changes the break")
 	}
 	m.MustExecute("tuong", meeting.ResumeSitting{})
-	if v := consoleView(m.View("tuong"), "m", agendatest.Noon); !v.CanPause || v.CanExtendBreak {
+	if v := consoleView(m.View("tuong"), "m", agendatest.CommandTime); !v.CanStartBreak || v.CanExtendBreak {
 		t.Errorf("after the break: %+v", v.NextStep)
 	}
 }
@@ -77,7 +77,9 @@ func TestOpeningCanBeUndoneUntilFirstItem(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
 	m.MustExecute("van", meeting.Publish{})
-	can := func(who meeting.PersonID) bool { return consoleView(m.View(who), "m", agendatest.Noon).CanUndoOpening }
+	can := func(who meeting.PersonID) bool {
+		return consoleView(m.View(who), "m", agendatest.CommandTime).CanUndoSittingOpening
+	}
 	if can("tuong") {
 		t.Error("before it was opened")
 	}
@@ -86,7 +88,7 @@ func TestOpeningCanBeUndoneUntilFirstItem(t *testing.T) {
 		t.Errorf("by the chair: %t, by a delegate: %t", can("tuong"), can("ngan"))
 	}
 	m.MustExecute("tuong", meeting.EndSitting{Undo: true})
-	if next := consoleView(m.View("tuong"), "m", agendatest.Noon).NextStep; next.Kind != StepOpen || can("tuong") {
+	if next := consoleView(m.View("tuong"), "m", agendatest.CommandTime).NextStep; next.Kind != StepOpenSitting || can("tuong") {
 		t.Errorf("then: %+v", next)
 	}
 	m.MustExecute("tuong", meeting.OpenSitting{})
@@ -104,11 +106,11 @@ func TestChairSeesWhenProjectorHidesItem(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	v := consoleView(m.View("tuong"), "m", agendatest.Noon)
+	v := consoleView(m.View("tuong"), "m", agendatest.CommandTime)
 	if !v.HiddenFromProjector || v.CurrentItemHidden {
 		t.Errorf("hides: %t, from the chair: %t", v.HiddenFromProjector, v.CurrentItemHidden)
 	}
-	if p := projectorView(m.View("screen"), "m", agendatest.Noon); !p.CurrentItemHidden {
+	if p := projectorView(m.View("screen"), "m", agendatest.CommandTime); !p.CurrentItemHidden {
 		t.Error("the screen shows it")
 	}
 }
@@ -119,7 +121,7 @@ func TestReporterIsOfferedFirst(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	v := consoleView(m.View("tuong"), "m", agendatest.Noon)
+	v := consoleView(m.View("tuong"), "m", agendatest.CommandTime)
 	if len(v.Presenters) < 2 || v.Presenters[0].ID != "ngan" {
 		t.Errorf("offered: %+v", v.Presenters)
 	}
@@ -132,7 +134,7 @@ func TestDeputyTakesChair(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	can := func() (out []meeting.PersonID) {
 		for _, who := range []meeting.PersonID{"tuong", "pho", "ngan", "van"} {
-			if consoleView(m.View(who), "m", agendatest.Noon).CanTakeChair {
+			if consoleView(m.View(who), "m", agendatest.CommandTime).CanTakeChair {
 				out = append(out, who)
 			}
 		}
@@ -157,9 +159,9 @@ func TestQuorumMatchesRollCallAfterSittingEnds(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("ngan", meeting.RecordPresence{As: attendance.Present})
-	during := consoleView(m.View("tuong"), "m", agendatest.Noon).Quorum
+	during := consoleView(m.View("tuong"), "m", agendatest.CommandTime).Quorum
 	m.MustExecute("tuong", meeting.EndSitting{})
-	v := consoleView(m.View("tuong"), "m", agendatest.Noon)
+	v := consoleView(m.View("tuong"), "m", agendatest.CommandTime)
 	if v.Quorum != during || v.OpeningQuorum.Members != during.Members || v.OpeningQuorum.Present >= during.Present {
 		t.Errorf("during the sitting %+v; after it %+v, and for the next one %+v", during, v.Quorum, v.OpeningQuorum)
 	}

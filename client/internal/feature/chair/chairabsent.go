@@ -9,23 +9,23 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Absence describes a sitting that nobody can run because all chairs are disconnected, and that the user can take
-// over.
-type Absence struct {
+// ChairAbsence describes a sitting in which all chairs are disconnected, so that nobody can lead it. The user is
+// allowed to take over.
+type ChairAbsence struct {
 	Meeting   string
 	ChairName string // name of the presiding chair
 	Since     time.Time
-	// CanPreside means that the user may take the chair. Otherwise the user is a secretary who can act without the
-	// chair's consent.
+	// CanPreside is true if the user may become the presiding chair. If it is false, the user is a secretary who may
+	// act for the chair without the chair's consent.
 	CanPreside bool
 }
 
 // ChairAbsence returns the first meeting that the user should be asked to take over. Its Meeting is "" if there is
 // none.
-func (svc *Service) ChairAbsence() Absence {
+func (svc *Service) ChairAbsence() ChairAbsence {
 	v := svc.device.SessionView()
 	if v.ConnState != session.Live {
-		return Absence{}
+		return ChairAbsence{}
 	}
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s, me := v.Meetings[id], v.Me.ID
@@ -33,16 +33,16 @@ func (svc *Service) ChairAbsence() Absence {
 		if s.ChairAwaySince.IsZero() || s.MayChair(me) || !presides && !s.People[me].HasRole(meeting.Secretary) {
 			continue
 		}
-		return Absence{Meeting: id, ChairName: s.People[s.Presiding].Name, Since: s.ChairAwaySince, CanPreside: presides}
+		return ChairAbsence{Meeting: id, ChairName: s.People[s.Presiding].Name, Since: s.ChairAwaySince, CanPreside: presides}
 	}
-	return Absence{}
+	return ChairAbsence{}
 }
 
 // ContinueWithoutChair makes the user the presiding chair or an acting secretary of the meeting.
-func (svc *Service) ContinueWithoutChair(a Absence) error {
+func (svc *Service) ContinueWithoutChair(a ChairAbsence) error {
 	me := svc.device.SessionView().Me.ID
 	if a.CanPreside {
-		return svc.PassChair(a.Meeting, me)
+		return svc.HandOverChair(a.Meeting, me)
 	}
-	return svc.AllowActing(a.Meeting, me, true)
+	return svc.AllowActingForChair(a.Meeting, me, true)
 }

@@ -8,9 +8,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// PerformStep performs a step returned by Console. It fails with bad_state if the meeting has moved on since.
+// PerformStep performs a step returned by ConsoleView. It fails with bad_state if the meeting has moved on since.
 func (svc *Service) PerformStep(meetingID string, step Step) error {
-	now := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()).stepForPhase()
+	now := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()).nextStepForPhase()
 	if step.command == nil || now.Kind != step.Kind || now.Item != step.Item || now.Vote != step.Vote {
 		return device.NewError(meeting.BadState)
 	}
@@ -23,7 +23,8 @@ func (svc *Service) PerformStep(meetingID string, step Step) error {
 	return svc.submitWithUndo(meetingID, step.Item, step.command)
 }
 
-// submitSittingCommand submits a command for the sitting that the user currently sees.
+// submitSittingCommand submits a command that is valid only for the sitting (one session of the meeting) that the user
+// currently sees.
 func (svc *Service) submitSittingCommand(meetingID string, cmd meeting.Command) error {
 	return svc.device.Submit(meetingID, "", withPreconditions(svc.device.SessionView().Meetings[meetingID], cmd))
 }
@@ -38,8 +39,8 @@ func (svc *Service) OpenSitting(meetingID string, presiding meeting.PersonID) er
 	return svc.device.Submit(meetingID, "", meeting.OpenSitting{Presiding: presiding})
 }
 
-// Pause starts a break until the given server time, or of unknown length if it is zero.
-func (svc *Service) Pause(meetingID string, resumeAt time.Time) error {
+// StartBreak starts a break that ends at resumeAt, in server time. A zero resumeAt means that the end is unknown.
+func (svc *Service) StartBreak(meetingID string, resumeAt time.Time) error {
 	return svc.submitSittingCommand(meetingID, meeting.PauseSitting{Until: resumeAt})
 }
 
@@ -48,8 +49,8 @@ func (svc *Service) SetProjectorMode(meetingID string, mode meeting.ProjectorVie
 	return svc.device.Submit(meetingID, "", meeting.SetProjectorView{Show: mode})
 }
 
-// Resume ends the break.
-func (svc *Service) Resume(meetingID string) error {
+// EndBreak ends the break.
+func (svc *Service) EndBreak(meetingID string) error {
 	return svc.device.Submit(meetingID, "", meeting.ResumeSitting{})
 }
 
@@ -58,7 +59,7 @@ func (svc *Service) EndSitting(meetingID string) error {
 	return svc.submitSittingCommand(meetingID, meeting.EndSitting{})
 }
 
-// UndoOpening undoes the opening of the sitting.
+// UndoOpening cancels a sitting that was opened by mistake.
 func (svc *Service) UndoOpening(meetingID string) error {
 	return svc.submitSittingCommand(meetingID, meeting.EndSitting{Undo: true})
 }
@@ -68,46 +69,46 @@ func (svc *Service) CloseMeeting(meetingID string) error {
 	return svc.submitSittingCommand(meetingID, meeting.Close{})
 }
 
-// PassChair hands the chair to another person.
-func (svc *Service) PassChair(meetingID string, newChair meeting.PersonID) error {
+// HandOverChair makes another person the presiding chair.
+func (svc *Service) HandOverChair(meetingID string, newChair meeting.PersonID) error {
 	return svc.device.Submit(meetingID, "", meeting.PassChair{To: newChair, ExpectedChair: svc.device.SessionView().Meetings[meetingID].Presiding})
 }
 
-// AllowActing grants or revokes a secretary's right to give the chair's commands.
-func (svc *Service) AllowActing(meetingID string, person meeting.PersonID, allowed bool) error {
+// AllowActingForChair grants or revokes a secretary's right to give the chair's commands.
+func (svc *Service) AllowActingForChair(meetingID string, person meeting.PersonID, allowed bool) error {
 	return svc.device.Submit(meetingID, "", meeting.AllowActing{Person: person, On: allowed})
 }
 
 // StartItem starts an item and ends the running one.
 func (svc *Service) StartItem(meetingID string, item meeting.ItemID) error {
-	return svc.setState(meetingID, item, meeting.Running, "")
+	return svc.setItemState(meetingID, item, meeting.Running, "")
 }
 
 // EndItem ends an item.
 func (svc *Service) EndItem(meetingID string, item meeting.ItemID) error {
-	return svc.setState(meetingID, item, meeting.Done, "")
+	return svc.setItemState(meetingID, item, meeting.Done, "")
 }
 
 // SuspendItem leaves the running item so that it can be resumed later.
 func (svc *Service) SuspendItem(meetingID string, item meeting.ItemID) error {
-	return svc.setState(meetingID, item, meeting.Suspended, "")
+	return svc.setItemState(meetingID, item, meeting.Suspended, "")
 }
 
 // PostponeItem postpones an item to a later meeting, with a reason.
 func (svc *Service) PostponeItem(meetingID string, item meeting.ItemID, reason string) error {
-	return svc.setState(meetingID, item, meeting.Postponed, reason)
+	return svc.setItemState(meetingID, item, meeting.Postponed, reason)
 }
 
 // ReinstateItem puts a postponed or withdrawn item back on the agenda.
 func (svc *Service) ReinstateItem(meetingID string, item meeting.ItemID) error {
-	return svc.setState(meetingID, item, meeting.Waiting, "")
+	return svc.setItemState(meetingID, item, meeting.Waiting, "")
 }
 
 // WithdrawItem removes an item from the agenda, with a reason.
 func (svc *Service) WithdrawItem(meetingID string, item meeting.ItemID, reason string) error {
-	return svc.setState(meetingID, item, meeting.Withdrawn, reason)
+	return svc.setItemState(meetingID, item, meeting.Withdrawn, reason)
 }
 
-func (svc *Service) setState(meetingID string, item meeting.ItemID, state meeting.ItemState, reason string) error {
+func (svc *Service) setItemState(meetingID string, item meeting.ItemID, state meeting.ItemState, reason string) error {
 	return svc.submitWithUndo(meetingID, item, meeting.SetItemState{Item: item, To: state, Reason: reason})
 }

@@ -33,19 +33,19 @@ type StepKind string
 
 // Step kinds.
 const (
-	StepPublish StepKind = "publish"
-	StepOpen    StepKind = "open"
-	StepResume  StepKind = "resume"
-	StepStart   StepKind = "start" // start an item while none is running
-	StepNext    StepKind = "next"  // end the running item and start the next
-	StepEnd     StepKind = "end"   // end the last item
-	StepClose   StepKind = "close"
+	StepPublishMeeting StepKind = "publish"
+	StepOpenSitting    StepKind = "open"
+	StepEndBreak       StepKind = "resume"
+	StepStartItem      StepKind = "start" // start an item while none is running
+	StepNextItem       StepKind = "next"  // end the running item and start the next
+	StepEndLastItem    StepKind = "end"   // end the last item
+	StepCloseMeeting   StepKind = "close"
 
-	StepPoseVote  StepKind = "pose"     // show a question to the room
-	StepOpenVote  StepKind = "poll"     // start accepting ballots
-	StepCloseVote StepKind = "poll_end" // stop accepting ballots
-	StepCounting  StepKind = "counting" // wait while the server counts
-	StepAnnounce  StepKind = "announce" // show the result to the room
+	StepShowVoteQuestion StepKind = "pose"     // show a question to the room
+	StepOpenVote         StepKind = "poll"     // start accepting ballots
+	StepCloseVote        StepKind = "poll_end" // stop accepting ballots
+	StepCountingBallots  StepKind = "counting" // wait while the server counts
+	StepAnnounceResult   StepKind = "announce" // show the result to the room
 )
 
 // PresenterRequest is a person who asked to present.
@@ -66,12 +66,12 @@ type ConsoleView struct {
 	agenda.MeetingView
 	// ActingForName is the name of the chair for whom the user acts, or "".
 	ActingForName string
-	// ActsWithoutConsent means that the user acts without the chair's consent. CoveringSecretary names such a
-	// secretary to the chair after they return.
-	ActsWithoutConsent bool
-	CoveringSecretary  device.PersonRow
-	NextStep           Step
-	CanUndoOpening     bool
+	// ActsWithoutConsent is true if the user acts for the chair without the chair's consent. CoveringSecretary is the
+	// secretary who does so; the chair sees the name after reconnecting.
+	ActsWithoutConsent    bool
+	CoveringSecretary     device.PersonRow
+	NextStep              Step
+	CanUndoSittingOpening bool
 	// Undo is the item that the user just left and can still return to.
 	Undo UndoTarget
 	// CanTakeChair means that the user is eligible to preside and can take the chair.
@@ -80,24 +80,24 @@ type ConsoleView struct {
 	// would open; the two differ just after a sitting has ended.
 	Quorum, OpeningQuorum rollcall.Quorum
 	Guests                rollcall.GuestsView
-	Followers             session.Followers
+	Followers             session.FollowerCounts
 	PresenterRequests     []PresenterRequest
-	// Chairs lists the others who are eligible to preside.
+	// Chairs lists the other people who are eligible to preside.
 	Chairs []device.PersonRow
 	// Presenters lists who can be made the presenter.
-	Presenters                                   []device.PersonRow
-	CanPause, CanResume, CanEndSitting, CanClose bool
-	CanExtendBreak                               bool
-	CanRecallFollowers, CanPassChair             bool
+	Presenters                                                 []device.PersonRow
+	CanStartBreak, CanEndBreak, CanEndSitting, CanCloseMeeting bool
+	CanExtendBreak                                             bool
+	CanReturnAllToPresenter, CanHandOverChair                  bool
 	// ProjectorMode is what the chair chose to show on the projectors.
 	ProjectorMode       meeting.ProjectorView
 	CanSetProjectorMode bool
 	// CanApproveConclusion means that the running item has an unapproved conclusion that the user can approve.
 	CanApproveConclusion bool
 	HasSeats             bool
-	// FollowersHeld means that readers may not go ahead of the presenter. CanHoldFollowers means that the user can
-	// toggle this.
-	FollowersHeld, CanHoldFollowers bool
+	// ReadingAheadForbidden means that readers may not go ahead of the presenter. CanForbidReadingAhead means that the
+	// user can toggle this.
+	ReadingAheadForbidden, CanForbidReadingAhead bool
 	// ActingSecretaries lists the secretaries who may act for the chair. Secretaries lists all of them.
 	ActingSecretaries []meeting.PersonID
 	Secretaries       []device.PersonRow
@@ -106,37 +106,38 @@ type ConsoleView struct {
 	HiddenFromProjector bool
 	// HasPresented means that the user has presented in the running item.
 	HasPresented bool
-	// PlannedTotal excludes postponed and withdrawn items. UsedTotal covers all items.
-	PlannedTotal, UsedTotal time.Duration
+	// TotalPlannedTime excludes postponed and withdrawn items. TotalUsedTime covers all items.
+	TotalPlannedTime, TotalUsedTime time.Duration
 }
 
 // ProjectorView is the view model of the room's projector. It contains only what everyone in the room may see.
 type ProjectorView struct {
 	Status   agenda.Status
-	RoomName string // room name
+	RoomName string
 	KeyCode  string // short key fingerprint for users to compare
 	JoinURL  string // the address to type
 	JoinLink string // content of the QR code
 	// Meeting is the meeting's ID, or "" if there is none to show.
-	Meeting  string
-	Title    string
-	Phase    meeting.Phase
-	PhaseKey string
-	Item     agenda.ItemRow // zero if no item is running
-	Position agenda.Position
-	Document agenda.DocumentRow
-	Hash     string
-	Page     int
-	Pages    int
-	Viewport *session.Viewport
+	Meeting      string
+	Title        string
+	Phase        meeting.Phase
+	PhaseKey     string
+	Item         agenda.ItemRow // zero if no item is running
+	Position     agenda.Position
+	Document     agenda.DocumentRow
+	DocumentHash string
+	Page         int
+	PageCount    int
+	Viewport     *session.Viewport
 	// Presenter is the presenter's name. PresenterIsReporter means that the agenda names them as the reporter.
 	Presenter           string
 	PresenterIsReporter bool
 	// Speaker is the name of the person who has the floor.
 	Speaker string
 	// Vote is the item's current vote or its last announced result.
-	Vote *votes.ProjectedVote
-	// CurrentItemHidden means that only the message state.restricted_now may be shown.
+	Vote *votes.VoteOnProjector
+	// CurrentItemHidden is true if the running item is restricted. The projector then shows only the message
+	// state.restricted_now.
 	CurrentItemHidden bool
 	// AwaitingSitting means that the next sitting has not started. ExpectedAttendees and GuestCount then describe who
 	// is coming.
@@ -148,8 +149,8 @@ type ProjectorView struct {
 	// Items is the remaining agenda, starting with the running or next item. It is set between items and when the
 	// chair selects the agenda mode.
 	Items []agenda.ItemRow
-	// ResumesAt is the planned end of the break, or zero if unknown.
-	ResumesAt time.Time
+	// BreakEndsAt is the planned end of the break, or zero if unknown.
+	BreakEndsAt time.Time
 	// Mode is what the chair chose to show.
 	Mode meeting.ProjectorView
 	// Seats is the seating plan, if that mode is selected.

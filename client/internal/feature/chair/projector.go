@@ -14,18 +14,18 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Projector returns the view model of the projector. It depends only on the current state, and shows the meeting in
-// sitting, or else one that just ended, or else today's next one.
+// Projector returns the view model of the projector. It depends only on the current state. It shows the meeting in
+// progress, or else a meeting that just ended, or else today's next meeting.
 func (svc *Service) Projector() ProjectorView {
 	v, deviceTime := svc.device.SessionView(), svc.device.Now()
 	out := ProjectorView{Status: agenda.StatusOf(v), RoomName: v.Roster.Name, Now: v.Now(deviceTime)}
-	if m, awaited, ok := meetingToProject(v.MeetingList, out.Now); ok {
+	if m, awaited, ok := pickMeetingForProjector(v.MeetingList, out.Now); ok {
 		out = projectorView(v, m.ID, deviceTime)
 		if out.Meeting == "" { // not loaded, or no longer subscribed
 			p := meeting.Phase(m.Phase)
-			out.Meeting, out.Title, out.Phase, out.PhaseKey, out.Starts, out.Place = m.ID, m.Title, p, agenda.PhaseKeys[p], m.Starts, m.Place
+			out.Meeting, out.Title, out.Phase, out.PhaseKey, out.Starts, out.Place = m.ID, m.Title, p, agenda.MessageKeyByPhase[p], m.Starts, m.Place
 		}
-		out.AwaitingSitting = awaited && !agenda.InSitting(out.Phase)
+		out.AwaitingSitting = awaited && !agenda.IsSittingInProgress(out.Phase)
 	}
 	d := svc.device.JoinInfo()
 	out.RoomName, out.JoinURL, out.JoinLink, out.KeyCode = cmp.Or(out.RoomName, d.RoomName), d.URL, d.QRLink, d.KeyCode
@@ -35,21 +35,22 @@ func (svc *Service) Projector() ProjectorView {
 	return out
 }
 
-// endedDisplayDuration is how long the projector shows that a meeting or sitting has ended.
-const endedDisplayDuration = 15 * time.Minute
+// endMessageDuration is how long the projector shows that a meeting or sitting has ended.
+const endMessageDuration = 15 * time.Minute
 
-// meetingToProject picks the meeting for the projector; awaited means that its next sitting has not started. Among
-// several sittings it prefers one that this projector takes part in, then the one opened last. A stale sitting
-// (agenda.IsStaleSitting) is the last resort.
-func meetingToProject(list []protocol.MeetingSummary, now time.Time) (m protocol.MeetingSummary, awaited, ok bool) {
+// pickMeetingForProjector picks the meeting that the projector shows. awaited is true if the meeting's next sitting
+// has not started. If several meetings are in progress, it prefers one in which this projector is a participant, and
+// then the one opened last. It picks a sitting that was left open (see agenda.IsSittingLeftOpen) only if there is no
+// other meeting.
+func pickMeetingForProjector(list []protocol.MeetingSummary, now time.Time) (m protocol.MeetingSummary, awaited, ok bool) {
 	var running, stale, ended, next []protocol.MeetingSummary
 	for _, m := range list {
 		switch p := meeting.Phase(m.Phase); {
-		case agenda.IsStaleSitting(m, now):
+		case agenda.IsSittingLeftOpen(m, now):
 			stale = append(stale, m)
-		case agenda.InSitting(p):
+		case agenda.IsSittingInProgress(p):
 			running = append(running, m)
-		case (p == meeting.Closed || p == meeting.Adjourned) && now.Sub(m.Since) < endedDisplayDuration:
+		case (p == meeting.Closed || p == meeting.Adjourned) && now.Sub(m.Since) < endMessageDuration:
 			ended = append(ended, m)
 		case (p == meeting.Published || p == meeting.Adjourned) && agenda.IsScheduledToday(m, now):
 			next = append(next, m)
@@ -67,7 +68,7 @@ func meetingToProject(list []protocol.MeetingSummary, now time.Time) (m protocol
 	slices.SortFunc(next, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(cmp.Compare(away(a), away(b)), cmp.Compare(a.ID, b.ID))
 	})
-	if len(next) > 0 && away(next[0]) < endedDisplayDuration {
+	if len(next) > 0 && away(next[0]) < endMessageDuration {
 		ended = nil // people are arriving for the next meeting
 	}
 	switch {
@@ -90,10 +91,10 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	if !s.Exists() {
 		return out
 	}
-	out.Meeting, out.Title, out.Phase, out.PhaseKey = meetingID, s.Title, s.Phase, agenda.PhaseKeys[s.Phase]
-	out.Starts, out.Place, out.ResumesAt, out.Mode = s.Starts, s.Place, s.ResumesAt, s.ProjectorView
+	out.Meeting, out.Title, out.Phase, out.PhaseKey = meetingID, s.Title, s.Phase, agenda.MessageKeyByPhase[s.Phase]
+	out.Starts, out.Place, out.BreakEndsAt, out.Mode = s.Starts, s.Place, s.ResumesAt, s.ProjectorView
 	out.CurrentItemHidden = c.IsCurrentItemHidden()
-	if !agenda.InSitting(s.Phase) {
+	if !agenda.IsSittingInProgress(s.Phase) {
 		out.ExpectedAttendees, out.GuestCount = c.expectedAttendees()
 		return out
 	}
@@ -101,7 +102,7 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 		return out
 	}
 	if s.ProjectorView == meeting.ProjectorSeats {
-		out.Seats = rollcall.SeatsOf(c.MeetingContext)
+		out.Seats = rollcall.BuildSeatsView(c.MeetingContext)
 		out.Seats.Status = agenda.Status{}
 	}
 	if s.Current == "" || s.ProjectorView == meeting.ProjectorAgenda {
@@ -110,18 +111,18 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	if s.Current == "" {
 		return out
 	}
-	out.Item = c.Item(s.Current)
-	p := c.Presenting()
+	out.Item = c.BuildItemRow(s.Current)
+	p := c.CurrentPresentation()
 	out.Presenter, out.Position = p.PresenterName, p.Position
 	if who := s.Contents[s.Current].Floor.Speech.Person; who != "" {
-		out.Speaker = c.Name(who)
+		out.Speaker = c.PersonName(who)
 	}
 	out.PresenterIsReporter = p.PresenterName != "" && s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
-	out.Vote = votes.ProjectedVoteOf(v, meetingID, deviceTime, s.Current)
+	out.Vote = votes.BuildVoteOnProjector(v, meetingID, deviceTime, s.Current)
 	if d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document); ok {
 		shown, _ := d.Version(p.Position.Place.Version)
-		out.Document = c.Document(p.Position.Item, d)
-		out.Hash, out.Page, out.Pages = shown.Hash, p.Position.Place.Page, shown.Pages
+		out.Document = c.BuildDocumentRow(p.Position.Item, d)
+		out.DocumentHash, out.Page, out.PageCount = shown.Hash, p.Position.Place.Page, shown.Pages
 	}
 	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(s.Current))]; ok && part.Page == p.Position.Place {
 		out.Viewport = &part
@@ -129,10 +130,10 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	return out
 }
 
-// expectedAttendees lists the expected attendees based on their responses. Guests are only counted, because their
-// items may be restricted.
+// expectedAttendees lists the expected attendees, based on their responses to the invitation. Guests are counted but
+// not named, because their agenda items may be restricted.
 func (c meetingContext) expectedAttendees() (names []ExpectedAttendee, guests int) {
-	for _, p := range agenda.ByPrecedence(c.State) {
+	for _, p := range agenda.ParticipantsByPrecedence(c.State) {
 		answer := c.State.RSVPs[p.Person]
 		switch {
 		case p.HasRole(meeting.Guest):
@@ -140,7 +141,7 @@ func (c meetingContext) expectedAttendees() (names []ExpectedAttendee, guests in
 				guests++
 			}
 		case p.StandInFor != "":
-			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.Position, StandInFor: c.Name(p.StandInFor)})
+			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.Position, StandInFor: c.PersonName(p.StandInFor)})
 		case !p.ExpectsRSVP() || answer.Reply == meeting.Absent || c.hasStandIn(p.Person):
 		case answer.Reply == meeting.StandsIn:
 			names = append(names, ExpectedAttendee{Name: answer.Name, Position: answer.Position, StandInFor: p.Name})
@@ -175,7 +176,7 @@ func (c meetingContext) remainingItems() (out []agenda.ItemRow) {
 	for _, id := range slices.Concat(s.Agenda[at:], s.Agenda[:at]) {
 		switch s.Items[id].State {
 		case meeting.Waiting, meeting.Running, meeting.Suspended:
-			row := c.Item(id)
+			row := c.BuildItemRow(id)
 			if row.Restricted && !row.IsCurrent {
 				row = row.Redacted()
 			}

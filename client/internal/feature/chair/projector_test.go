@@ -12,7 +12,7 @@ import (
 )
 
 // The projector picks the right one of two meetings at any time of day, even if it was just switched on.
-func TestMeetingToProject(t *testing.T) {
+func TestPickMeetingForProjector(t *testing.T) {
 	noon := time.Date(2026, 11, 23, 12, 0, 0, 0, time.Local)
 	at := func(id string, p meeting.Phase, starts, since time.Duration, functions ...string) protocol.MeetingSummary {
 		return protocol.MeetingSummary{ID: id, Phase: string(p), Starts: noon.Add(starts), Ends: noon.Add(starts + 2*time.Hour), Since: noon.Add(since), Changed: noon, Roles: functions}
@@ -42,7 +42,7 @@ func TestMeetingToProject(t *testing.T) {
 		"nothing else is on":        {list{at("forgotten", meeting.Open, -27*time.Hour, -27*time.Hour)}, "forgotten", false},
 		"closed the day after":      {list{at("over", meeting.Closed, -27*time.Hour, -24*time.Hour), at("next", meeting.Published, 2*time.Hour, 0)}, "next", true},
 	} {
-		m, awaited, ok := meetingToProject(c.list, noon)
+		m, awaited, ok := pickMeetingForProjector(c.list, noon)
 		if m.ID != c.want || awaited != c.awaited || ok != (c.want != "") {
 			t.Errorf("%s: %q, awaited: %t; want %q, %t", name, m.ID, awaited, c.want, c.awaited)
 		}
@@ -65,7 +65,7 @@ func TestProjectorListsExpectedAttendees(t *testing.T) {
 	m.MustExecute("van", meeting.GiveRSVP{Person: "ill", Reply: meeting.Absent, Reason: "ốm"})
 	m.MustExecute("van", meeting.GiveRSVP{Person: "away", Reply: meeting.StandsIn, Name: "Chi"})
 	m.MustExecute("van", meeting.GiveRSVP{Person: "two", Reply: meeting.Absent, Reason: "bận"})
-	v := projectorView(m.View("screen"), "m", agendatest.Noon)
+	v := projectorView(m.View("screen"), "m", agendatest.CommandTime)
 	want := []ExpectedAttendee{{Name: "Tường"}, {Name: "Ngân"}, {Name: "Chi", StandInFor: "away"}, {Name: "deputy", StandInFor: "busy"}}
 	if len(v.ExpectedAttendees) != len(want) || v.GuestCount != 1 {
 		t.Fatalf("expected %+v and %d guests", v.ExpectedAttendees, v.GuestCount)
@@ -77,7 +77,7 @@ func TestProjectorListsExpectedAttendees(t *testing.T) {
 	}
 }
 
-// A projector that is not a participant shows the same as one that is, and nothing restricted.
+// A projector shows the same content whether or not it is a participant of the meeting. It shows no restricted content.
 func TestProjectorNeedNotBeParticipant(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 3)
@@ -95,7 +95,7 @@ func TestProjectorNeedNotBeParticipant(t *testing.T) {
 			s = s.EvictItem("2")
 		}
 		v.Meetings = map[string]meeting.State{"m": s}
-		return projectorView(v, "m", agendatest.Noon)
+		return projectorView(v, "m", agendatest.CommandTime)
 	}
 	if v := see(); len(v.Items) != 3 || v.Items[0].Title != "Mục 1" || v.Items[1].Title != "" {
 		t.Errorf("before the first item: %+v", v.Items)
@@ -116,9 +116,9 @@ func TestProjectorNeedNotBeParticipant(t *testing.T) {
 	if v := see(); len(v.Items) != 1 || v.Items[0].ID != "3" {
 		t.Errorf("between two items: %+v", v.Items)
 	}
-	until := agendatest.Noon.Add(15 * time.Minute)
+	until := agendatest.CommandTime.Add(15 * time.Minute)
 	m.MustExecute("tuong", meeting.PauseSitting{Until: until})
-	if v := see(); v.Phase != meeting.Paused || !v.ResumesAt.Equal(until) {
+	if v := see(); v.Phase != meeting.Paused || !v.BreakEndsAt.Equal(until) {
 		t.Errorf("the break: %+v", v)
 	}
 }
@@ -134,7 +134,7 @@ func TestProjectorShowsSeatingPlan(t *testing.T) {
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
-	see := func() ProjectorView { return projectorView(m.View("ngan"), "m", agendatest.Noon) }
+	see := func() ProjectorView { return projectorView(m.View("ngan"), "m", agendatest.CommandTime) }
 	if v := see(); len(v.Seats.Seats) > 0 {
 		t.Errorf("in automatic mode the projector shows %+v", v.Seats)
 	}
@@ -157,11 +157,11 @@ func TestProjectorShowsSpeaker(t *testing.T) {
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
-	if v := projectorView(m.View("ngan"), "m", agendatest.Noon); v.Speaker != "Ngân" || v.Presenter != "Tường" {
+	if v := projectorView(m.View("ngan"), "m", agendatest.CommandTime); v.Speaker != "Ngân" || v.Presenter != "Tường" {
 		t.Errorf("speaks %q, turns %q", v.Speaker, v.Presenter)
 	}
 	m.MustExecute("tuong", meeting.EndSpeech{Item: "1", Person: "ngan"})
-	if v := projectorView(m.View("ngan"), "m", agendatest.Noon); v.Speaker != "" {
+	if v := projectorView(m.View("ngan"), "m", agendatest.CommandTime); v.Speaker != "" {
 		t.Errorf("%q speaks on", v.Speaker)
 	}
 }
@@ -176,7 +176,7 @@ func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	withheld := func(when string, at int) {
 		t.Helper()
-		v := projectorView(m.View("screen"), "m", agendatest.Noon)
+		v := projectorView(m.View("screen"), "m", agendatest.CommandTime)
 		if len(v.Items) <= at {
 			t.Fatalf("%s: the agenda is %+v", when, v.Items)
 		}
@@ -192,7 +192,7 @@ func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 	withheld("between two items", 0)
 	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
 	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
-	if v := projectorView(m.View("screen"), "m", agendatest.Noon); v.Item.Title != "Nhân sự" || len(v.Items) == 0 || v.Items[0].Title != "Nhân sự" {
+	if v := projectorView(m.View("screen"), "m", agendatest.CommandTime); v.Item.Title != "Nhân sự" || len(v.Items) == 0 || v.Items[0].Title != "Nhân sự" {
 		t.Errorf("while the item runs: %q, %+v", v.Item.Title, v.Items)
 	}
 }

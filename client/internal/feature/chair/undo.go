@@ -11,17 +11,17 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// undoWindow is how long leaving an item can be undone.
-const undoWindow = time.Minute
+// itemChangeUndoWindow is how long the chair can return to the previous agenda item after leaving it.
+const itemChangeUndoWindow = time.Minute
 
-// itemUndoState is the state of an item that was left on this device. It allows undoing a wrong tap, which would
-// otherwise clear the speaker queue, dismiss the guests and reset the presenter.
+// itemUndoState is the saved state of the agenda item that the user just left. Leaving an item clears the speaker
+// queue, dismisses the guests and resets the presenter. This state lets the user undo all three after a wrong tap.
 type itemUndoState struct {
 	meeting      string
 	item         meeting.ItemID
-	leftBy       meeting.PersonID
+	leftByPerson meeting.PersonID
 	leftAt       time.Time
-	queue        []floor.Request // the interrupted speaker is first
+	speakerQueue []floor.Request // the interrupted speaker is first
 	presenter    meeting.PersonID
 	calledGuests []meeting.PersonID // guests who were called in; guestsInRoom holds those present
 	guestsInRoom []meeting.PersonID
@@ -36,7 +36,7 @@ func (svc *Service) submitWithUndo(meetingID string, item meeting.ItemID, cmd me
 		return err
 	}
 	undo := captureUndoState(s, was)
-	undo.meeting, undo.leftBy, undo.leftAt = meetingID, v.Me.ID, svc.device.Now()
+	undo.meeting, undo.leftByPerson, undo.leftAt = meetingID, v.Me.ID, svc.device.Now()
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.undoState = undo
@@ -63,12 +63,13 @@ func withPreconditions(s meeting.State, cmd meeting.Command) meeting.Command {
 	return cmd
 }
 
-// captureUndoState captures what an item loses when it is left.
+// captureUndoState saves an item's speaker queue, guests and presenter, which are cleared when the chair leaves the
+// item.
 func captureUndoState(s meeting.State, item meeting.ItemID) itemUndoState {
 	content, guests := s.Contents[item], s.Items[item].Guests
-	undo := itemUndoState{item: item, queue: slices.Clone(content.Floor.Requests), presenter: content.Presenter}
+	undo := itemUndoState{item: item, speakerQueue: slices.Clone(content.Floor.Requests), presenter: content.Presenter}
 	if speech := content.Floor.Speech; speech.Person != "" {
-		undo.queue = slices.Insert(undo.queue, 0, floor.Request{Person: speech.Person, Kind: speech.Kind})
+		undo.speakerQueue = slices.Insert(undo.speakerQueue, 0, floor.Request{Person: speech.Person, Kind: speech.Kind})
 	}
 	for _, who := range s.GuestsOf(item) {
 		switch guests.LatestEntry(who).As {
@@ -88,7 +89,7 @@ func (svc *Service) undoableItem(v session.View, meetingID string) meeting.ItemI
 	svc.mu.Unlock()
 	now := svc.device.Now()
 	s := newMeetingContext(v, meetingID, now)
-	if undo.meeting != meetingID || undo.leftBy != v.Me.ID || now.Sub(undo.leftAt) >= undoWindow || s.State.Current == undo.item || !s.Can(resumeItemCommand(undo.item)) {
+	if undo.meeting != meetingID || undo.leftByPerson != v.Me.ID || now.Sub(undo.leftAt) >= itemChangeUndoWindow || s.State.Current == undo.item || !s.WouldAccept(resumeItemCommand(undo.item)) {
 		return ""
 	}
 	return undo.item
@@ -98,8 +99,8 @@ func resumeItemCommand(item meeting.ItemID) meeting.Command {
 	return meeting.SetItemState{Item: item, To: meeting.Running, Previous: meeting.Suspended}
 }
 
-// ReturnToItem undoes leaving an item: it runs again with its guests, presenter and speaker queue. An item started
-// meanwhile is suspended.
+// ReturnToItem restarts the agenda item that the user just left, with its guests, presenter and speaker queue. If
+// another item has started meanwhile, that item is suspended.
 func (svc *Service) ReturnToItem(meetingID string) (err error) {
 	v := svc.device.SessionView()
 	item := svc.undoableItem(v, meetingID)
@@ -113,14 +114,14 @@ func (svc *Service) ReturnToItem(meetingID string) (err error) {
 	undo := svc.undoState
 	svc.undoState = itemUndoState{}
 	svc.mu.Unlock()
-	for _, again := range undo.restoreCommands(svc.device.SessionView().Meetings[meetingID]) {
+	for _, again := range undo.commandsToRestoreItem(svc.device.SessionView().Meetings[meetingID]) {
 		_ = svc.device.Submit(meetingID, item, again) // expected to fail for people who have left
 	}
 	return nil
 }
 
-// restoreCommands returns the commands that restore the item's guests, presenter and queue.
-func (l itemUndoState) restoreCommands(s meeting.State) (out []meeting.Command) {
+// commandsToRestoreItem returns the commands that restore the item's guests, presenter and queue.
+func (l itemUndoState) commandsToRestoreItem(s meeting.State) (out []meeting.Command) {
 	for as, who := range map[attendance.Presence][]meeting.PersonID{attendance.Called: l.calledGuests, attendance.Present: l.guestsInRoom} {
 		if len(who) > 0 {
 			out = append(out, meeting.SetGuestPresence{Item: l.item, People: who, As: as})
@@ -129,7 +130,7 @@ func (l itemUndoState) restoreCommands(s meeting.State) (out []meeting.Command) 
 	if l.presenter != "" && l.presenter != s.Contents[l.item].Presenter {
 		out = append(out, meeting.GivePresenter{Item: l.item, To: l.presenter})
 	}
-	for _, w := range l.queue {
+	for _, w := range l.speakerQueue {
 		out = append(out, meeting.RequestFloor{Item: l.item, Type: w.Kind, Person: w.Person})
 	}
 	return out

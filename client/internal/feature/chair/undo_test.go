@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// A command queued offline may arrive after others have moved the meeting on.
+// A command that was queued offline may arrive after other users have changed the meeting's state.
 func TestCommandsCarryPreconditions(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
@@ -20,17 +20,17 @@ func TestCommandsCarryPreconditions(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	d := devicetest.New(t, m.View("tuong"), agendatest.Noon)
+	d := devicetest.New(t, m.View("tuong"), agendatest.CommandTime)
 	c := New(d, nil, nil, nil)
 	c.StartItem("m", "2")
-	c.PerformStep("m", consoleView(m.View("tuong"), "m", agendatest.Noon).NextStep)
-	c.PassChair("m", "ngan")
-	c.Pause("m", agendatest.Noon)
+	c.PerformStep("m", consoleView(m.View("tuong"), "m", agendatest.CommandTime).NextStep)
+	c.HandOverChair("m", "ngan")
+	c.StartBreak("m", agendatest.CommandTime)
 	c.EndSitting("m")
 	c.CloseMeeting("m")
 	next := meeting.SetItemState{Item: "2", To: meeting.Running, ExpectedState: meeting.Waiting, ExpectedCurrent: "1"}
 	want := []meeting.Command{next, next, meeting.PassChair{To: "ngan", ExpectedChair: "tuong"},
-		meeting.PauseSitting{Until: agendatest.Noon, Sitting: 1}, meeting.EndSitting{Sitting: 1}, meeting.Close{Sitting: 1}}
+		meeting.PauseSitting{Until: agendatest.CommandTime, Sitting: 1}, meeting.EndSitting{Sitting: 1}, meeting.Close{Sitting: 1}}
 	if diff := cmp.Diff(want, d.TakeCommands()); diff != "" {
 		t.Error(diff)
 	}

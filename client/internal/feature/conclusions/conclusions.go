@@ -13,18 +13,18 @@ import (
 // View is the view model of an item's conclusion.
 type View struct {
 	Status agenda.Status
-	// Item includes the current conclusion. Visible means that the user may see the item.
-	Item    agenda.ItemRow
-	Visible bool
+	// Item is the agenda item, including its current conclusion. Visible is true if the user may see the item.
+	Item        agenda.ItemRow
+	ItemVisible bool
 	// EarlierRevisions lists the previous revisions, newest first.
 	EarlierRevisions []agenda.Conclusion
 	// CanWrite means that the user is a secretary or the chair of the meeting.
 	CanWrite bool
 	// CanApprove means that the user is the chair and the current text is not approved yet.
 	CanApprove bool
-	// OnProjector means that the projectors show the conclusion. CanShowOnProjector means that the user can toggle
-	// this.
-	OnProjector, CanShowOnProjector bool
+	// ShownOnProjector means that the projectors show the conclusion. CanShowOnProjector means that the user can
+	// toggle this.
+	ShownOnProjector, CanShowOnProjector bool
 	// Speakers lists the reporter and the people who spoke on the item, in order.
 	Speakers []device.PersonRow
 }
@@ -37,29 +37,29 @@ func New(d device.Host) *Service { return &Service{device: d} }
 
 // Conclusion returns the view of an item's conclusion.
 func (svc *Service) Conclusion(meetingID string, item meeting.ItemID) View {
-	return viewOf(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()), item)
+	return buildView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()), item)
 }
 
-func viewOf(c agenda.MeetingContext, item meeting.ItemID) View {
-	out := View{Status: c.Status(), Visible: c.State.MaySeeItem(c.Me, item)}
-	if !out.Visible {
+func buildView(c agenda.MeetingContext, item meeting.ItemID) View {
+	out := View{Status: c.Status(), ItemVisible: c.State.MaySeeItem(c.Me, item)}
+	if !out.ItemVisible {
 		return out
 	}
-	out.Item, out.CanWrite = c.Item(item), c.State.MayRecordConclusion(c.Me, item)
+	out.Item, out.CanWrite = c.BuildItemRow(item), c.State.MayRecordConclusion(c.Me, item)
 	if all := c.Conclusions(item); len(all) > 0 {
 		out.EarlierRevisions = all[1:]
 	}
 	out.CanApprove = c.WouldChange(meeting.ApproveConclusion{Item: item, Number: out.Item.Conclusion.Revision})
-	out.OnProjector = item == c.State.Current && c.State.ProjectorView == meeting.ProjectorConclusion
-	out.CanShowOnProjector = item == c.State.Current && c.Can(meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
+	out.ShownOnProjector = item == c.State.Current && c.State.ProjectorView == meeting.ProjectorConclusion
+	out.CanShowOnProjector = item == c.State.Current && c.WouldAccept(meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
 	if out.CanWrite {
-		out.Speakers = speakers(c, item)
+		out.Speakers = listSpeakers(c, item)
 	}
 	return out
 }
 
-// speakers returns the item's reporter and everyone who has or had the floor.
-func speakers(c agenda.MeetingContext, item meeting.ItemID) (out []device.PersonRow) {
+// listSpeakers returns the item's reporter and everyone who is speaking or has spoken on the item.
+func listSpeakers(c agenda.MeetingContext, item meeting.ItemID) (out []device.PersonRow) {
 	f := c.State.Contents[item].Floor
 	who := []meeting.PersonID{c.State.ItemDetails(item).Reporter}
 	for _, s := range f.History {

@@ -17,9 +17,9 @@ func TestConclusionPermissionsByRole(t *testing.T) {
 	m.AddItem("1", 0)
 	m.MustExecute("van", meeting.Publish{})
 	seen := func(who meeting.PersonID) View {
-		return viewOf(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon), "1")
+		return buildView(agenda.NewMeetingContext(m.View(who), "m", agendatest.CommandTime), "1")
 	}
-	if v := seen("van"); v.CanWrite || !v.Visible {
+	if v := seen("van"); v.CanWrite || !v.ItemVisible {
 		t.Errorf("before the sitting: %+v", v)
 	}
 	m.MustExecute("tuong", meeting.OpenSitting{})
@@ -31,25 +31,25 @@ func TestConclusionPermissionsByRole(t *testing.T) {
 	for _, text := range []string{"Một", "Hai"} {
 		m.MustExecute("van", meeting.RecordConclusion{Item: "1", Text: text})
 	}
-	if v := seen("tuong"); !v.CanApprove || !v.CanShowOnProjector || v.OnProjector || v.Item.Conclusion.Text != "Hai" || v.Item.Conclusion.AuthorName != "Vân" || len(v.EarlierRevisions) != 1 || v.EarlierRevisions[0].Text != "Một" {
+	if v := seen("tuong"); !v.CanApprove || !v.CanShowOnProjector || v.ShownOnProjector || v.Item.Conclusion.Text != "Hai" || v.Item.Conclusion.AuthorName != "Vân" || len(v.EarlierRevisions) != 1 || v.EarlierRevisions[0].Text != "Một" {
 		t.Errorf("the chair: %+v", v)
 	}
 	m.MustExecute("tuong", meeting.ApproveConclusion{Item: "1", Number: 2})
 	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
-	if v := seen("tuong"); v.CanApprove || !v.OnProjector || v.Item.Conclusion.ApprovedBy != "Tường" {
+	if v := seen("tuong"); v.CanApprove || !v.ShownOnProjector || v.Item.Conclusion.ApprovedBy != "Tường" {
 		t.Errorf("approved: %+v", v)
 	}
 	if v := seen("ngan"); v.CanWrite || v.CanApprove || v.CanShowOnProjector || v.Item.Conclusion.Text != "Hai" {
 		t.Errorf("a delegate: %+v", v)
 	}
-	if v := seen("nobody"); v.Visible || v.Item.Conclusion.Text != "" {
+	if v := seen("nobody"); v.ItemVisible || v.Item.Conclusion.Text != "" {
 		t.Errorf("an outsider: %+v", v)
 	}
 }
 
 func TestConclusionCommands(t *testing.T) {
 	m := agendatest.New(t)
-	d := devicetest.New(t, m.View("van"), agendatest.Noon)
+	d := devicetest.New(t, m.View("van"), agendatest.CommandTime)
 	c := New(d)
 	c.RecordConclusion("m", "1", "Một")
 	c.ShowConclusion("m", true)

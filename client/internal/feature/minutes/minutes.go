@@ -15,13 +15,14 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// Row is one note.
-type Row struct {
+// NoteRow is one note.
+type NoteRow struct {
 	ID         secretariat.NoteID
 	Item       meeting.ItemID
 	ItemNumber string // item number, or "" for a general note
 	At         time.Time
-	// Speaker is who had the floor, or "". AuthorName is the author's name if it is another secretary.
+	// Speaker is the name of the person who was speaking, or "". AuthorName is the name of the note's author; it is set
+	// only if another secretary wrote the note.
 	Speaker, AuthorName string
 	Text                string
 	Edited              bool
@@ -41,12 +42,13 @@ type View struct {
 	CanTakeNotes bool
 	// Target is the item for the next note. Its ID is "" for a general note.
 	Target NoteTarget
-	// Speaker is who has the floor, or who had it when the user started typing.
+	// Speaker is the name of the current speaker. While the user types a note, it is the person who was speaking at the
+	// first keystroke.
 	Speaker string
 	// TypingSince is when the user started typing, or zero.
 	TypingSince time.Time
 	// Rows holds the newest notes, up to the requested limit. Total counts all of them.
-	Rows  []Row
+	Rows  []NoteRow
 	Total int
 }
 
@@ -54,11 +56,11 @@ type View struct {
 type Service struct {
 	device device.Host
 
-	mu     sync.Mutex
-	drafts map[string]noteDraft // by meeting
+	mu              sync.Mutex
+	draftsByMeeting map[string]noteDraft
 }
 
-// noteDraft fixes a note's item and time at the moment the user starts typing.
+// noteDraft records a note's agenda item and time at the moment when the user starts typing.
 type noteDraft struct {
 	item      meeting.ItemID
 	startedAt time.Time
@@ -67,20 +69,20 @@ type noteDraft struct {
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
 	svc := &Service{device: d}
-	d.AddHooks(device.Hooks{OnEnter: func(*device.Login) {
+	d.AddHooks(device.Hooks{OnLoginStart: func(*device.Login) {
 		svc.mu.Lock()
 		defer svc.mu.Unlock()
-		svc.drafts = nil
+		svc.draftsByMeeting = nil
 	}})
 	return svc
 }
 
-// NotesTaken returns up to limit notes of an item, or of the whole meeting if itemID is "".
-func (svc *Service) NotesTaken(meetingID string, itemID meeting.ItemID, limit int) View {
+// NotesView returns up to limit notes of an item, or of the whole meeting if itemID is "".
+func (svc *Service) NotesView(meetingID string, itemID meeting.ItemID, limit int) View {
 	svc.mu.Lock()
-	draft := svc.drafts[meetingID]
+	draft := svc.draftsByMeeting[meetingID]
 	svc.mu.Unlock()
-	return viewOf(newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()), itemID, limit, draft)
+	return buildView(newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()), itemID, limit, draft)
 }
 
 type meetingContext struct{ agenda.MeetingContext }
@@ -89,7 +91,7 @@ func newMeetingContext(v session.View, meetingID string, deviceTime time.Time) m
 	return meetingContext{agenda.NewMeetingContext(v, meetingID, deviceTime)}
 }
 
-func viewOf(c meetingContext, itemID meeting.ItemID, limit int, draft noteDraft) View {
+func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDraft) View {
 	out := View{Status: c.Status(), CanTakeNotes: c.State.MaySeeSecretariatStream(c.Me, "")}
 	if !out.CanTakeNotes {
 		return out
@@ -99,8 +101,8 @@ func viewOf(c meetingContext, itemID meeting.ItemID, limit int, draft noteDraft)
 		on, at, out.TypingSince = draft.item, draft.startedAt, draft.startedAt
 	}
 	out.Target = c.noteTarget(on, c.State.ItemNumbers())
-	out.Speaker = c.Name(c.State.Contents[on].Floor.SpeakerAt(at))
-	out.Rows, out.Total = c.rows(itemID, limit)
+	out.Speaker = c.PersonName(c.State.Contents[on].Floor.SpeakerAt(at))
+	out.Rows, out.Total = c.newestNoteRows(itemID, limit)
 	return out
 }
 
@@ -116,8 +118,8 @@ func (c meetingContext) noteTarget(id meeting.ItemID, numbers map[meeting.ItemID
 	return NoteTarget{ID: id, Number: numbers[id], Title: c.State.ItemDetails(id).Title, Running: id != "" && id == c.State.Current, NoteCount: len(c.State.Secretariat[id].Notes)}
 }
 
-// rows returns the newest notes of one item, or of all visible items if itemID is "".
-func (c meetingContext) rows(itemID meeting.ItemID, limit int) (out []Row, total int) {
+// newestNoteRows returns the newest notes of one item, or of all visible items if itemID is "".
+func (c meetingContext) newestNoteRows(itemID meeting.ItemID, limit int) (out []NoteRow, total int) {
 	numbers := c.State.ItemNumbers()
 	left := map[meeting.ItemID][]secretariat.Note{}
 	for item, d := range c.State.Secretariat {
@@ -131,9 +133,9 @@ func (c meetingContext) rows(itemID meeting.ItemID, limit int) (out []Row, total
 		notes := left[newest]
 		n := notes[len(notes)-1]
 		left[newest] = notes[:len(notes)-1]
-		row := Row{ID: n.ID, Item: newest, ItemNumber: numbers[newest], At: n.At, Speaker: c.Name(n.Speaker), Text: n.Text, Edited: !n.EditedAt.IsZero()}
+		row := NoteRow{ID: n.ID, Item: newest, ItemNumber: numbers[newest], At: n.At, Speaker: c.PersonName(n.Speaker), Text: n.Text, Edited: !n.EditedAt.IsZero()}
 		if n.By != c.Me {
-			row.AuthorName = c.Name(n.By)
+			row.AuthorName = c.PersonName(n.By)
 		}
 		out = append(out, row)
 	}
@@ -165,21 +167,21 @@ func (svc *Service) NoteTargets(meetingID string) []NoteTarget {
 	return out
 }
 
-// UpdateNoteDraft is called with the input field's text. The first character fixes the note's time and item; clearing
-// the field resets them. itemID is as for NotesTaken.
+// UpdateNoteDraft must be called whenever the text of the input field changes. The first character sets the note's
+// time and item, and clearing the field resets them. itemID has the same meaning as in NotesView.
 func (svc *Service) UpdateNoteDraft(meetingID string, itemID meeting.ItemID, text string) {
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	svc.mu.Lock()
-	_, begun := svc.drafts[meetingID]
+	_, begun := svc.draftsByMeeting[meetingID]
 	empty := strings.TrimSpace(text) == ""
 	switch {
 	case empty:
-		delete(svc.drafts, meetingID)
+		delete(svc.draftsByMeeting, meetingID)
 	case !begun:
-		if svc.drafts == nil {
-			svc.drafts = map[string]noteDraft{}
+		if svc.draftsByMeeting == nil {
+			svc.draftsByMeeting = map[string]noteDraft{}
 		}
-		svc.drafts[meetingID] = noteDraft{s.targetItem(itemID), s.Now}
+		svc.draftsByMeeting[meetingID] = noteDraft{s.targetItem(itemID), s.Now}
 	}
 	svc.mu.Unlock()
 	if begun == empty {
@@ -191,7 +193,7 @@ func (svc *Service) UpdateNoteDraft(meetingID string, itemID meeting.ItemID, tex
 func (svc *Service) TakeNote(meetingID string, itemID meeting.ItemID, text string) (err error) {
 	svc.UpdateNoteDraft(meetingID, itemID, text)
 	svc.mu.Lock()
-	draft := svc.drafts[meetingID]
+	draft := svc.draftsByMeeting[meetingID]
 	svc.mu.Unlock()
 	err = svc.device.Submit(meetingID, draft.item, meeting.TakeNote{Item: draft.item, Note: secretariat.NoteID(uuid.NewString()), At: draft.startedAt, Text: text})
 	if err == nil {
@@ -201,16 +203,16 @@ func (svc *Service) TakeNote(meetingID string, itemID meeting.ItemID, text strin
 }
 
 // EditNote changes the text of a note.
-func (svc *Service) EditNote(meetingID string, r Row, text string) error {
+func (svc *Service) EditNote(meetingID string, r NoteRow, text string) error {
 	return svc.device.Submit(meetingID, r.Item, meeting.EditNote{Item: r.Item, Note: r.ID, Text: text})
 }
 
 // RemoveNote deletes a note. RestoreNote undoes this.
-func (svc *Service) RemoveNote(meetingID string, r Row) error {
+func (svc *Service) RemoveNote(meetingID string, r NoteRow) error {
 	return svc.device.Submit(meetingID, r.Item, meeting.RemoveNote{Item: r.Item, Note: r.ID})
 }
 
 // RestoreNote restores a deleted note with its time and speaker.
-func (svc *Service) RestoreNote(meetingID string, r Row) error {
+func (svc *Service) RestoreNote(meetingID string, r NoteRow) error {
 	return svc.device.Submit(meetingID, r.Item, meeting.TakeNote{Item: r.Item, Note: r.ID, At: r.At, Text: r.Text})
 }

@@ -25,25 +25,25 @@ func meetingInSitting(t *testing.T) *agendatest.Meeting {
 
 func TestNoteUsesTimeOfFirstKeystroke(t *testing.T) {
 	m := meetingInSitting(t)
-	d := devicetest.New(t, m.View("van"), agendatest.Noon.Add(time.Minute))
+	d := devicetest.New(t, m.View("van"), agendatest.CommandTime.Add(time.Minute))
 	c := New(d)
-	if v := c.NotesTaken("m", "", 10); !v.CanTakeNotes || v.Target.ID != "1" || !v.Target.Running || v.Speaker != "Ngân" || !v.TypingSince.IsZero() {
+	if v := c.NotesView("m", "", 10); !v.CanTakeNotes || v.Target.ID != "1" || !v.Target.Running || v.Speaker != "Ngân" || !v.TypingSince.IsZero() {
 		t.Errorf("before anything is written: %+v", v)
 	}
 	c.UpdateNoteDraft("m", "", "Đ")
 	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
-	later := New(devicetest.New(t, m.View("van"), agendatest.Noon.Add(time.Hour)))
-	later.drafts = c.drafts
-	if v := later.NotesTaken("m", "", 10); v.Target.ID != "1" || !v.TypingSince.Equal(agendatest.Noon.Add(time.Minute)) {
+	later := New(devicetest.New(t, m.View("van"), agendatest.CommandTime.Add(time.Hour)))
+	later.draftsByMeeting = c.draftsByMeeting
+	if v := later.NotesView("m", "", 10); v.Target.ID != "1" || !v.TypingSince.Equal(agendatest.CommandTime.Add(time.Minute)) {
 		t.Errorf("while the next item runs: %+v", v)
 	}
 	if err := later.TakeNote("m", "", "Đồng ý"); err != nil {
 		t.Fatal(err)
 	}
-	if v := later.NotesTaken("m", "", 10); v.Target.ID != "2" || !v.TypingSince.IsZero() {
+	if v := later.NotesView("m", "", 10); v.Target.ID != "2" || !v.TypingSince.IsZero() {
 		t.Errorf("the next one: %+v", v)
 	}
-	if v := later.NotesTaken("m", "1", 10); v.Target.ID != "1" || v.Target.Running {
+	if v := later.NotesView("m", "1", 10); v.Target.ID != "1" || v.Target.Running {
 		t.Errorf("on the one that has ended: %+v", v)
 	}
 }
@@ -51,10 +51,10 @@ func TestNoteUsesTimeOfFirstKeystroke(t *testing.T) {
 func TestOnlySecretariesHaveNotes(t *testing.T) {
 	m := meetingInSitting(t)
 	for n, item := range []meeting.ItemID{"", "1", "2", "1"} {
-		m.MustExecute("van", meeting.TakeNote{Item: item, Note: []meeting.TakeNote{{Note: "a"}, {Note: "b"}, {Note: "c"}, {Note: "d"}}[n].Note, At: agendatest.Noon.Add(time.Duration(n-9) * time.Minute), Text: "Ghi"})
+		m.MustExecute("van", meeting.TakeNote{Item: item, Note: []meeting.TakeNote{{Note: "a"}, {Note: "b"}, {Note: "c"}, {Note: "d"}}[n].Note, At: agendatest.CommandTime.Add(time.Duration(n-9) * time.Minute), Text: "Ghi"})
 	}
 	order := func(who meeting.PersonID, of meeting.ItemID, limit int) (out string, total int) {
-		v := viewOf(newMeetingContext(m.View(who), "m", agendatest.Noon), of, limit, noteDraft{})
+		v := buildView(newMeetingContext(m.View(who), "m", agendatest.CommandTime), of, limit, noteDraft{})
 		for _, r := range v.Rows {
 			out += string(r.ID)
 		}

@@ -9,12 +9,12 @@ import (
 	"phonghop/client/internal/platform/jsyield"
 )
 
-// maxPixels limits the image size decoded by the browser: the largest page image plus a margin.
-const maxPixels = 64 << 20
+// maxDecodedImagePixels limits the image size decoded by the browser: the largest page image plus a margin.
+const maxDecodedImagePixels = 64 << 20
 
-// decode decodes an image to RGBA. It uses the browser's decoder, which runs off the only Go thread, and falls back to
-// Go.
-func decode(data []byte) (*image.RGBA, error) {
+// decodeImage decodes an image to RGBA. It uses the browser's decoder, which does not block Go's only thread. If that
+// fails, it uses Go's decoders.
+func decodeImage(data []byte) (*image.RGBA, error) {
 	if img, err := decodeInBrowser(data); err == nil {
 		return img, nil
 	}
@@ -37,7 +37,7 @@ func decodeInBrowser(data []byte) (img *image.RGBA, err error) {
 	}
 	defer bitmap.Call("close")
 	w, h := bitmap.Get("width").Int(), bitmap.Get("height").Int()
-	if w < 1 || h < 1 || w*h > maxPixels {
+	if w < 1 || h < 1 || w*h > maxDecodedImagePixels {
 		return nil, fmt.Errorf("invalid image size %d x %d", w, h)
 	}
 	canvas := newCanvas(w, h)
@@ -47,7 +47,8 @@ func decodeInBrowser(data []byte) (img *image.RGBA, err error) {
 	return img, copyPixels(img, context)
 }
 
-// copyPixels copies a canvas's pixels in bands, yielding between them so that the browser can handle input and render.
+// copyPixels copies a canvas's pixels a few rows at a time. It yields after each group of rows, so that the browser can
+// handle input and render.
 func copyPixels(img *image.RGBA, context js.Value) error {
 	const lines = 400
 	w, h := img.Rect.Dx(), img.Rect.Dy()

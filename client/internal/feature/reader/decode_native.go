@@ -6,5 +6,5 @@ import (
 	"image"
 )
 
-// decode decodes an image to RGBA.
-func decode(data []byte) (*image.RGBA, error) { return decodeInGo(data) }
+// decodeImage decodes an image to RGBA.
+func decodeImage(data []byte) (*image.RGBA, error) { return decodeInGo(data) }

@@ -20,18 +20,19 @@ type Document struct {
 	ref     session.DocumentRef
 	info    protocol.DocumentInfo
 
-	mu              sync.Mutex
-	tileWidthLimits map[int]int // by page; set after the server rejected finer tiles
+	mu                 sync.Mutex
+	maxTileWidthByPage map[int]int // by page; set after the server rejected finer tiles
 }
 
-// documentLoad is the state of loading a document's info. Both fields are zero while it is in progress.
-type documentLoad struct {
+// documentLoadResult is the state of loading a document's info. Both fields are zero while it is in progress.
+type documentLoadResult struct {
 	doc *Document
 	err error
 }
 
-// Document returns a document's page source. If its info is not cached, it starts a download and returns nil, nil;
-// subscribers are notified when that ends. After a failure it returns the error once, and the next call retries.
+// Document returns the source of a document's pages. If the document's info is not cached, it starts a download and
+// returns nil, nil. Subscribers are notified when the download ends. After a failure it returns the error once, and the
+// next call retries.
 func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string) (d *Document, err error) {
 	view := svc.device.SessionView()
 	allowed := hasVersion(view.Meetings[meetingID], item, hash) || isOwnSubmission(view.SubmissionsDue, meetingID, item, hash)
@@ -65,13 +66,13 @@ func (svc *Service) document(ref session.DocumentRef, allowed bool) (d *Document
 	case ok:
 		return nil, nil
 	}
-	o = &documentLoad{}
+	o = &documentLoadResult{}
 	svc.documentLoads[key] = o
-	if info, cached := login.Session.CachedInfo(ref); cached {
+	if info, cached := login.Session.CachedDocumentInfo(ref); cached {
 		o.doc = &Document{session: login.Session, ref: ref, info: info}
 		return o.doc, nil
 	}
-	svc.device.Go(func() { svc.loadInfo(login, ref, o) })
+	svc.device.Go(func() { svc.loadDocumentInfo(login, ref, o) })
 	return nil, nil
 }
 
@@ -84,8 +85,8 @@ func (svc *Service) Signatures(meetingID string, item meeting.ItemID, hash strin
 	return d.Signatures(), nil
 }
 
-func (svc *Service) loadInfo(login *device.Login, ref session.DocumentRef, load *documentLoad) {
-	info, err := login.Session.Info(login.Context, ref)
+func (svc *Service) loadDocumentInfo(login *device.Login, ref session.DocumentRef, load *documentLoadResult) {
+	info, err := login.Session.DocumentInfo(login.Context, ref)
 	svc.mu.Lock()
 	if err != nil {
 		load.err = err
@@ -132,15 +133,15 @@ func (d *Document) PageSize(page int) (width, height float32) {
 // Outline returns the document's table of contents, or nil.
 func (d *Document) Outline() []protocol.OutlineEntry { return d.info.Outline }
 
-// MayCopy reports whether the PDF's permissions allow copying text.
-func (d *Document) MayCopy() bool { return !d.info.NoCopy }
+// AllowsCopyingText reports whether the PDF's permissions allow copying text.
+func (d *Document) AllowsCopyingText() bool { return !d.info.NoCopy }
 
 // Signatures returns the document's digital signatures, oldest first.
 func (d *Document) Signatures() []protocol.Signature { return d.info.Signatures }
 
 // Text returns a page's words and their positions.
 func (d *Document) Text(ctx context.Context, page int) (Text, error) {
-	return d.session.Text(ctx, d.ref, page)
+	return d.session.PageText(ctx, d.ref, page)
 }
 
 // PageImage returns a page rendered at width 200, 800 or 1600 pixels. If the download fails, it falls back to any
@@ -153,7 +154,7 @@ func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA,
 	}
 	data, err := d.session.PageImage(ctx, d.ref, page, width)
 	if err == nil {
-		img, bad := decode(data)
+		img, bad := decodeImage(data)
 		if bad == nil {
 			return img, nil
 		}
@@ -177,11 +178,11 @@ func (d *Document) thumbnailFromCache(page int) (*image.RGBA, bool) {
 	if !ok {
 		return nil, false
 	}
-	img, err := decode(data)
+	img, err := decodeImage(data)
 	if err != nil {
 		return nil, false
 	}
-	return shrink(img, protocol.WidthThumb), true
+	return shrinkToWidth(img, protocol.WidthThumb), true
 }
 
 // bestCachedImage returns the largest cached image of a page, excluding the given width.
@@ -191,7 +192,7 @@ func (d *Document) bestCachedImage(page, width int) (*image.RGBA, bool) {
 			continue
 		}
 		if data, ok := d.session.CachedPageImage(d.ref, page, w); ok {
-			if img, err := decode(data); err == nil {
+			if img, err := decodeImage(data); err == nil {
 				return img, true
 			}
 		}

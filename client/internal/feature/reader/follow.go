@@ -13,50 +13,50 @@ import (
 // Turning a page or opening a document stops following. Rejoin, or a recall by the chair, resumes it. The presenter
 // always follows: their page turns are commands that change the presented page and bypass this type.
 type FollowState struct {
-	independent  bool
-	position     agenda.Position
-	presented    agenda.Position
-	recallCounts map[meeting.ItemID]int
+	stoppedFollowing             bool
+	position                     agenda.Position
+	presentedPosition            agenda.Position
+	returnToPresenterCountByItem map[meeting.ItemID]int
 }
 
-// Following reports whether the reader follows the presenter.
-func (f FollowState) Following() bool { return !f.independent }
+// IsFollowing reports whether the reader follows the presenter.
+func (f FollowState) IsFollowing() bool { return !f.stoppedFollowing }
 
 // Position returns the page that the reader sees, or zero if there is none.
 func (f FollowState) Position() agenda.Position { return f.position }
 
-// Presented returns the presented page, or zero if there is none or it is hidden from the user.
-func (f FollowState) Presented() agenda.Position { return f.presented }
+// PresentedPosition returns the presented page, or zero if there is none or it is hidden from the user.
+func (f FollowState) PresentedPosition() agenda.Position { return f.presentedPosition }
 
 // IsOffPresentedPage reports whether the reader is on another page than the presenter, so that "back to the presented
 // page" should be offered.
 func (f FollowState) IsOffPresentedPage() bool {
-	return f.independent && !f.presented.IsZero() && f.position != f.presented
+	return f.stoppedFollowing && !f.presentedPosition.IsZero() && f.position != f.presentedPosition
 }
 
-// Update applies the meeting's current state. It depends only on that state and not on intermediate steps, so a device
-// that slept is on the right page immediately.
+// Update returns the follow state for the meeting's current state. It needs no intermediate states, so a device that
+// was asleep shows the right page immediately.
 func (f FollowState) Update(s meeting.State) FollowState {
-	f.presented = agenda.PresentedPosition(s)
+	f.presentedPosition = agenda.PresentedPosition(s)
 	if c, ok := s.Contents[s.Current]; ok && s.Current != "" {
-		if c.RecallCount > f.recallCounts[s.Current] {
-			f.independent = false
+		if c.RecallCount > f.returnToPresenterCountByItem[s.Current] {
+			f.stoppedFollowing = false
 		}
-		if c.RecallCount != f.recallCounts[s.Current] {
-			f.recallCounts = maps.Clone(f.recallCounts)
-			if f.recallCounts == nil {
-				f.recallCounts = map[meeting.ItemID]int{}
+		if c.RecallCount != f.returnToPresenterCountByItem[s.Current] {
+			f.returnToPresenterCountByItem = maps.Clone(f.returnToPresenterCountByItem)
+			if f.returnToPresenterCountByItem == nil {
+				f.returnToPresenterCountByItem = map[meeting.ItemID]int{}
 			}
-			f.recallCounts[s.Current] = c.RecallCount
+			f.returnToPresenterCountByItem[s.Current] = c.RecallCount
 		}
 	}
-	if f.Following() && !f.presented.IsZero() {
-		f.position = f.presented
+	if f.IsFollowing() && !f.presentedPosition.IsZero() {
+		f.position = f.presentedPosition
 	}
 	f.position = agenda.ResolvePosition(s, f.position)
-	if f.position.IsZero() && !f.presented.IsZero() {
+	if f.position.IsZero() && !f.presentedPosition.IsZero() {
 		// The document being read is gone, so follow the presenter again.
-		f.independent, f.position = false, f.presented
+		f.stoppedFollowing, f.position = false, f.presentedPosition
 	}
 	return f
 }
@@ -64,8 +64,8 @@ func (f FollowState) Update(s meeting.State) FollowState {
 // Open goes to a position chosen by the reader. Opening the presented page does not stop following.
 func (f FollowState) Open(to agenda.Position) FollowState {
 	f.position = to
-	if to != f.presented {
-		f.independent = true
+	if to != f.presentedPosition {
+		f.stoppedFollowing = true
 	}
 	return f
 }
@@ -77,15 +77,15 @@ func (f FollowState) TurnTo(page int) FollowState {
 	if to == f.position {
 		return f
 	}
-	f.position, f.independent = to, true
+	f.position, f.stoppedFollowing = to, true
 	return f
 }
 
-// Rejoin resumes following the presenter.
-func (f FollowState) Rejoin() FollowState {
-	f.independent = false
-	if !f.presented.IsZero() {
-		f.position = f.presented
+// ResumeFollowing resumes following the presenter.
+func (f FollowState) ResumeFollowing() FollowState {
+	f.stoppedFollowing = false
+	if !f.presentedPosition.IsZero() {
+		f.position = f.presentedPosition
 	}
 	return f
 }

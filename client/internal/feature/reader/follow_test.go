@@ -33,14 +33,14 @@ func TestFollowStateInvariants(t *testing.T) {
 				pages := map[meeting.ItemID]int{"1": 9, "2": 5}[m.State.Current]
 				m.MustExecute("tuong", meeting.ShowPage{Item: m.State.Current, PageRef: meeting.PageRef{Document: "doc", Page: rapid.IntRange(1, pages).Draw(t, "page")}})
 				see()
-				if f.Following() && f.Position() != f.Presented() {
-					t.Fatalf("following, at %+v instead of %+v", f.Position(), f.Presented())
+				if f.IsFollowing() && f.Position() != f.PresentedPosition() {
+					t.Fatalf("following, at %+v instead of %+v", f.Position(), f.PresentedPosition())
 				}
 			},
 			"turn": func(t *rapid.T) {
 				before := f
 				f = f.TurnTo(rapid.IntRange(1, 9).Draw(t, "page"))
-				if f.Position() != before.Position() && f.Following() {
+				if f.Position() != before.Position() && f.IsFollowing() {
 					t.Fatal("turned away, and following")
 				}
 				see()
@@ -51,16 +51,16 @@ func TestFollowStateInvariants(t *testing.T) {
 				see()
 			},
 			"return": func(t *rapid.T) {
-				f = f.Rejoin()
+				f = f.ResumeFollowing()
 				see()
-				if !f.Following() || f.IsOffPresentedPage() {
+				if !f.IsFollowing() || f.IsOffPresentedPage() {
 					t.Fatal("returned, and apart")
 				}
 			},
 			"recall": func(t *rapid.T) {
 				m.MustExecute("tuong", meeting.RecallFollowers{Item: m.State.Current})
 				see()
-				if !f.Following() {
+				if !f.IsFollowing() {
 					t.Fatal("recalled, and apart")
 				}
 			},
@@ -77,7 +77,7 @@ func TestFollowStateInvariants(t *testing.T) {
 				if !at.IsZero() && (at.Place.Page < 1 || at.Place.Page > map[meeting.ItemID]int{"1": 9, "2": 5}[at.Item]) {
 					t.Fatalf("at %+v", at)
 				}
-				if again := f.Update(m.State); again.Position() != f.Position() || again.Following() != f.Following() {
+				if again := f.Update(m.State); again.Position() != f.Position() || again.IsFollowing() != f.IsFollowing() {
 					t.Fatal("applying the same state twice changes the result")
 				}
 			},

@@ -50,8 +50,8 @@ func palettedToRGBA(img *image.Paletted) *image.RGBA {
 	return out
 }
 
-// shrink scales an image down to width, preserving its aspect ratio.
-func shrink(img *image.RGBA, width int) *image.RGBA {
+// shrinkToWidth scales an image down to width, preserving its aspect ratio.
+func shrinkToWidth(img *image.RGBA, width int) *image.RGBA {
 	b := img.Bounds()
 	if b.Dx() <= width {
 		return img
@@ -77,8 +77,8 @@ func tileFromPageImage(img *image.RGBA, width, column, row int) (*image.RGBA, bo
 	return out, true
 }
 
-// tileFromCoarserTile scales up part of a tile from the given number of zoom levels below (each halving the width) to
-// make the tile with the given bounds.
+// tileFromCoarserTile makes the tile with the given bounds by enlarging part of a lower-resolution tile. levels is the
+// number of zoom levels between the two tiles; each level halves the page width.
 func tileFromCoarserTile(img *image.RGBA, levels, column, row int, bounds image.Rectangle) (*image.RGBA, bool) {
 	if bounds.Empty() {
 		return nil, false

@@ -53,21 +53,21 @@ func TestDecodePreservesColours(t *testing.T) {
 		}
 	}
 	for name, img := range map[string]image.Image{"palette": base, "rgba": rgba, "gray": gray} {
-		got, err := decode(encodeImage(t, img, false))
+		got, err := decodeImage(encodeImage(t, img, false))
 		if err != nil || got.Bounds() != base.Bounds() || !bytes.Equal(got.Pix, rgba.Pix) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
 	flat := image.NewRGBA(base.Bounds())
 	draw.Draw(flat, flat.Bounds(), image.NewUniform(color.RGBA{200, 100, 50, 255}), image.Point{}, draw.Src)
-	got, err := decode(encodeImage(t, flat, true))
+	got, err := decodeImage(encodeImage(t, flat, true))
 	if err != nil {
 		t.Fatal(err)
 	}
 	if c := got.RGBAAt(30, 30); max(absDiff(c.R, 200), absDiff(c.G, 100), absDiff(c.B, 50)) > 4 || c.A != 255 {
 		t.Errorf("jpeg: %v", c)
 	}
-	if _, err := decode([]byte("no picture")); err == nil {
+	if _, err := decodeImage([]byte("no picture")); err == nil {
 		t.Error("an invalid image was decoded")
 	}
 }
@@ -94,10 +94,10 @@ func TestFallbackTilesCoverPage(t *testing.T) {
 	if want := 3200 * 4520; covered != want {
 		t.Errorf("%d pixels, want %d", covered, want)
 	}
-	if got := shrink(img, 200); got != img {
+	if got := shrinkToWidth(img, 200); got != img {
 		t.Error("a small image was enlarged")
 	}
-	if got := shrink(img, 80).Bounds(); got.Dx() != 80 || got.Dy() != 113 {
+	if got := shrinkToWidth(img, 80).Bounds(); got.Dx() != 80 || got.Dy() != 113 {
 		t.Errorf("shrunk to %v", got)
 	}
 }

@@ -57,15 +57,17 @@ type meetingSearch struct {
 	cancel     context.CancelFunc
 	view       MeetingSearchView
 	nextOffset int
-	// stateAtSearch holds each result's cached state at the time it was found.
-	stateAtSearch map[string]meeting.State
+	// meetingStatesAtSearch holds, by meeting ID, the cached state of each matching meeting at the time when the
+	// search found it.
+	meetingStatesAtSearch map[string]meeting.State
 }
 
 // IsActive reports whether a search is active.
 func (m MeetingSearchView) IsActive() bool { return m.Phrase != "" || m.Filter.Unit != "" }
 
-// Units returns the sorted units of the room's people, for MeetingFilter.
-func (svc *Service) Units() (out []string) {
+// OrganizationUnits returns the sorted organisational units (departments) of the room's people. They are the choices
+// for MeetingFilter.Unit.
+func (svc *Service) OrganizationUnits() (out []string) {
 	for _, p := range svc.device.SessionView().Roster.People {
 		if p.Unit != "" {
 			out = append(out, p.Unit)
@@ -95,7 +97,7 @@ func (svc *Service) FindMeetings(filter MeetingFilter, phrase string) error {
 		}
 		return device.NewError(protocol.CodeInvalid)
 	}
-	svc.meetingSearch = &meetingSearch{query: q, view: MeetingSearchView{Phrase: phrase, Filter: filter, MatchDiacritics: q.IsAccentSensitive()}, stateAtSearch: map[string]meeting.State{}}
+	svc.meetingSearch = &meetingSearch{query: q, view: MeetingSearchView{Phrase: phrase, Filter: filter, MatchDiacritics: q.IsAccentSensitive()}, meetingStatesAtSearch: map[string]meeting.State{}}
 	svc.fetchMeetingResults(svc.meetingSearch)
 	return nil
 }
@@ -125,12 +127,12 @@ func (svc *Service) MeetingSearchResults() MeetingSearchView {
 	}
 	for _, m := range v.Meetings {
 		id := m.Meeting.ID
-		if _, gone := view.UnavailableMeetings[id]; gone || !listed[id] {
+		if _, gone := view.ErrorCodeByDeniedMeeting[id]; gone || !listed[id] {
 			continue
 		}
 		s, here := view.Meetings[id]
 		if here {
-			m = filterVisible(svc.meetingSearch.stateAtSearch[id], s, view.Me.ID, m)
+			m = removeHiddenHits(svc.meetingSearch.meetingStatesAtSearch[id], s, view.Me.ID, m)
 		}
 		if len(m.Hits) > 0 || v.Phrase == "" && (!here || matchesUnit(s, view.Me.ID, v.Filter)) {
 			left = append(left, m)
@@ -146,9 +148,10 @@ func matchesUnit(s meeting.State, person meeting.PersonID, filter MeetingFilter)
 	return !asked || index.New(s).MatchesUnit(s, person, q)
 }
 
-// filterVisible removes the hits that the person may no longer see. The total page count is not broken down by item,
-// so if any item may have become hidden, only the remaining listed hits are counted.
-func filterVisible(atSearch, current meeting.State, person meeting.PersonID, m protocol.MeetingMatch) protocol.MeetingMatch {
+// removeHiddenHits removes the hits that the person may no longer see. The server gives only one page count for the
+// whole meeting. If any item may have become hidden, removeHiddenHits therefore counts only the listed hits that
+// remain.
+func removeHiddenHits(atSearch, current meeting.State, person meeting.PersonID, m protocol.MeetingMatch) protocol.MeetingMatch {
 	var left []protocol.MeetingHit
 	pages := 0
 	for _, p := range m.Hits {
@@ -199,7 +202,7 @@ func (svc *Service) fetchMeetingResults(search *meetingSearch) {
 		svc.updateMeetingSearch(ctx, search, func() {
 			search.view.Busy, search.view.HasMore, search.nextOffset = false, found.Next > from, found.Next
 			search.view.Meetings = append(search.view.Meetings, found.Meetings...)
-			maps.Copy(search.stateAtSearch, then)
+			maps.Copy(search.meetingStatesAtSearch, then)
 			if err != nil {
 				search.view.ErrorCode = device.ErrorCode(err)
 			}
@@ -241,7 +244,9 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 			addCachedPageHits(ctx, s, m, view.Me.ID, search.query, &one)
 		}
 		if len(one.Hits) > 0 || search.view.Phrase == "" {
-			svc.updateMeetingSearch(ctx, search, func() { search.view.Meetings, search.stateAtSearch[line.ID] = append(search.view.Meetings, one), m })
+			svc.updateMeetingSearch(ctx, search, func() {
+				search.view.Meetings, search.meetingStatesAtSearch[line.ID] = append(search.view.Meetings, one), m
+			})
 		}
 	}
 }
@@ -260,7 +265,7 @@ func addCachedPageHits(ctx context.Context, s *session.Session, m meeting.State,
 			}
 			searched[v.Hash] = true
 			for page := 1; page <= v.Pages && ctx.Err() == nil; page++ {
-				data, ok := s.CachedText(session.DocumentRef{Meeting: match.Meeting.ID, Item: item, Hash: v.Hash}, page)
+				data, ok := s.CachedPageText(session.DocumentRef{Meeting: match.Meeting.ID, Item: item, Hash: v.Hash}, page)
 				if !ok {
 					continue
 				}

@@ -7,7 +7,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The count must exclude an item hidden since the search, even if none of its hits was listed.
+// The number of matching pages must exclude an item that became hidden after the search, even if none of its hits was
+// listed.
 func TestPageCountExcludesHiddenItems(t *testing.T) { // [H24a]
 	state := func(restricted bool) meeting.State {
 		return meeting.State{Phase: meeting.Published, People: map[meeting.PersonID]meeting.Participant{"a": {Person: "a"}},
@@ -28,7 +29,7 @@ func TestPageCountExcludesHiddenItems(t *testing.T) { // [H24a]
 		{"closed, nobody knows when", meeting.State{}, state(true), 3},
 		{"not closed, nothing known of then", meeting.State{}, state(false), 7},
 	} {
-		if left := filterVisible(c.then, c.now, "a", found); left.Pages != c.pages || len(left.Hits) != 3 {
+		if left := removeHiddenHits(c.then, c.now, "a", found); left.Pages != c.pages || len(left.Hits) != 3 {
 			t.Errorf("%s: %d pages and %d hits", c.name, left.Pages, len(left.Hits))
 		}
 	}

@@ -11,41 +11,42 @@ import (
 type View struct {
 	Status agenda.Status
 	// Position is the displayed page, or zero if there is nothing to read.
-	Position  agenda.Position
-	ItemRow   agenda.ItemRow
-	Document  agenda.DocumentRow
-	Hash      string // hash of the displayed version
-	Page      int    // 1-based
-	Pages     int
-	Following bool
-	// OffPresentedPage means that the user is not on the presented page and should be offered a way back. SameDocument
-	// selects the label.
-	OffPresentedPage bool
-	SameDocument     bool
-	Presenting       agenda.PresentingView
+	Position             agenda.Position
+	ItemRow              agenda.ItemRow
+	Document             agenda.DocumentRow
+	DocumentHash         string // hash of the displayed version
+	Page                 int    // 1-based
+	PageCount            int
+	IsFollowingPresenter bool
+	// OffPresentedPage is true if the user is not on the presented page; the UI then shows a button to go back.
+	// IsInPresentedDocument is true if the user is still in the presented document; it determines the button's label.
+	OffPresentedPage      bool
+	IsInPresentedDocument bool
+	Presenting            agenda.PresentationView
 	// Viewport is the presenter's viewport. It is nil unless the user is following and it is known.
 	Viewport *session.Viewport
-	// Followers is available only to the presenter and the chair.
-	Followers         session.Followers
+	// Followers counts who follows the presenter. It is set only for the presenter and the chair.
+	Followers         session.FollowerCounts
 	HasFollowerCounts bool
 	// These fields report which actions are enabled.
-	CanPrevious, CanNext                    bool
-	CanTurnForAll                           bool // page turns apply to everyone
-	CanPresentCurrentPage                   bool // present this page to everyone
-	CanRequestPresenter, CanWithdrawRequest bool // request to become the presenter
-	CanTakePresenter                        bool // become the presenter immediately (chair only)
-	CanRecallFollowers                      bool
-	// FollowersHeld means that the chair does not let readers go ahead of the presenter. MaxPage is then the last page
-	// that the user may turn to; 0 means no limit. CanHoldFollowers means that the user, as chair, can toggle this.
-	FollowersHeld    bool
-	MaxPage          int
-	CanHoldFollowers bool
-	// Phase is the meeting's phase. RecallCount counts how often the chair called everyone back to the presented page
-	// in the running item.
-	Phase       meeting.Phase
-	RecallCount int
-	// PresenterRequests counts the requests to present. It is 0 unless the user can act as chair.
-	PresenterRequests int
+	HasPreviousPage, HasNextPage                bool
+	CanTurnPageForAll                           bool // page turns apply to everyone
+	CanPresentCurrentPage                       bool // present this page to everyone
+	CanRequestPresenterRole, CanWithdrawRequest bool // request to become the presenter
+	CanTakePresenterRole                        bool // become the presenter immediately (chair only)
+	CanReturnAllToPresenter                     bool
+	// ReadingAheadForbidden means that the chair does not let readers go ahead of the presenter. LastAllowedPage is
+	// then the last page that the user may turn to; 0 means no limit. CanForbidReadingAhead means that the user, as
+	// chair, can toggle this.
+	ReadingAheadForbidden bool
+	LastAllowedPage       int
+	CanForbidReadingAhead bool
+	// Phase is the meeting's phase. ReturnToPresenterCount counts how often the chair called everyone back to the
+	// presented page in the running item.
+	Phase                  meeting.Phase
+	ReturnToPresenterCount int
+	// PresenterRequestCount counts the requests to present. It is 0 unless the user can act as chair.
+	PresenterRequestCount int
 	// HasPresented means that the user has presented in the running item.
 	HasPresented            bool
 	HasNewerVersion         bool

@@ -16,7 +16,7 @@ func (svc *Service) View(meetingID string) View {
 	svc.mu.Unlock()
 	v := svc.device.SessionView()
 	out := readerView(v, meetingID, f, svc.device.Now())
-	out.HasPresented = svc.agenda.HasPresented(meetingID, v.Meetings[meetingID].Current)
+	out.HasPresented = svc.agenda.WasLastPresentedByUser(meetingID, v.Meetings[meetingID].Current)
 	return svc.withNavigation(meetingID, out)
 }
 
@@ -33,14 +33,14 @@ func (svc *Service) ShowPage(meetingID string, page int) error {
 }
 
 func (svc *Service) goToPage(meetingID string, v View, page int) error {
-	page = min(max(page, 1), v.Pages)
+	page = min(max(page, 1), v.PageCount)
 	if v.Position.IsZero() || page == v.Page {
 		return nil
 	}
-	if v.MaxPage > 0 && page > v.MaxPage {
-		return device.NewError(codeFollowersHeld)
+	if v.LastAllowedPage > 0 && page > v.LastAllowedPage {
+		return device.NewError(codeReadingAheadForbidden)
 	}
-	if v.CanTurnForAll {
+	if v.CanTurnPageForAll {
 		to := v.Position
 		to.Place.Page = page
 		err := svc.device.Submit(meetingID, to.Item, meeting.ShowPage{Item: to.Item, PageRef: to.Place})
@@ -69,7 +69,7 @@ func (svc *Service) OpenDocument(meetingID string, item meeting.ItemID, doc meet
 
 // BackToPresenter resumes following the presenter.
 func (svc *Service) BackToPresenter(meetingID string) {
-	svc.navigate(meetingID, FollowState.Rejoin)
+	svc.navigate(meetingID, FollowState.ResumeFollowing)
 }
 
 // PresentCurrentPage presents the current page to everyone and resumes following.
@@ -81,18 +81,18 @@ func (svc *Service) PresentCurrentPage(meetingID string) error {
 	if err := svc.device.Submit(meetingID, pos.Item, meeting.ShowPage{Item: pos.Item, PageRef: pos.Place}); err != nil {
 		return err
 	}
-	svc.navigate(meetingID, FollowState.Rejoin)
+	svc.navigate(meetingID, FollowState.ResumeFollowing)
 	return nil
 }
 
-// PresentNewest presents the latest version of the presented document at the corresponding page. The user must control
-// the presentation.
-func (svc *Service) PresentNewest(meetingID string) error {
+// PresentLatestVersion presents the latest version of the presented document at the corresponding page. The user must
+// control the presentation.
+func (svc *Service) PresentLatestVersion(meetingID string) error {
 	v := svc.View(meetingID)
-	if !v.CanTurnForAll {
+	if !v.CanTurnPageForAll {
 		return device.NewError(meeting.NotAllowed)
 	}
-	return svc.PresentPosition(meetingID, svc.mapToLatest(meetingID, v.Position))
+	return svc.PresentPosition(meetingID, svc.positionInLatestVersion(meetingID, v.Position))
 }
 
 // PresentPosition presents any page of the running item. Version 0 means the latest.
@@ -104,7 +104,7 @@ func (svc *Service) PresentPosition(meetingID string, pos agenda.Position) error
 // scroll, and does nothing unless the user is presenting.
 func (svc *Service) ShareViewport(meetingID string, top, height float64) {
 	v := svc.View(meetingID)
-	if login := svc.device.CurrentLogin(); login != nil && v.CanTurnForAll && top == top && height == height {
+	if login := svc.device.CurrentLogin(); login != nil && v.CanTurnPageForAll && top == top && height == height {
 		login.Session.SendViewport(meetingID, v.Position.Item, session.Viewport{Page: v.Position.Place, Top: min(max(top, 0), 1), Height: min(max(height, 0), 1)})
 	}
 }
@@ -134,7 +134,7 @@ func (svc *Service) IsPresentedPagePortrait(meetingID string) bool {
 // the page on their own screen.
 func (svc *Service) ScrollProjector(meetingID string, top float64) {
 	p := svc.View(meetingID).Presenting
-	if login := svc.device.CurrentLogin(); login != nil && p.IsMe && !p.Position.IsZero() {
+	if login := svc.device.CurrentLogin(); login != nil && p.UserIsPresenter && !p.Position.IsZero() {
 		login.Session.SendViewport(meetingID, p.Position.Item, session.Viewport{Page: p.Position.Place, Top: min(max(top, 0), 1-ProjectorViewportHeight), Height: ProjectorViewportHeight})
 	}
 }

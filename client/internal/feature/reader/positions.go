@@ -15,39 +15,40 @@ import (
 )
 
 const (
-	maxHistory = 50 // entries in the back history
-	// A reading position is synced to the user's other devices after syncDwellTime on the page, at most once per
-	// minSyncInterval, and when the user leaves.
-	syncDwellTime   = 4 * time.Second
-	minSyncInterval = 10 * time.Second
+	maxNavigationHistory = 50 // entries in the back history
+	// A reading position is sent to the user's other devices after the user has stayed on the page for
+	// timeOnPageBeforeSync, but at most once per minPositionSyncInterval. It is also sent when the user leaves the
+	// reader.
+	timeOnPageBeforeSync    = 4 * time.Second
+	minPositionSyncInterval = 10 * time.Second
 )
 
-// recordLegacyPositions is the record prefix under which earlier versions stored reading positions locally.
-const recordLegacyPositions = "places/"
+// legacyPositionsRecordPrefix is the record prefix under which earlier versions stored reading positions locally.
+const legacyPositionsRecordPrefix = "places/"
 
 // Bookmark is a bookmarked page.
 type Bookmark struct {
 	Position     agenda.Position
-	ItemNumber   string // item number
+	ItemNumber   string
 	Title        string // document title
 	OnOldVersion bool   // the page has no certain match in the latest version
 }
 
-// navigation is the local navigation state for one meeting. The service's mutex guards it.
-type navigation struct {
-	back, forward []agenda.Position
-	// unsynced holds the positions that are not synced yet, by document.
-	unsynced  map[meeting.LayerID]meeting.PageRef
-	syncTimer *time.Timer
-	syncedAt  time.Time
+// navigationState is the local navigation state for one meeting. The service's mutex guards it.
+type navigationState struct {
+	backStack, forwardStack []agenda.Position
+	// unsyncedPositions holds the positions that are not synced yet, by document.
+	unsyncedPositions map[meeting.LayerID]meeting.PageRef
+	syncTimer         *time.Timer
+	syncedAt          time.Time
 }
 
 // navigationOf returns a meeting's navigation state, creating it if needed. The caller holds svc.mu.
-func (svc *Service) navigationOf(meetingID string) *navigation {
-	p := svc.navigation[meetingID]
+func (svc *Service) navigationOf(meetingID string) *navigationState {
+	p := svc.navigationByMeeting[meetingID]
 	if p == nil {
-		p = &navigation{unsynced: map[meeting.LayerID]meeting.PageRef{}}
-		svc.navigation[meetingID] = p
+		p = &navigationState{unsyncedPositions: map[meeting.LayerID]meeting.PageRef{}}
+		svc.navigationByMeeting[meetingID] = p
 	}
 	return p
 }
@@ -59,13 +60,13 @@ func (svc *Service) schedulePositionSync(meetingID string, to agenda.Position) {
 		return
 	}
 	p := svc.navigationOf(meetingID)
-	wait := max(syncDwellTime, minSyncInterval-svc.device.Now().Sub(p.syncedAt))
-	for layerID := range p.unsynced {
+	wait := max(timeOnPageBeforeSync, minPositionSyncInterval-svc.device.Now().Sub(p.syncedAt))
+	for layerID := range p.unsyncedPositions {
 		if layerID != agenda.LayerAt(to) {
 			wait = 0
 		}
 	}
-	p.unsynced[agenda.LayerAt(to)] = to.Place
+	p.unsyncedPositions[agenda.LayerAt(to)] = to.Place
 	if p.syncTimer != nil {
 		p.syncTimer.Stop()
 	}
@@ -78,22 +79,22 @@ func (svc *Service) syncPositions(meetingID string) {
 	svc.syncMu.Lock()
 	defer svc.syncMu.Unlock()
 	svc.mu.Lock()
-	unsynced := svc.takeUnsynced(meetingID)
+	unsynced := svc.takeUnsyncedPositions(meetingID)
 	svc.mu.Unlock()
 	svc.submitPositions(meetingID, unsynced)
 }
 
-// takeUnsynced returns and clears the unsynced positions. The caller holds svc.mu.
-func (svc *Service) takeUnsynced(meetingID string) map[meeting.LayerID]meeting.PageRef {
-	p := svc.navigation[meetingID]
-	if p == nil || len(p.unsynced) == 0 {
+// takeUnsyncedPositions returns and clears the unsynced positions. The caller holds svc.mu.
+func (svc *Service) takeUnsyncedPositions(meetingID string) map[meeting.LayerID]meeting.PageRef {
+	p := svc.navigationByMeeting[meetingID]
+	if p == nil || len(p.unsyncedPositions) == 0 {
 		return nil
 	}
 	if p.syncTimer != nil {
 		p.syncTimer.Stop()
 	}
-	out := p.unsynced
-	p.unsynced, p.syncedAt = map[meeting.LayerID]meeting.PageRef{}, svc.device.Now()
+	out := p.unsyncedPositions
+	p.unsyncedPositions, p.syncedAt = map[meeting.LayerID]meeting.PageRef{}, svc.device.Now()
 	return out
 }
 
@@ -115,8 +116,8 @@ func (svc *Service) syncAllPositions(login *device.Login) {
 		return
 	}
 	all := map[string]map[meeting.LayerID]meeting.PageRef{}
-	for id := range svc.navigation {
-		all[id] = svc.takeUnsynced(id)
+	for id := range svc.navigationByMeeting {
+		all[id] = svc.takeUnsyncedPositions(id)
 	}
 	svc.mu.Unlock()
 	for id, unsynced := range all {
@@ -133,29 +134,29 @@ func (svc *Service) recordNavigation(meetingID string, from, to agenda.Position)
 		return
 	}
 	svc.schedulePositionSync(meetingID, to)
-	if from.IsZero() || isAdjacent(from, to) {
+	if from.IsZero() || areAdjacentPages(from, to) {
 		return
 	}
 	p := svc.navigationOf(meetingID)
-	p.back = append(p.back, from)
-	p.back = p.back[max(len(p.back)-maxHistory, 0):]
-	p.forward = nil
+	p.backStack = append(p.backStack, from)
+	p.backStack = p.backStack[max(len(p.backStack)-maxNavigationHistory, 0):]
+	p.forwardStack = nil
 }
 
-// isAdjacent reports whether two positions are in the same document version and at most one page apart.
-func isAdjacent(a, b agenda.Position) bool {
+// areAdjacentPages reports whether two positions are in the same document version and at most one page apart.
+func areAdjacentPages(a, b agenda.Position) bool {
 	step := a.Place.Page - b.Place.Page
 	a.Place.Page = b.Place.Page
 	return a == b && step >= -1 && step <= 1
 }
 
-// LastPage returns the page of the latest version that corresponds to where the user last read, on any device and in
-// any version. If that page was removed, it returns the preceding one. The default is 1.
-func (svc *Service) LastPage(meetingID string, item meeting.ItemID, doc meeting.DocumentID) int {
+// LastReadPage returns the page of the latest version that corresponds to where the user last read, on any device and
+// in any version. If that page was removed, it returns the preceding one. The default is 1.
+func (svc *Service) LastReadPage(meetingID string, item meeting.ItemID, doc meeting.DocumentID) int {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	layerID := meeting.LayerID{Item: item, Document: doc}
-	at, ok := svc.navigationOf(meetingID).unsynced[layerID]
+	at, ok := svc.navigationOf(meetingID).unsyncedPositions[layerID]
 	if !ok {
 		last, _ := svc.device.SessionView().Notes[meetingID].ReadingPosition(layerID)
 		at.Version, at.Page = last.Version, last.Page
@@ -164,22 +165,22 @@ func (svc *Service) LastPage(meetingID string, item meeting.ItemID, doc meeting.
 		return 1
 	}
 	d, _ := svc.device.SessionView().Meetings[meetingID].Contents[item].Document(doc)
-	_, near := svc.agenda.MapPage(meetingID, layerID, at.Version, at.Page, d.LatestVersion().Number)
+	_, near := svc.agenda.MapPageToVersion(meetingID, layerID, at.Version, at.Page, d.LatestVersion().Number)
 	return max(near, 1)
 }
 
-// OpenNewest switches to the latest version of the open document, at the corresponding page.
-func (svc *Service) OpenNewest(meetingID string) error {
-	pos := svc.mapToLatest(meetingID, svc.View(meetingID).Position)
+// OpenLatestVersion switches to the latest version of the open document, at the corresponding page.
+func (svc *Service) OpenLatestVersion(meetingID string) error {
+	pos := svc.positionInLatestVersion(meetingID, svc.View(meetingID).Position)
 	return svc.OpenDocument(meetingID, pos.Item, pos.Place.Document, pos.Place.Version, pos.Place.Page)
 }
 
-// mapToLatest returns the corresponding position in the latest version.
-func (svc *Service) mapToLatest(meetingID string, pos agenda.Position) agenda.Position {
+// positionInLatestVersion returns the corresponding position in the latest version.
+func (svc *Service) positionInLatestVersion(meetingID string, pos agenda.Position) agenda.Position {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	d, _ := svc.device.SessionView().Meetings[meetingID].Contents[pos.Item].Document(pos.Place.Document)
-	_, near := svc.agenda.MapPage(meetingID, agenda.LayerAt(pos), pos.Place.Version, pos.Place.Page, d.LatestVersion().Number)
+	_, near := svc.agenda.MapPageToVersion(meetingID, agenda.LayerAt(pos), pos.Place.Version, pos.Place.Page, d.LatestVersion().Number)
 	pos.Place.Version, pos.Place.Page = 0, min(max(near, 1), d.LatestVersion().Pages)
 	return pos
 }
@@ -187,15 +188,15 @@ func (svc *Service) mapToLatest(meetingID string, pos agenda.Position) agenda.Po
 // GoBack returns to the position before the last jump. Turning to an adjacent page is not a jump. If the user is
 // presenting and stays within the item, the page is shown to everyone.
 func (svc *Service) GoBack(meetingID string) error {
-	return svc.navigateHistory(meetingID, func(p *navigation) (from, to *[]agenda.Position) { return &p.back, &p.forward })
+	return svc.navigateHistory(meetingID, func(p *navigationState) (from, to *[]agenda.Position) { return &p.backStack, &p.forwardStack })
 }
 
 // GoForward is the reverse of GoBack.
 func (svc *Service) GoForward(meetingID string) error {
-	return svc.navigateHistory(meetingID, func(p *navigation) (from, to *[]agenda.Position) { return &p.forward, &p.back })
+	return svc.navigateHistory(meetingID, func(p *navigationState) (from, to *[]agenda.Position) { return &p.forwardStack, &p.backStack })
 }
 
-func (svc *Service) navigateHistory(meetingID string, selectStacks func(*navigation) (from, to *[]agenda.Position)) error {
+func (svc *Service) navigateHistory(meetingID string, selectStacks func(*navigationState) (from, to *[]agenda.Position)) error {
 	v := svc.View(meetingID)
 	svc.mu.Lock()
 	from, to := selectStacks(svc.navigationOf(meetingID))
@@ -213,7 +214,7 @@ func (svc *Service) navigateHistory(meetingID string, selectStacks func(*navigat
 	switch {
 	case pos.IsZero():
 		return nil
-	case v.CanTurnForAll && pos.Item == v.Position.Item:
+	case v.CanTurnPageForAll && pos.Item == v.Position.Item:
 		return svc.device.Submit(meetingID, pos.Item, meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
 	}
 	svc.navigateWithoutHistory(meetingID, func(f FollowState) FollowState { return f.Open(pos) })
@@ -245,21 +246,21 @@ func (svc *Service) SetBookmark(meetingID string, pos agenda.Position, bookmarke
 	return svc.device.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.BookmarkPage{Item: pos.Item, PageRef: pos.Place, On: bookmarked})
 }
 
-// bookmarksByPage groups a document's bookmarks by their page in the given version, including those mapped from
-// earlier versions. Key 0 holds those without a certain match. The caller holds svc.mu.
+// bookmarksByPage groups a document's bookmarks by their page in the given version. It includes the bookmarks of
+// earlier versions. Key 0 holds the bookmarks whose page has no certain match in this version. The caller holds svc.mu.
 func (svc *Service) bookmarksByPage(meetingID string, layerID meeting.LayerID, version int) map[int][]notes.Position {
 	out := map[int][]notes.Position{}
 	for _, mark := range svc.device.SessionView().Notes[meetingID].Bookmarks(layerID) {
 		if mark.Version <= version {
-			page, _ := svc.agenda.MapPage(meetingID, layerID, mark.Version, mark.Page, version)
+			page, _ := svc.agenda.MapPageToVersion(meetingID, layerID, mark.Version, mark.Page, version)
 			out[page] = append(out[page], mark)
 		}
 	}
 	return out
 }
 
-// Bookmarks lists the accessible bookmarks in agenda order. They refer to the latest version, or to their own version
-// if the page has no certain match.
+// Bookmarks lists, in agenda order, the bookmarks in documents that the user may read. Each refers to the document's
+// latest version, or to an earlier version if the latest one has no certain match for the page.
 func (svc *Service) Bookmarks(meetingID string) []Bookmark {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
@@ -292,7 +293,7 @@ func (svc *Service) withNavigation(meetingID string, v View) View {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	p := svc.navigationOf(meetingID)
-	v.CanGoBack, v.CanGoForward = len(p.back) > 0, len(p.forward) > 0
+	v.CanGoBack, v.CanGoForward = len(p.backStack) > 0, len(p.forwardStack) > 0
 	if v.Position.IsZero() {
 		return v
 	}
@@ -306,7 +307,7 @@ func (svc *Service) withNavigation(meetingID string, v View) View {
 	return v
 }
 
-// legacyPositions is the local-only format of earlier versions.
+// legacyPositions is the format in which earlier client versions stored reading positions and bookmarks on the device.
 type legacyPositions struct {
 	Pages     map[string]int   `json:"pages,omitempty"` // last page, by item and document
 	Bookmarks []legacyBookmark `json:"marks,omitempty"`
@@ -328,7 +329,7 @@ func (svc *Service) migrateLegacyPositions(login *device.Login, v session.View) 
 		if !isFullyLoaded(m, v.Me.ID) || !svc.beginMigration(login, id) {
 			continue
 		}
-		data, ok := login.Area.Load(recordLegacyPositions + id)
+		data, ok := login.UserCache.Load(legacyPositionsRecordPrefix + id)
 		var old legacyPositions
 		if !ok {
 			continue
@@ -336,7 +337,7 @@ func (svc *Service) migrateLegacyPositions(login *device.Login, v session.View) 
 		if json.Unmarshal(data, &old) == nil {
 			submitLegacyPositions(login, id, m, v.Notes[id], old)
 		}
-		_ = login.Area.Delete(recordLegacyPositions + id) // on failure the migration repeats, which is harmless
+		_ = login.UserCache.Delete(legacyPositionsRecordPrefix + id) // on failure the migration repeats, which is harmless
 	}
 }
 
@@ -344,10 +345,10 @@ func (svc *Service) migrateLegacyPositions(login *device.Login, v session.View) 
 func (svc *Service) beginMigration(login *device.Login, meetingID string) bool {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	if svc.login != login || svc.migrated[meetingID] {
+	if svc.login != login || svc.positionsMigratedByMeeting[meetingID] {
 		return false
 	}
-	svc.migrated[meetingID] = true
+	svc.positionsMigratedByMeeting[meetingID] = true
 	return true
 }
 

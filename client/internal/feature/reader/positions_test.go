@@ -25,7 +25,7 @@ func TestPositionSyncIsDebounced(t *testing.T) {
 		waits := func() int {
 			c.mu.Lock()
 			defer c.mu.Unlock()
-			return len(c.navigationOf("m").unsynced)
+			return len(c.navigationOf("m").unsyncedPositions)
 		}
 		turn := func(to agenda.Position) {
 			c.mu.Lock()
@@ -34,7 +34,7 @@ func TestPositionSyncIsDebounced(t *testing.T) {
 		}
 		for page := range 30 {
 			turn(at("a", page+1))
-			time.Sleep(syncDwellTime - time.Millisecond)
+			time.Sleep(timeOnPageBeforeSync - time.Millisecond)
 			synctest.Wait()
 			if waits() != 1 {
 				t.Fatal("saved while pages were being turned")
@@ -46,7 +46,7 @@ func TestPositionSyncIsDebounced(t *testing.T) {
 			t.Fatal("not saved after the reader paused")
 		}
 		turn(at("a", 40))
-		time.Sleep(minSyncInterval - time.Millisecond)
+		time.Sleep(minPositionSyncInterval - time.Millisecond)
 		synctest.Wait()
 		if waits() != 1 {
 			t.Error("saved again too soon")
@@ -84,7 +84,7 @@ func (w *lockCheckingDevice) SubmitInk(meetingID string, layerID meeting.LayerID
 func TestPositionsAreSentInOrder(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 9)
-	d := &lockCheckingDevice{Device: devicetest.New(t, m.View("ngan"), agendatest.Noon), t: t}
+	d := &lockCheckingDevice{Device: devicetest.New(t, m.View("ngan"), agendatest.CommandTime), t: t}
 	d.service = New(d, agenda.New(d))
 	d.Enter()
 	for page := 2; page < 5; page++ {

@@ -35,7 +35,7 @@ type SearchHit struct {
 // SearchGroup holds the hits in one document.
 type SearchGroup struct {
 	Item       meeting.ItemID
-	ItemNumber string // item number
+	ItemNumber string
 	Document   meeting.DocumentID
 	Title      string
 	Hash       string
@@ -47,9 +47,9 @@ type UnsearchableDocument struct {
 	Item     meeting.ItemID
 	Document meeting.DocumentID
 	Title    string
-	// FullyScanned means that no page has text. ScannedPages counts the pages without text.
-	FullyScanned bool
-	ScannedPages int
+	// AllPagesAreScans means that no page has text. ScannedPageCount counts the pages without text.
+	AllPagesAreScans bool
+	ScannedPageCount int
 }
 
 // SearchView holds the results so far of a search within a meeting.
@@ -65,11 +65,11 @@ type SearchView struct {
 	// HasMore means that there are more than MaxSearchHits hits.
 	HasMore      bool
 	Unsearchable []UnsearchableDocument
-	// Offline means that only cached text was searched, and UncachedPages counts the pages skipped. UnindexedPages
-	// counts those that the server has not processed yet.
-	Offline        bool
-	UncachedPages  int
-	UnindexedPages int
+	// Offline is true if only cached text was searched. UncachedPageCount counts the pages that were skipped because
+	// they are not cached. UnindexedPageCount counts the pages whose text the server has not extracted yet.
+	Offline            bool
+	UncachedPageCount  int
+	UnindexedPageCount int
 }
 
 // Hits returns the hits of all groups, in order.
@@ -190,13 +190,13 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 		total += len(found.Hits)
 		svc.updateSearch(ctx, meetingID, search, func() {
 			for _, h := range found.Hits {
-				search.add(SearchHit{Position: agenda.Position{Item: meeting.ItemID(h.Item), Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}},
+				search.addHit(SearchHit{Position: agenda.Position{Item: meeting.ItemID(h.Item), Place: meeting.PageRef{Document: meeting.DocumentID(h.Document), Version: h.Version, Page: h.Page}},
 					Hash: h.Hash, Before: h.Before, Match: h.Match, After: h.After, Boxes: h.Boxes})
 			}
 			for _, u := range found.Unsearched {
-				search.view.UnindexedPages += u.Unread
+				search.view.UnindexedPageCount += u.Unread
 				if u.Scanned > 0 {
-					search.unsearchable = append(search.unsearchable, UnsearchableDocument{Item: meeting.ItemID(u.Item), Document: meeting.DocumentID(u.Document), FullyScanned: u.Scan(), ScannedPages: u.Scanned})
+					search.unsearchable = append(search.unsearchable, UnsearchableDocument{Item: meeting.ItemID(u.Item), Document: meeting.DocumentID(u.Document), AllPagesAreScans: u.Scan(), ScannedPageCount: u.Scanned})
 				}
 			}
 			search.view.HasMore = search.view.HasMore || found.Next > 0 && total >= MaxSearchHits
@@ -208,8 +208,8 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 	}
 }
 
-// add appends a hit unless the limit is reached.
-func (l *documentSearch) add(h SearchHit) {
+// addHit appends a hit unless the limit is reached.
+func (l *documentSearch) addHit(h SearchHit) {
 	if len(l.hits) >= MaxSearchHits {
 		l.view.HasMore = true
 		return
@@ -221,7 +221,7 @@ func (l *documentSearch) add(h SearchHit) {
 func (svc *Service) searchCache(ctx context.Context, s *session.Session, meetingID string, search *documentSearch) {
 	m := svc.device.SessionView().Meetings[meetingID]
 	svc.mu.Lock()
-	search.view.Offline, search.hits, search.unsearchable, search.view.HasMore, search.view.UnindexedPages = true, nil, nil, false, 0
+	search.view.Offline, search.hits, search.unsearchable, search.view.HasMore, search.view.UnindexedPageCount = true, nil, nil, false, 0
 	svc.mu.Unlock()
 	seen := map[string]bool{}
 	for _, item := range m.Agenda {
@@ -251,7 +251,7 @@ func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session
 		if ctx.Err() != nil {
 			return false
 		}
-		data, ok := s.CachedText(ref, page)
+		data, ok := s.CachedPageText(ref, page)
 		if !ok {
 			missing++
 			continue
@@ -268,11 +268,11 @@ func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session
 	full := false
 	svc.updateSearch(ctx, meetingID, search, func() {
 		for _, h := range hits {
-			search.add(h)
+			search.addHit(h)
 		}
-		search.view.UncachedPages += missing
+		search.view.UncachedPageCount += missing
 		if scanned > 0 {
-			search.unsearchable = append(search.unsearchable, UnsearchableDocument{Item: pos.Item, Document: pos.Place.Document, FullyScanned: scanned == v.Pages, ScannedPages: scanned})
+			search.unsearchable = append(search.unsearchable, UnsearchableDocument{Item: pos.Item, Document: pos.Place.Document, AllPagesAreScans: scanned == v.Pages, ScannedPageCount: scanned})
 		}
 		full = search.view.HasMore
 	})

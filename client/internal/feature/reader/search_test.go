@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// A page with garbage text counts as a scan, also if an older server extracted the text. A symbol-font bullet alone is
-// not garbage.
+// A page with unreadable text counts as a scanned page, even if an older server extracted the text. A single bullet
+// from a symbol font does not make the text unreadable.
 func TestGarbageTextCountsAsScan(t *testing.T) {
 	q, ok := text.ParseQuery("dự toán")
 	if !ok {

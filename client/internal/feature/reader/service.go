@@ -15,38 +15,39 @@ type Service struct {
 	device device.Host
 	agenda *agenda.Service
 
-	syncMu        sync.Mutex // held while positions are submitted; acquire before mu
-	mu            sync.Mutex
-	login         *device.Login
-	followStates  map[string]FollowState     // keyed by meeting ID
-	layers        map[string]meeting.LayerID // subscribed shared layer, by meeting
-	documentLoads map[string]*documentLoad
-	searches      map[string]*documentSearch // keyed by meeting ID
-	meetingSearch *meetingSearch             // nil if there is none
-	navigation    map[string]*navigation     // keyed by meeting ID
-	// migrated holds the meetings whose legacy positions were migrated.
-	migrated  map[string]bool
-	rotations map[string]int // by document hash; nil until loaded
+	syncMu                   sync.Mutex // held while positions are submitted; acquire before mu
+	mu                       sync.Mutex
+	login                    *device.Login
+	followStates             map[string]FollowState     // keyed by meeting ID
+	subscribedLayerByMeeting map[string]meeting.LayerID // subscribed shared layer, by meeting
+	documentLoads            map[string]*documentLoadResult
+	searches                 map[string]*documentSearch // keyed by meeting ID
+	meetingSearch            *meetingSearch             // nil if there is none
+	navigationByMeeting      map[string]*navigationState
+	// positionsMigratedByMeeting holds the meetings whose legacy positions were migrated.
+	positionsMigratedByMeeting map[string]bool
+	quarterTurnsByHash         map[string]int // by document hash; nil until loaded
 }
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host, agendaService *agenda.Service) *Service {
 	svc := &Service{device: d, agenda: agendaService}
-	svc.onEnter(nil)
-	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, OnChange: svc.onChange, Reconcile: svc.migrateLegacyPositions, OnLeave: svc.syncAllPositions})
+	svc.onLoginStart(nil)
+	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart, OnChange: svc.onChange, Reconcile: svc.migrateLegacyPositions, OnLoginEnd: svc.syncAllPositions})
 	return svc
 }
 
-func (svc *Service) onEnter(login *device.Login) {
+func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.login = login
-	svc.followStates, svc.layers, svc.documentLoads = map[string]FollowState{}, map[string]meeting.LayerID{}, map[string]*documentLoad{}
+	svc.followStates, svc.subscribedLayerByMeeting, svc.documentLoads = map[string]FollowState{}, map[string]meeting.LayerID{}, map[string]*documentLoadResult{}
 	svc.meetingSearch = nil
-	svc.searches, svc.navigation, svc.migrated = map[string]*documentSearch{}, map[string]*navigation{}, map[string]bool{}
+	svc.searches, svc.navigationByMeeting, svc.positionsMigratedByMeeting = map[string]*documentSearch{}, map[string]*navigationState{}, map[string]bool{}
 }
 
-// onChange follows the presenters, updates the layer subscriptions and reports the follow status to the session.
+// onChange moves a following reader to the presenter's page. It also updates the annotation layer subscriptions and
+// tells the session whether the user follows.
 func (svc *Service) onChange(login *device.Login) {
 	type place struct {
 		id        string
@@ -63,11 +64,11 @@ func (svc *Service) onChange(login *device.Login) {
 	v := svc.device.SessionView()
 	for id, m := range v.Meetings {
 		f := svc.updateFollowState(id)
-		if at := agenda.LayerAt(f.Position()); svc.layers[id] != at {
-			svc.layers[id], layers[id] = at, at
+		if at := agenda.LayerAt(f.Position()); svc.subscribedLayerByMeeting[id] != at {
+			svc.subscribedLayerByMeeting[id], layers[id] = at, at
 		}
-		if login.IsDisplayed(id) && m.Current != "" && m.MaySeeItem(v.Me.ID, m.Current) {
-			reports = append(reports, place{id, m.Current, f.Following()})
+		if login.IsMeetingDisplayed(id) && m.Current != "" && m.MaySeeItem(v.Me.ID, m.Current) {
+			reports = append(reports, place{id, m.Current, f.IsFollowing()})
 		}
 	}
 	svc.mu.Unlock()
@@ -87,7 +88,7 @@ func (svc *Service) updateFollowState(meetingID string) FollowState {
 		return svc.followStates[meetingID]
 	}
 	f := svc.followStates[meetingID].Update(m)
-	f = f.ClampTo(maxAllowedPage(v, meetingID, f.Position()))
+	f = f.ClampToPage(maxAllowedPage(v, meetingID, f.Position()))
 	svc.followStates[meetingID] = f
 	return f
 }
@@ -105,7 +106,7 @@ func (svc *Service) navigate(meetingID string, step func(FollowState) FollowStat
 	svc.mu.Lock()
 	f := svc.followStates[meetingID]
 	from := f.Position()
-	if f.Following() {
+	if f.IsFollowing() {
 		from = agenda.Position{}
 	}
 	svc.recordNavigation(meetingID, from, step(f).Position())

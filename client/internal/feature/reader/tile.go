@@ -15,7 +15,7 @@ import (
 func (d *Document) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
 	data, err := d.session.Tile(ctx, d.ref, page, width, x, y)
 	if err == nil {
-		img, bad := decode(data)
+		img, bad := decodeImage(data)
 		if bad == nil {
 			return img, nil
 		}
@@ -26,15 +26,15 @@ func (d *Document) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA
 		return nil, err
 	}
 	if isResolutionError(err) && width > protocol.TileWidthXL {
-		d.lowerTileLimit(page, width)
+		d.reduceMaxTileWidth(page, width)
 		return nil, err
 	}
 	img, _ := d.fallbackTile(page, width, x, y)
 	return img, err
 }
 
-// isResolutionError reports whether a coarser tile might succeed: the server does not support this resolution, the
-// page has no such detail, or rendering was too expensive.
+// isResolutionError reports whether a request for a lower-resolution tile might succeed. This is so if the server does
+// not support the resolution, the page has no more detail, or rendering was too expensive.
 func isResolutionError(err error) bool {
 	code := session.CodeOf(err)
 	return code == protocol.CodeInvalid || strings.HasPrefix(code, "pdf_") && code != "pdf_no_such_page"
@@ -47,22 +47,22 @@ func (d *Document) MaxTileWidth(page int) int {
 	finest := protocol.MaxTileWidth(float64(w), float64(h))
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if known, ok := d.tileWidthLimits[page]; ok {
+	if known, ok := d.maxTileWidthByPage[page]; ok {
 		finest = min(finest, known)
 	}
 	return finest
 }
 
-// lowerTileLimit records that a page has no tiles at this width.
-func (d *Document) lowerTileLimit(page, width int) {
+// reduceMaxTileWidth records that a page has no tiles at this width.
+func (d *Document) reduceMaxTileWidth(page, width int) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.tileWidthLimits == nil {
-		d.tileWidthLimits = map[int]int{}
+	if d.maxTileWidthByPage == nil {
+		d.maxTileWidthByPage = map[int]int{}
 	}
 	coarser := protocol.TileWidths[max(slices.Index(protocol.TileWidths, width)-1, 0)]
-	if known, ok := d.tileWidthLimits[page]; !ok || coarser < known {
-		d.tileWidthLimits[page] = coarser
+	if known, ok := d.maxTileWidthByPage[page]; !ok || coarser < known {
+		d.maxTileWidthByPage[page] = coarser
 	}
 }
 
@@ -73,7 +73,7 @@ func (d *Document) fallbackTile(page, width, x, y int) (*image.RGBA, bool) {
 		if !ok {
 			continue
 		}
-		img, err := decode(data)
+		img, err := decodeImage(data)
 		if err != nil {
 			d.session.EvictTile(d.ref, page, width>>n, x>>n, y>>n)
 			continue

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// Each finer tile must come from its own part of the coarser tile.
+// Each high-resolution tile must be made from the matching part of the low-resolution tile.
 func TestTileFromCoarserTile(t *testing.T) {
 	img := image.NewRGBA(image.Rect(0, 0, 512, 512))
 	for y := range 512 {

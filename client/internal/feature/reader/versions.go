@@ -10,8 +10,8 @@ import (
 type VersionRow struct {
 	Number     int
 	Hash       string
-	Pages      int
-	UploadedAt time.Time // upload time
+	PageCount  int
+	UploadedAt time.Time
 }
 
 // Versions returns a document's title and versions, oldest first, or nothing if the user may not read it. Access to a

@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// Request is a participant's request for assistance.
-type Request struct {
+// AssistanceRequest is a participant's request for assistance.
+type AssistanceRequest struct {
 	secretariat.ServiceRequest
 	Requester device.PersonRow
 	Seat      int // 0 if the person has no seat
@@ -26,12 +26,13 @@ type Request struct {
 
 // View is the view model of the assistance requests in a meeting.
 type View struct {
-	CanRequest bool
+	CanRequestAssistance bool
 	// OwnRequests lists the user's open requests and their most recent one.
 	OwnRequests []secretariat.ServiceRequest
-	// CanHandle means that the user handles other people's requests. OpenRequests lists the open ones, oldest first.
-	CanHandle    bool
-	OpenRequests []Request
+	// CanHandleRequests means that the user handles other people's requests. OpenRequests lists the open ones, oldest
+	// first.
+	CanHandleRequests bool
+	OpenRequests      []AssistanceRequest
 	// CanAnnounce means that the user may send announcements. Item is the running item, if the user may see it.
 	CanAnnounce bool
 	Item        meeting.ItemID
@@ -39,10 +40,10 @@ type View struct {
 
 // Announcement is a message from the chair or a secretary.
 type Announcement struct {
-	ID   secretariat.AnnouncementID
-	From string
-	Text string
-	At   time.Time
+	ID         secretariat.AnnouncementID
+	SenderName string
+	Text       string
+	At         time.Time
 }
 
 // announcementLifetime is how long an announcement is shown unless it is dismissed.
@@ -56,12 +57,12 @@ func New(d device.Host) *Service { return &Service{d} }
 
 // AssistanceRequests returns the view of a meeting's requests.
 func (svc *Service) AssistanceRequests(meetingID string) View {
-	return viewOf(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
+	return buildView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
 }
 
-func viewOf(c agenda.MeetingContext) View {
+func buildView(c agenda.MeetingContext) View {
 	s := c.State
-	out := View{CanRequest: s.MaySeeInbox(c.Me, c.Me) && s.MayCheckIn(c.Me, c.Now), CanHandle: s.MaySeeSecretariatStream(c.Me, "") && s.Phase != meeting.Closed}
+	out := View{CanRequestAssistance: s.MaySeeInbox(c.Me, c.Me) && s.MayCheckIn(c.Me, c.Now), CanHandleRequests: s.MaySeeSecretariatStream(c.Me, "") && s.Phase != meeting.Closed}
 	out.CanAnnounce = s.Phase != meeting.Draft && s.Phase != meeting.Closed && (s.People[c.Me].HasRole(meeting.Secretary) || s.MayChair(c.Me))
 	if s.MaySeeItem(c.Me, s.Current) {
 		out.Item = s.Current
@@ -71,12 +72,12 @@ func viewOf(c agenda.MeetingContext) View {
 			out.OwnRequests = append(out.OwnRequests, request)
 		}
 	}
-	if out.CanHandle {
+	if out.CanHandleRequests {
 		for _, request := range s.Secretariat[""].ServiceRequests {
 			if request.IsPending() {
 				p, _ := s.Person(request.Person)
 				_, there := s.People[request.Person]
-				out.OpenRequests = append(out.OpenRequests, Request{request, agenda.PersonRowOf(p), s.Seating.SeatOf(request.Person), !there})
+				out.OpenRequests = append(out.OpenRequests, AssistanceRequest{request, agenda.PersonRowOf(p), s.Seating.SeatOf(request.Person), !there})
 			}
 		}
 	}
@@ -86,7 +87,7 @@ func viewOf(c agenda.MeetingContext) View {
 // AnnouncementRecipients lists the people who can be sent a private announcement, by precedence.
 func (svc *Service) AnnouncementRecipients(meetingID string) (out []device.PersonRow) {
 	v := svc.device.SessionView()
-	for _, p := range agenda.ByPrecedence(v.Meetings[meetingID]) {
+	for _, p := range agenda.ParticipantsByPrecedence(v.Meetings[meetingID]) {
 		if p.Person != v.Me.ID && !p.HasRole(meeting.Projector) {
 			out = append(out, agenda.PersonRowOf(p))
 		}
@@ -109,18 +110,18 @@ func (svc *Service) SendAnnouncement(meetingID string, item meeting.ItemID, reci
 	return svc.device.Submit(meetingID, item, meeting.Announce{Notice: secretariat.AnnouncementID(uuid.NewString()), Item: item, To: recipient, Text: text})
 }
 
-// dismissedRecord returns the name of the cache record with a meeting's dismissed announcements.
-func dismissedRecord(meetingID string) string { return "notices-" + meetingID }
+// dismissedRecordName returns the name of the cache record with a meeting's dismissed announcements.
+func dismissedRecordName(meetingID string) string { return "notices-" + meetingID }
 
 // Announcements returns the user's undismissed announcements, oldest first.
 func (svc *Service) Announcements(meetingID string) []Announcement {
 	s := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
-	dismissed := svc.dismissedIDs(meetingID)
+	dismissed := svc.dismissedAnnouncementIDs(meetingID)
 	var out []Announcement
 	add := func(all secretariat.Announcements) {
 		for _, n := range all {
 			if n.By != s.Me && s.Now.Sub(n.At) < announcementLifetime && !slices.Contains(dismissed, string(n.ID)) {
-				out = append(out, Announcement{n.ID, s.Name(n.By), n.Text, n.At})
+				out = append(out, Announcement{n.ID, s.PersonName(n.By), n.Text, n.At})
 			}
 		}
 	}
@@ -133,17 +134,18 @@ func (svc *Service) Announcements(meetingID string) []Announcement {
 	return out
 }
 
-func (svc *Service) dismissedIDs(meetingID string) []string {
+func (svc *Service) dismissedAnnouncementIDs(meetingID string) []string {
 	login := svc.device.CurrentLogin()
 	if login == nil {
 		return nil
 	}
-	data, _ := login.Area.Load(dismissedRecord(meetingID))
+	data, _ := login.UserCache.Load(dismissedRecordName(meetingID))
 	return strings.Fields(string(data))
 }
 
-// maxDismissed limits the remembered dismissals. Older announcements have expired anyway.
-const maxDismissed = 200
+// maxDismissedAnnouncements limits how many dismissed announcements the device remembers. Older announcements have
+// expired anyway.
+const maxDismissedAnnouncements = 200
 
 // DismissAnnouncement hides an announcement on this device.
 func (svc *Service) DismissAnnouncement(meetingID string, id secretariat.AnnouncementID) {
@@ -151,7 +153,7 @@ func (svc *Service) DismissAnnouncement(meetingID string, id secretariat.Announc
 	if login == nil {
 		return
 	}
-	all := append(svc.dismissedIDs(meetingID), string(id))
-	_ = login.Area.Save(dismissedRecord(meetingID), []byte(strings.Join(all[max(0, len(all)-maxDismissed):], " "))) // on failure the announcement is shown again
+	all := append(svc.dismissedAnnouncementIDs(meetingID), string(id))
+	_ = login.UserCache.Save(dismissedRecordName(meetingID), []byte(strings.Join(all[max(0, len(all)-maxDismissedAnnouncements):], " "))) // on failure the announcement is shown again
 	svc.device.MarkChanged()
 }

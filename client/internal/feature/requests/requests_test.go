@@ -13,21 +13,21 @@ import (
 )
 
 func viewAs(m *agendatest.Meeting, person meeting.PersonID) View {
-	return viewOf(agenda.NewMeetingContext(m.View(person), "m", agendatest.Noon))
+	return buildView(agenda.NewMeetingContext(m.View(person), "m", agendatest.CommandTime))
 }
 
 func TestRequestViewByRole(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
-	if v := viewAs(m, "van"); v.CanRequest || v.CanHandle || v.CanAnnounce {
+	if v := viewAs(m, "van"); v.CanRequestAssistance || v.CanHandleRequests || v.CanAnnounce {
 		t.Errorf("in a draft: %+v", v)
 	}
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("ngan", meeting.RequestService{Call: "a", Type: secretariat.Question, Text: "Ở đâu?"})
-	if v := viewAs(m, "ngan"); !v.CanRequest || v.CanHandle || v.CanAnnounce || len(v.OwnRequests) != 1 || len(v.OpenRequests) != 0 {
+	if v := viewAs(m, "ngan"); !v.CanRequestAssistance || v.CanHandleRequests || v.CanAnnounce || len(v.OwnRequests) != 1 || len(v.OpenRequests) != 0 {
 		t.Errorf("who called: %+v", v)
 	}
-	if v := viewAs(m, "van"); !v.CanHandle || !v.CanAnnounce || len(v.OpenRequests) != 1 || v.OpenRequests[0].Requester.Name != "Ngân" || len(v.OwnRequests) != 0 {
+	if v := viewAs(m, "van"); !v.CanHandleRequests || !v.CanAnnounce || len(v.OpenRequests) != 1 || v.OpenRequests[0].Requester.Name != "Ngân" || len(v.OwnRequests) != 0 {
 		t.Errorf("a secretary: %+v", v)
 	}
 	m.MustExecute("van", meeting.SetServiceState{Call: "a", State: secretariat.Served})
@@ -47,7 +47,7 @@ func TestAnnouncementsShowUntilDismissed(t *testing.T) {
 	m.MustExecute("van", meeting.Announce{Notice: "b", Item: "1", Text: "Cho nội dung này"})
 	m.MustExecute("van", meeting.Announce{Notice: "c", To: "tuong", Text: "Riêng"})
 	texts := func(who meeting.PersonID, away ...secretariat.AnnouncementID) (out string) {
-		d := devicetest.New(t, m.View(who), agendatest.Noon)
+		d := devicetest.New(t, m.View(who), agendatest.CommandTime)
 		c := New(d)
 		d.Enter()
 		for _, id := range away {
@@ -70,7 +70,7 @@ func TestAnnouncementsShowUntilDismissed(t *testing.T) {
 	if got := texts("van"); got != "" {
 		t.Errorf("the assigner sees %q", got)
 	}
-	later := devicetest.New(t, m.View("ngan"), agendatest.Noon.Add(announcementLifetime))
+	later := devicetest.New(t, m.View("ngan"), agendatest.CommandTime.Add(announcementLifetime))
 	if all := New(later).Announcements("m"); len(all) != 0 {
 		t.Errorf("hours later: %+v", all)
 	}

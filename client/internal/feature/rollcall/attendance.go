@@ -30,13 +30,13 @@ type Attendee struct {
 	Presence    attendance.Presence
 	Since       time.Time
 	ArrivedLate bool
-	// Answer is the invitation response. Only secretaries see its reason.
-	Answer meeting.RSVP
+	// InvitationResponse is the invitation response. Only secretaries see its reason.
+	InvitationResponse meeting.RSVP
 }
 
 // IsExpected reports whether the person has no attendance entry yet and has not declined.
 func (a Attendee) IsExpected() bool {
-	return a.Presence == "" && a.Answer.Reply != meeting.Absent && a.Answer.Reply != meeting.StandsIn
+	return a.Presence == "" && a.InvitationResponse.Reply != meeting.Absent && a.InvitationResponse.Reply != meeting.StandsIn
 }
 
 // AttendanceView is the view model of the attendance list for the current or next sitting.
@@ -45,15 +45,16 @@ type AttendanceView struct {
 	Exists bool
 	Title  string
 	Quorum Quorum
-	// StandIns and OtherAttendees count the present non-members.
-	StandIns, OtherAttendees int
-	Rows                     []Attendee // members first, by precedence
+	// StandInCount counts the people present who replace an absent invitee. OtherAttendeeCount counts the other
+	// non-members who are present.
+	StandInCount, OtherAttendeeCount int
+	Rows                             []Attendee // members first, by precedence
 	// HasSitting means that a sitting has been opened, so the list can be exported.
 	HasSitting bool
 	// SittingNumber is the number of the listed sitting, for use in attendance commands.
 	SittingNumber int
-	// CanRecord means that the user may record other people's attendance.
-	CanRecord bool
+	// CanRecordAttendance means that the user may record other people's attendance.
+	CanRecordAttendance bool
 }
 
 // Service provides the attendance and seating views and commands.
@@ -98,39 +99,39 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	}
 	out.Title, out.Quorum = c.State.Title, ListedQuorumOf(c)
 	out.HasSitting = len(c.State.Sittings) > 0
-	out.CanRecord = c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
+	out.CanRecordAttendance = c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.MayCheckIn(c.Me, c.Now)
 	sheet, due := c.State.EffectiveAttendance(0), time.Time{}
 	out.SittingNumber = len(c.State.Sittings) + 1
 	if n := len(c.State.Sittings); n > 0 {
 		switch {
-		case agenda.InSitting(c.State.Phase):
+		case agenda.IsSittingInProgress(c.State.Phase):
 			out.SittingNumber, due = n, c.State.ArrivalDeadline()
 		case listsEndedSitting(c):
 			out.SittingNumber, due, sheet = n, c.State.ArrivalDeadline(), c.State.EffectiveAttendance(n)
 		}
 	}
 	var members, others []Attendee
-	for _, p := range agenda.ByPrecedence(c.State) {
+	for _, p := range agenda.ParticipantsByPrecedence(c.State) {
 		if p.HasRole(meeting.Projector) {
 			continue
 		}
 		last, answer := sheet.LatestEntry(p.Person), c.State.InvitationAnswerOf(p.Person)
-		if !out.CanRecord {
+		if !out.CanRecordAttendance {
 			answer.Reason = ""
 		}
 		row := Attendee{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, IsGuest: p.HasRole(meeting.Guest), Presence: last.As, Since: last.At,
-			ArrivedLate: !p.HasRole(meeting.Guest) && sheet.IsLate(p.Person, due), Answer: answer}
+			ArrivedLate: !p.HasRole(meeting.Guest) && sheet.IsLate(p.Person, due), InvitationResponse: answer}
 		if p.StandInFor != "" {
-			row.StandInFor = c.Name(p.StandInFor)
+			row.StandInFor = c.PersonName(p.StandInFor)
 		}
 		switch here := row.Presence == attendance.Present; {
 		case p.Member:
 			members = append(members, row)
 			continue
 		case here && row.StandInFor != "":
-			out.StandIns++
+			out.StandInCount++
 		case here:
-			out.OtherAttendees++
+			out.OtherAttendeeCount++
 		}
 		others = append(others, row)
 	}

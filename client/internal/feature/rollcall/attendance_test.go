@@ -25,8 +25,8 @@ func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 	m.MustExecute("ngan", meeting.GiveRSVP{Reply: meeting.StandsIn, Name: "Thay", Reason: "Đi công tác"})
 	m.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{"tuong", "thay", "khach"}, As: attendance.Present})
 	v := m.View("van")
-	out := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.Noon))
-	if q := out.Quorum; q.Members != 2 || q.Present != 1 || q.Needed != 2 || q.RuleCitation != "" || !out.CanRecord || out.StandIns != 1 || out.OtherAttendees != 1 {
+	out := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.CommandTime))
+	if q := out.Quorum; q.Members != 2 || q.Present != 1 || q.Needed != 2 || q.RuleCitation != "" || !out.CanRecordAttendance || out.StandInCount != 1 || out.OtherAttendeeCount != 1 {
 		t.Errorf("%+v", out)
 	}
 	if len(out.Rows) != 5 || out.Rows[0].ID != "tuong" || out.Rows[1].ID != "ngan" {
@@ -39,10 +39,10 @@ func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 	}
 	// Use a custom committee rule that lets stand-ins vote.
 	v.Roster.Rules = map[roster.RuleID]roster.Rule{"own": {ID: "own", Name: "Quy chế", Source: "12/2026", Date: "2026-09-05", Quorum: roster.Share{Num: 2, Den: 3}, StandIns: true}}
-	if q := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.Noon)).Quorum; q.RuleCitation != "Quy chế (12/2026)" || !q.IsMet() {
+	if q := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.CommandTime)).Quorum; q.RuleCitation != "Quy chế (12/2026)" || !q.IsMet() {
 		t.Errorf("by the committee's own rule: %+v", q)
 	}
-	if attendanceView(agenda.NewMeetingContext(m.View("tuong"), "m", agendatest.Noon)).CanRecord {
+	if attendanceView(agenda.NewMeetingContext(m.View("tuong"), "m", agendatest.CommandTime)).CanRecordAttendance {
 		t.Error("a chair can record other people's attendance")
 	}
 }
@@ -52,7 +52,7 @@ func TestNoCheckInRightAfterSitting(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	asked := func(after time.Duration) bool {
-		return agenda.NewMeetingView(m.View("ngan"), "m", agendatest.Noon.Add(after)).CheckIn.IsPending()
+		return agenda.NewMeetingView(m.View("ngan"), "m", agendatest.CommandTime.Add(after)).CheckIn.NeedsCheckIn()
 	}
 	if !asked(0) {
 		t.Error("a late voter is not asked to vote")

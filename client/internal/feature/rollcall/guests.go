@@ -28,15 +28,15 @@ type GuestsView struct {
 	CanCallIn bool
 }
 
-// GuestsOf returns the guests of the running item.
-func GuestsOf(c agenda.MeetingContext) GuestsView {
+// BuildGuestsView returns the guests of the running item.
+func BuildGuestsView(c agenda.MeetingContext) GuestsView {
 	cur := c.State.Current
 	guests := c.State.GuestsOf(cur)
 	if len(guests) == 0 {
 		return GuestsView{}
 	}
-	out := GuestsView{Item: cur, ItemNumber: c.State.ItemNumber(cur), CanCallIn: c.Can(meeting.SetGuestPresence{Item: cur, As: attendance.Called})}
-	for _, p := range agenda.ByPrecedence(c.State) {
+	out := GuestsView{Item: cur, ItemNumber: c.State.ItemNumber(cur), CanCallIn: c.WouldAccept(meeting.SetGuestPresence{Item: cur, As: attendance.Called})}
+	for _, p := range agenda.ParticipantsByPrecedence(c.State) {
 		if slices.Contains(guests, p.Person) {
 			last := c.State.Items[cur].Guests.LatestEntry(p.Person)
 			out.Rows = append(out.Rows, GuestRow{PersonRow: agenda.PersonRowOf(p), Presence: last.As, Since: last.At})
@@ -50,13 +50,14 @@ func (svc *Service) SetGuestPresence(meetingID string, item meeting.ItemID, pres
 	return svc.device.Submit(meetingID, "", meeting.SetGuestPresence{Item: item, People: people, As: presence})
 }
 
-// GuestCall asks the user, as a guest, to enter for an item. It has the item's number but not its title.
+// GuestCall is a request that the user, a guest, enter the meeting room for an agenda item. It has the item's number
+// but not its title.
 type GuestCall struct {
-	Meeting    string // "" if there is no call
-	Item       meeting.ItemID
-	ItemNumber string
-	Address    meeting.FormOfAddress
-	Since      time.Time
+	Meeting       string // "" if there is no call
+	Item          meeting.ItemID
+	ItemNumber    string
+	FormOfAddress meeting.FormOfAddress
+	Since         time.Time
 }
 
 // PendingGuestCall returns the item for which the user has been called in.
@@ -68,7 +69,7 @@ func guestCallFor(v session.View) GuestCall {
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s := v.Meetings[id]
 		if last := s.Items[s.Current].Guests.LatestEntry(v.Me.ID); last.As == attendance.Called {
-			return GuestCall{Meeting: id, Item: s.Current, ItemNumber: s.ItemNumber(s.Current), Address: s.Address, Since: last.At}
+			return GuestCall{Meeting: id, Item: s.Current, ItemNumber: s.ItemNumber(s.Current), FormOfAddress: s.Address, Since: last.At}
 		}
 	}
 	return GuestCall{}

@@ -20,7 +20,7 @@ func TestGuestsOfRunningItem(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	of := func(who meeting.PersonID) GuestsView {
-		return GuestsOf(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon))
+		return BuildGuestsView(agenda.NewMeetingContext(m.View(who), "m", agendatest.CommandTime))
 	}
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	if v := of("tuong"); len(v.Rows) != 0 {
@@ -31,7 +31,7 @@ func TestGuestsOfRunningItem(t *testing.T) {
 		t.Errorf("before the guest is called: %+v", v)
 	}
 	m.MustExecute("tuong", meeting.SetGuestPresence{Item: "2", As: attendance.Called})
-	if v := of("ngan"); v.CanCallIn || v.Rows[0].Presence != attendance.Called || !v.Rows[0].Since.Equal(agendatest.Noon) {
+	if v := of("ngan"); v.CanCallIn || v.Rows[0].Presence != attendance.Called || !v.Rows[0].Since.Equal(agendatest.CommandTime) {
 		t.Errorf("a member sees %+v", v)
 	}
 	if to := guestCallFor(m.View("moi")); to.Item != "2" || to.ItemNumber != "2" || to.Meeting != "m" {

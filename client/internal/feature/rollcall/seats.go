@@ -19,7 +19,7 @@ type SeatRow struct {
 	// Person is the occupant. Its ID is empty for a free seat.
 	Person   device.PersonRow
 	Presence attendance.Presence
-	// IsSpeaking means that the person has the floor, as far as the user may know.
+	// IsSpeaking is true if the person is the current speaker and the user is allowed to know that.
 	IsSpeaking bool
 	// IsGuest means that the person is invited to individual items only. The projector does not show this.
 	IsGuest bool
@@ -27,22 +27,22 @@ type SeatRow struct {
 
 // SeatsView is the view model of the seating plan.
 type SeatsView struct {
-	Status         agenda.Status
-	Exists         bool
-	Shape          seating.Shape // seating.None if there is no plan
-	Width, Height  float64
-	Seats          []SeatRow
-	Unseated       []SeatRow // participants without a seat; their Number is 0
-	CanAssignSeats bool
+	Status            agenda.Status
+	Exists            bool
+	Shape             seating.Shape // seating.None if there is no plan
+	Width, Height     float64
+	Seats             []SeatRow
+	PeopleWithoutSeat []SeatRow // participants without a seat; their Number is 0
+	CanAssignSeats    bool
 }
 
 // Seats returns a meeting's seating plan.
 func (svc *Service) Seats(meetingID string) SeatsView {
-	return SeatsOf(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
+	return BuildSeatsView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
 }
 
-// SeatsOf builds the seating plan from a meeting context.
-func SeatsOf(c agenda.MeetingContext) SeatsView {
+// BuildSeatsView builds the seating plan from a meeting context.
+func BuildSeatsView(c agenda.MeetingContext) SeatsView {
 	list := attendanceView(c)
 	plan := c.State.Seating
 	out := SeatsView{Status: list.Status, Exists: list.Exists, Shape: plan.Shape,
@@ -65,7 +65,7 @@ func SeatsOf(c agenda.MeetingContext) SeatsView {
 	}
 	for _, r := range list.Rows {
 		if _, stands := people[r.ID]; stands && plan.Shape != seating.None {
-			out.Unseated = append(out.Unseated, SeatRow{Person: r.PersonRow, Presence: r.Presence, IsSpeaking: r.ID == speaker, IsGuest: r.IsGuest})
+			out.PeopleWithoutSeat = append(out.PeopleWithoutSeat, SeatRow{Person: r.PersonRow, Presence: r.Presence, IsSpeaking: r.ID == speaker, IsGuest: r.IsGuest})
 		}
 	}
 	return out
@@ -74,7 +74,7 @@ func SeatsOf(c agenda.MeetingContext) SeatsView {
 // SeatCards fetches a PDF with check-in QR codes for the door and each seat. done is called once, on any goroutine.
 func (svc *Service) SeatCards(meetingID string, done func(data []byte, err error)) {
 	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) {
-		return s.SeatCards(ctx, meetingID, strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"))
+		return s.SeatCardsPDF(ctx, meetingID, strings.TrimPrefix(svc.device.JoinInfo().URL, "https://"))
 	})
 }
 

@@ -13,10 +13,10 @@ import (
 func TestSeatsShowPresenceSpeakerAndUnseated(t *testing.T) {
 	m := agendatest.New(t)
 	see := func(who meeting.PersonID) SeatsView {
-		return SeatsOf(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon))
+		return BuildSeatsView(agenda.NewMeetingContext(m.View(who), "m", agendatest.CommandTime))
 	}
 	m.MustExecute("van", meeting.Publish{})
-	if v := see("van"); v.Shape != seating.None || len(v.Seats)+len(v.Unseated) > 0 || !v.CanAssignSeats {
+	if v := see("van"); v.Shape != seating.None || len(v.Seats)+len(v.PeopleWithoutSeat) > 0 || !v.CanAssignSeats {
 		t.Errorf("before there is a plan: %+v", v)
 	}
 	m.MustExecute("van", meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true})
@@ -27,7 +27,7 @@ func TestSeatsShowPresenceSpeakerAndUnseated(t *testing.T) {
 	if len(v.Seats) != 3 || v.Seats[0].Person.ID != "tuong" || v.Seats[0].Presence != attendance.Present || v.CanAssignSeats {
 		t.Fatalf("the chair sees %+v", v)
 	}
-	if len(v.Unseated) != 1 || v.Unseated[0].Person.ID != "muon" || v.Unseated[0].Presence != attendance.Present {
-		t.Errorf("without a seat: %+v", v.Unseated)
+	if len(v.PeopleWithoutSeat) != 1 || v.PeopleWithoutSeat[0].Person.ID != "muon" || v.PeopleWithoutSeat[0].Presence != attendance.Present {
+		t.Errorf("without a seat: %+v", v.PeopleWithoutSeat)
 	}
 }

@@ -9,22 +9,22 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// FloorView is the view model of the floor and speaker queue of the running item.
+// FloorView is the view model of the current speaker and the speaker queue of the running item.
 type FloorView struct {
 	// Item is the running item, or "" if there is none that the user may see.
 	Item meeting.ItemID
-	// Speaker has the floor. Its ID is "" if nobody does.
+	// Speaker is the person who is speaking now. Its ID is "" if nobody is speaking.
 	Speaker Speaker
-	// IsSpeaking means that the user has the floor.
+	// IsSpeaking is true if the user is the current speaker.
 	IsSpeaking bool
 	// QueuePosition is the user's 1-based place in the queue, or 0. Kind is the kind of their request.
 	QueuePosition int
-	Kind          floor.Kind
+	RequestKind   floor.Kind
 	QueueLength   int
-	// QueueClosed means that only points of order are accepted.
-	QueueClosed                  bool
-	CanRequestFloor, CanWithdraw bool
-	CanRaisePointOfOrder         bool
+	// QueueClosed is true if the queue accepts only points of order (objections about procedure).
+	QueueClosed                           bool
+	CanRequestToSpeak, CanWithdrawRequest bool
+	CanRaisePointOfOrder                  bool
 	// CanAddSpeakers means that the user may queue people who raise a hand. CanGiveFloor means that the user acts as
 	// chair.
 	CanAddSpeakers, CanGiveFloor bool
@@ -61,7 +61,7 @@ func (svc *Service) Floor(meetingID string) FloorView {
 	out := floorView(agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()))
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	if chosen, ok := svc.timeLimits[meetingID]; ok && out.CanGiveFloor {
+	if chosen, ok := svc.speechLimitByMeeting[meetingID]; ok && out.CanGiveFloor {
 		out.TimeLimit = chosen
 	}
 	return out
@@ -70,8 +70,9 @@ func (svc *Service) Floor(meetingID string) FloorView {
 func floorView(c agenda.MeetingContext) FloorView {
 	s := c.State
 	content, known := s.Contents[s.Current]
-	// Hide the floor until the item's stream has loaded, because a request to speak could not be shown yet.
-	if !known || !agenda.InSitting(s.Phase) || !s.MaySeeItem(c.Me, s.Current) {
+	// Return an empty view until the item's stream has loaded, because the user's request to speak could not be shown
+	// before then.
+	if !known || !agenda.IsSittingInProgress(s.Phase) || !s.MaySeeItem(c.Me, s.Current) {
 		return FloorView{}
 	}
 	out, f := FloorView{Item: s.Current}, content.Floor
@@ -83,11 +84,11 @@ func floorView(c agenda.MeetingContext) FloorView {
 	}
 	out.QueuePosition, out.QueueLength, out.QueueClosed = f.QueuePosition(c.Me), len(f.Requests), f.Closed
 	if out.QueuePosition > 0 {
-		out.Kind = f.Requests[out.QueuePosition-1].Kind
+		out.RequestKind = f.Requests[out.QueuePosition-1].Kind
 	}
-	out.CanRequestFloor = c.WouldChange(meeting.RequestFloor{Item: s.Current, Type: floor.NewPoint}) && out.QueuePosition == 0
+	out.CanRequestToSpeak = c.WouldChange(meeting.RequestFloor{Item: s.Current, Type: floor.NewPoint}) && out.QueuePosition == 0
 	out.CanRaisePointOfOrder = c.WouldChange(meeting.RequestFloor{Item: s.Current, Type: floor.PointOfOrder})
-	out.CanWithdraw = out.QueuePosition > 0
+	out.CanWithdrawRequest = out.QueuePosition > 0
 	out.CanGiveFloor = s.MayChair(c.Me)
 	out.CanAddSpeakers = out.CanGiveFloor || s.People[c.Me].HasRole(meeting.Secretary)
 	if !out.CanAddSpeakers {
@@ -117,12 +118,12 @@ func lastTimeLimit(s meeting.State) time.Duration {
 	return time.Duration(seconds) * time.Second
 }
 
-// FloorCandidates lists the people who could be given the floor and are neither speaking nor queued.
-func (svc *Service) FloorCandidates(meetingID string) []device.PersonRow {
+// SpeakerCandidates lists the people who could be given the floor and are neither speaking nor queued.
+func (svc *Service) SpeakerCandidates(meetingID string) []device.PersonRow {
 	s := svc.device.SessionView().Meetings[meetingID]
 	f := s.Contents[s.Current].Floor
 	var out []device.PersonRow
-	for _, p := range agenda.ByPrecedence(s) {
+	for _, p := range agenda.ParticipantsByPrecedence(s) {
 		if !p.HasRole(meeting.Projector) && s.MaySeeItem(p.Person, s.Current) && f.QueuePosition(p.Person) == 0 && f.Speech.Person != p.Person {
 			out = append(out, agenda.PersonRowOf(p))
 		}
@@ -130,23 +131,23 @@ func (svc *Service) FloorCandidates(meetingID string) []device.PersonRow {
 	return out
 }
 
-// RequestFloor requests to speak on the running item, for the user if person is "", or for a person who raised a hand.
-func (svc *Service) RequestFloor(meetingID string, person meeting.PersonID, kind floor.Kind) error {
+// RequestToSpeak adds a request to speak on the running item. person is someone who raised a hand, or "" for the user.
+func (svc *Service) RequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error {
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
 		return meeting.RequestFloor{Item: i, Type: kind, Person: person}
 	})
 }
 
-// WithdrawFloorRequest withdraws a request to speak; the user's own if person is "".
-func (svc *Service) WithdrawFloorRequest(meetingID string, person meeting.PersonID) error {
+// WithdrawRequestToSpeak withdraws a person's request to speak. An empty person means the user.
+func (svc *Service) WithdrawRequestToSpeak(meetingID string, person meeting.PersonID) error {
 	if person == "" {
 		person = svc.device.SessionView().Me.ID
 	}
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.CancelFloorRequest{Item: i, Person: person} })
 }
 
-// GiveFloor gives a person the floor with the current time limit. If makePresenter is set, they also become the
-// presenter. Chair only.
+// GiveFloor lets a person speak, with the current time limit. If makePresenter is set, the person also becomes the
+// presenter. Only the chair may call it.
 func (svc *Service) GiveFloor(meetingID string, person meeting.PersonID, makePresenter bool) error {
 	seconds := int(svc.Floor(meetingID).TimeLimit / time.Second)
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
@@ -155,8 +156,8 @@ func (svc *Service) GiveFloor(meetingID string, person meeting.PersonID, makePre
 	})
 }
 
-// ExtendFloor extends the speaker's time, counting from now if it has already run out.
-func (svc *Service) ExtendFloor(meetingID string, extra time.Duration) error {
+// ExtendSpeakingTime extends the speaker's time, counting from now if it has already run out.
+func (svc *Service) ExtendSpeakingTime(meetingID string, extra time.Duration) error {
 	s := svc.Floor(meetingID).Speaker
 	limit := s.Elapsed + max(s.Remaining, 0) + extra
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
@@ -164,38 +165,38 @@ func (svc *Service) ExtendFloor(meetingID string, extra time.Duration) error {
 	})
 }
 
-// EndFloor ends a person's speech (chair only), or the user's own if person is "".
-func (svc *Service) EndFloor(meetingID string, person meeting.PersonID) error {
+// EndSpeech ends a person's speech (chair only), or the user's own if person is "".
+func (svc *Service) EndSpeech(meetingID string, person meeting.PersonID) error {
 	if person == "" {
 		person = svc.device.SessionView().Me.ID
 	}
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.EndSpeech{Item: i, Person: person} })
 }
 
-// MoveInQueue moves a queued person before another one, or last if before is "". Chair only.
+// MoveInQueue moves a queued person before another one, or to the end if before is "". Only the chair may call it.
 func (svc *Service) MoveInQueue(meetingID string, person, before meeting.PersonID) error {
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
 		return meeting.MoveFloorRequest{Item: i, Person: person, Before: before}
 	})
 }
 
-// SortQueue sets the queue's order, which also applies to later requests. Chair only.
+// SortQueue sets the queue's order, which also applies to later requests. Only the chair may call it.
 func (svc *Service) SortQueue(meetingID string, order floor.Sorting) error {
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.SortFloorRequests{Item: i, By: order} })
 }
 
-// CloseFloor closes or reopens the queue for new requests. Chair only.
-func (svc *Service) CloseFloor(meetingID string, closed bool) error {
+// SetSpeakerQueueClosed closes or reopens the speaker queue for new requests. Only the chair may call it.
+func (svc *Service) SetSpeakerQueueClosed(meetingID string, closed bool) error {
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.CloseSpeakerList{Item: i, On: closed} })
 }
 
 // SetSpeechTimeLimit sets, on this device, the limit for later speeches. 0 means no limit.
 func (svc *Service) SetSpeechTimeLimit(meetingID string, limit time.Duration) {
 	svc.mu.Lock()
-	if svc.timeLimits == nil {
-		svc.timeLimits = map[string]time.Duration{}
+	if svc.speechLimitByMeeting == nil {
+		svc.speechLimitByMeeting = map[string]time.Duration{}
 	}
-	svc.timeLimits[meetingID] = limit
+	svc.speechLimitByMeeting[meetingID] = limit
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
 }

@@ -17,18 +17,18 @@ func TestFloorViewByRole(t *testing.T) {
 	m.AddItem("1", 0)
 	m.MustExecute("van", meeting.Publish{})
 	see := func(who meeting.PersonID) FloorView {
-		return floorView(agenda.NewMeetingContext(m.View(who), "m", agendatest.Noon))
+		return floorView(agenda.NewMeetingContext(m.View(who), "m", agendatest.CommandTime))
 	}
-	if v := see("ngan"); v.Item != "" || v.CanRequestFloor {
+	if v := see("ngan"); v.Item != "" || v.CanRequestToSpeak {
 		t.Errorf("before the sitting: %+v", v)
 	}
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
-	if v := see("ngan"); !v.CanRequestFloor || v.CanAddSpeakers || v.CanGiveFloor {
+	if v := see("ngan"); !v.CanRequestToSpeak || v.CanAddSpeakers || v.CanGiveFloor {
 		t.Errorf("a delegate: %+v", v)
 	}
 	m.MustExecute("ngan", meeting.RequestFloor{Item: "1", Type: floor.NewPoint})
-	if v := see("ngan"); v.QueuePosition != 1 || v.CanRequestFloor || v.Queue != nil {
+	if v := see("ngan"); v.QueuePosition != 1 || v.CanRequestToSpeak || v.Queue != nil {
 		t.Errorf("who waits: %+v", v)
 	}
 	if v := see("van"); !v.CanAddSpeakers || v.CanGiveFloor || len(v.Queue) != 1 {
@@ -40,7 +40,7 @@ func TestFloorViewByRole(t *testing.T) {
 	}
 	m.MustExecute("tuong", meeting.CloseSpeakerList{Item: "1", On: true})
 	m.MustExecute("ngan", meeting.EndSpeech{Item: "1", Person: "ngan"})
-	if v := see("ngan"); v.CanRequestFloor || !v.CanRaisePointOfOrder {
+	if v := see("ngan"); v.CanRequestToSpeak || !v.CanRaisePointOfOrder {
 		t.Errorf("with the list closed: %+v", v)
 	}
 	if v := see("tuong"); v.TimeLimit != 3*time.Minute {

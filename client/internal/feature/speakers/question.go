@@ -20,7 +20,7 @@ type QuestionRow struct {
 	AskedByUser      bool
 	BeingAnswered    bool // the addressee has the floor to answer
 	CanWithdraw      bool // the user may withdraw the question
-	CanCall          bool // the user may give the addressee the floor
+	CanStartAnswer   bool // the user may give the addressee the floor
 }
 
 // QuestionsView is the view model of the running item's open questions.
@@ -28,7 +28,7 @@ type QuestionsView struct {
 	// Enabled means that the meeting accepts questions. CanToggle means that the user can toggle this.
 	Enabled, CanToggle bool
 	CanAsk             bool
-	// Rows lists the open questions, oldest first: all for the chair, otherwise only the user's own.
+	// Rows lists the unanswered questions, oldest first. The chair sees all of them; other users see only their own.
 	Rows []QuestionRow
 }
 
@@ -40,7 +40,7 @@ func (svc *Service) Questions(meetingID string) QuestionsView {
 func questionsView(c agenda.MeetingContext) QuestionsView {
 	s := c.State
 	content, known := s.Contents[s.Current]
-	if !known || !agenda.InSitting(s.Phase) || !s.MaySeeItem(c.Me, s.Current) {
+	if !known || !agenda.IsSittingInProgress(s.Phase) || !s.MaySeeItem(c.Me, s.Current) {
 		return QuestionsView{}
 	}
 	isChair := s.MayChair(c.Me)
@@ -54,8 +54,8 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 		to, _ := s.Person(q.To)
 		out.Rows = append(out.Rows, QuestionRow{ID: q.ID, Asker: agenda.PersonRowOf(asker), Addressee: agenda.PersonRowOf(to), Text: q.Text, State: q.State,
 			AskedByUser: q.Asker == c.Me, BeingAnswered: q.State == floor.Called && content.Floor.Speech.Person == q.To,
-			CanWithdraw: c.WouldChange(meeting.WithdrawQuestion{Item: s.Current, Question: q.ID}),
-			CanCall:     isChair && c.Can(meeting.CallQuestion{Item: s.Current, Question: q.ID})})
+			CanWithdraw:    c.WouldChange(meeting.WithdrawQuestion{Item: s.Current, Question: q.ID}),
+			CanStartAnswer: isChair && c.WouldAccept(meeting.CallQuestion{Item: s.Current, Question: q.ID})})
 	}
 	return out
 }
@@ -65,7 +65,7 @@ func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
 	v := svc.device.SessionView()
 	s := v.Meetings[meetingID]
 	var out []device.PersonRow
-	for _, p := range agenda.ByPrecedence(s) {
+	for _, p := range agenda.ParticipantsByPrecedence(s) {
 		if !p.HasRole(meeting.Projector) && p.Person != v.Me.ID && s.MaySeeItem(p.Person, s.Current) {
 			out = append(out, agenda.PersonRowOf(p))
 		}
@@ -86,15 +86,16 @@ func (svc *Service) WithdrawQuestion(meetingID string, q floor.QuestionID) error
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.WithdrawQuestion{Item: i, Question: q} })
 }
 
-// CallQuestion gives the floor to the question's addressee. Chair only.
-func (svc *Service) CallQuestion(meetingID string, q floor.QuestionID) error {
+// StartAnsweringQuestion lets the person to whom the question is addressed speak, in order to answer it. Only the
+// chair may call it.
+func (svc *Service) StartAnsweringQuestion(meetingID string, q floor.QuestionID) error {
 	seconds := int(svc.Floor(meetingID).TimeLimit / time.Second)
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
 		return meeting.CallQuestion{Item: i, Question: q, Seconds: seconds}
 	})
 }
 
-// MarkQuestionAnswered marks a question as answered. Chair only.
+// MarkQuestionAnswered marks a question as answered. Only the chair may call it.
 func (svc *Service) MarkQuestionAnswered(meetingID string, q floor.QuestionID) error {
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.MarkQuestionAnswered{Item: i, Question: q} })
 }

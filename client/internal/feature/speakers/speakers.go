@@ -14,19 +14,19 @@ type Service struct {
 	device device.Host
 
 	mu sync.Mutex
-	// timeLimits holds the speech time limit chosen on this device, by meeting.
-	timeLimits map[string]time.Duration
+	// speechLimitByMeeting holds the speech time limit chosen on this device, by meeting.
+	speechLimitByMeeting map[string]time.Duration
 }
 
 // New creates the service and registers its hooks with d.
 func New(d device.Host) *Service {
 	svc := &Service{device: d}
-	d.AddHooks(device.Hooks{OnEnter: svc.onEnter})
+	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart})
 	return svc
 }
 
-func (svc *Service) onEnter(*device.Login) {
+func (svc *Service) onLoginStart(*device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
-	svc.timeLimits = nil
+	svc.speechLimitByMeeting = nil
 }

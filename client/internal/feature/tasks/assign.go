@@ -25,20 +25,21 @@ type AssignOptions struct {
 	// meetings in which the user is a secretary.
 	CanAssignInOwnName bool
 	OnBehalfOf         []device.PersonRow
-	// People is the roster by precedence. RecentAssignees lists the user's latest assignees.
+	// People lists everyone on the roster, by rank. RecentAssignees lists the people to whom the user recently assigned
+	// tasks.
 	People, RecentAssignees []device.PersonRow
 }
 
 // CanAssignTasks reports whether the user may assign tasks.
 func (svc *Service) CanAssignTasks() bool {
 	v := svc.device.SessionView()
-	return canAssignInOwnName(v) || len(representedChairs(v)) > 0
+	return canAssignInOwnName(v) || len(chairsUserMayAssignFor(v)) > 0
 }
 
 // TaskAssignOptions returns the user's choices for assigning a task.
 func (svc *Service) TaskAssignOptions() AssignOptions {
 	v := svc.device.SessionView()
-	options := AssignOptions{CanAssignInOwnName: canAssignInOwnName(v), OnBehalfOf: representedChairs(v)}
+	options := AssignOptions{CanAssignInOwnName: canAssignInOwnName(v), OnBehalfOf: chairsUserMayAssignFor(v)}
 	options.CanAssign = options.CanAssignInOwnName || len(options.OnBehalfOf) > 0
 	for _, p := range v.Roster.SortedPeople() {
 		if p.Kind != roster.KindProjector {
@@ -61,7 +62,7 @@ func canAssignInOwnName(v session.View) bool {
 	return v.Me.Admin || slices.ContainsFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Chair)) })
 }
 
-func representedChairs(v session.View) (out []device.PersonRow) {
+func chairsUserMayAssignFor(v session.View) (out []device.PersonRow) {
 	for _, m := range v.Meetings {
 		if !m.People[v.Me.ID].HasRole(meeting.Secretary) {
 			continue
@@ -96,9 +97,9 @@ func (svc *Service) TaskMonthCalendar(month time.Time) MonthCalendar {
 	return d
 }
 
-// suggestablePeople returns the people who may be suggested as assignees: the whole roster, or only the audience of a
+// assigneeCandidates returns the people who may be suggested as assignees: the whole roster, or only the audience of a
 // restricted item. Assigning to anyone else must be a deliberate choice.
-func suggestablePeople(v session.View, source task.Source) []roster.Person {
+func assigneeCandidates(v session.View, source task.Source) []roster.Person {
 	item := v.Meetings[source.Meeting].Items[source.Item]
 	return slices.DeleteFunc(v.Roster.SortedPeople(), func(p roster.Person) bool { return item.Restricted && !slices.Contains(item.Audience, p.ID) })
 }
@@ -107,7 +108,7 @@ func suggestablePeople(v session.View, source task.Source) []roster.Person {
 // Values that are not found are empty.
 func (svc *Service) ParseTaskSentence(sentence string, source task.Source) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string) {
 	v, today := svc.device.SessionView(), svc.today()
-	if all := task.ProposeFromConclusion(sentence, suggestablePeople(v, source), today); len(all) > 0 {
+	if all := task.ProposeFromConclusion(sentence, assigneeCandidates(v, source), today); len(all) > 0 {
 		return all[0].Assignee, all[0].Helpers, all[0].Due
 	}
 	return "", nil, task.ParseDueDate(sentence, today)

@@ -23,7 +23,7 @@ type Grouping int
 
 // Ways to group tasks.
 const (
-	ByDeadline Grouping = iota // a single list, most urgent first
+	GroupByDeadline Grouping = iota // a single list, most urgent first
 	ByUnit
 	ByMeeting
 )
@@ -70,7 +70,7 @@ func (svc *Service) AssignedTasks(query Query) []Group {
 	}
 	var out []Group
 	for _, r := range rows {
-		name := groupOf(r, query.GroupBy, titles)
+		name := groupNameOf(r, query.GroupBy, titles)
 		at := slices.IndexFunc(out, func(g Group) bool { return g.Name == name })
 		if at < 0 {
 			at, out = len(out), append(out, Group{Name: name})
@@ -84,7 +84,7 @@ func (svc *Service) AssignedTasks(query Query) []Group {
 	return out
 }
 
-func groupOf(r Row, grouping Grouping, titles map[string]string) string {
+func groupNameOf(r Row, grouping Grouping, titles map[string]string) string {
 	switch grouping {
 	case ByUnit:
 		return cmp.Or(r.Assignee.Unit, r.Assignee.Name)

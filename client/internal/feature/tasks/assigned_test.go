@@ -22,7 +22,7 @@ func TestUnreadTasks(t *testing.T) {
 	news := func(a *Service) (out string) {
 		b := a.Board()
 		for _, r := range append(b.AssignedToUser, b.AssignedByUser...) {
-			if r.Unseen {
+			if r.HasUnseenChange {
 				out += string(r.ID) + " "
 			}
 		}
@@ -40,14 +40,14 @@ func TestUnreadTasks(t *testing.T) {
 		t.Errorf("new is %q", got)
 	}
 	d.SetNow(now.Add(13*time.Hour + time.Minute))
-	if w := a.TakeTaskAlerts(); len(w.Changed)+len(w.Reminders) != 0 {
+	if w := a.TakeTaskAlerts(); len(w.ChangedTasks)+len(w.Reminders) != 0 {
 		t.Errorf("alerts during quiet hours: %+v", w)
 	}
 	d.SetNow(now.Add(21 * time.Hour))
-	if w := a.TakeTaskAlerts(); len(w.Changed) != 1 || w.Changed[0].ID != "soon" {
+	if w := a.TakeTaskAlerts(); len(w.ChangedTasks) != 1 || w.ChangedTasks[0].ID != "soon" {
 		t.Errorf("told: %+v", w)
 	}
-	if w := a.TakeTaskAlerts(); len(w.Changed) != 0 {
+	if w := a.TakeTaskAlerts(); len(w.ChangedTasks) != 0 {
 		t.Errorf("told twice: %+v", w)
 	}
 	a.MarkTaskSeen("soon")

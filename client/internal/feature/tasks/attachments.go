@@ -18,7 +18,7 @@ type Uploader interface {
 	CancelUpload(uploadID string)
 }
 
-// stepAttachments holds the files of a step that is being composed.
+// stepAttachments holds the files of a task step, such as a progress report, that the user is still writing.
 type stepAttachments struct {
 	files []attachment
 	// send submits the step once all files are uploaded. It is nil until the user presses send.
@@ -31,15 +31,16 @@ type attachment struct {
 	uploaded task.File // Hash is empty while uploading
 }
 
-// Attachments is the view of the files attached to a step that is being composed.
+// Attachments is the view of the files attached to a task step, such as a progress report, that the user is still
+// writing.
 type Attachments struct {
 	Files []admin.Upload
 	// SendPending means that the step will be sent automatically once its files are uploaded.
 	SendPending bool
 }
 
-// onEnter discards the previous user's attachments.
-func (svc *Service) onEnter(*device.Login) {
+// onLoginStart discards the previous user's attachments.
+func (svc *Service) onLoginStart(*device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.attachments = map[string]*stepAttachments{}
@@ -101,8 +102,8 @@ func (svc *Service) DetachFromStep(stepKey, uploadID string) {
 	svc.sendIfReady(stepKey)
 }
 
-// SendStep calls send with the step's files, immediately or once all are uploaded (deferred is then true). If a delayed
-// send is rejected, the user gets a notice.
+// SendStep calls send with the files of a task step. If some files are still uploading, it returns deferred = true and
+// calls send after the last upload. If that later call fails, the user gets a notice.
 func (svc *Service) SendStep(stepKey string, send func(files []task.File) error) (deferred bool, err error) {
 	svc.mu.Lock()
 	p := svc.attachments[stepKey]

@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// HistoryEntry is a task step with its people's names, where known.
+// HistoryEntry is one step in a task's history, with the names of the people involved if they are known.
 type HistoryEntry struct {
 	task.Step
 	AuthorName, OnBehalfOfName string

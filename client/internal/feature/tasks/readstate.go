@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// recordReadState is the cache record of the user's read state.
-const recordReadState = "tasks-seen"
+// readStateRecordName is the name of the cache record that stores which task changes the user has seen.
+const readStateRecordName = "tasks-seen"
 
 // readState tracks when the user last saw each task on this device.
 type readState struct {
@@ -20,14 +20,14 @@ type readState struct {
 	mu       sync.Mutex
 	login    *device.Login // the login that the state belongs to
 	saved    savedReadState
-	// changes counts the calls of markSeen that changed the state.
-	changes int
+	// changeCounter counts the calls of markSeen that changed the state.
+	changeCounter int
 }
 
 func (m *readState) changeCount() int {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return m.changes
+	return m.changeCounter
 }
 
 // savedReadState is the stored form of readState. Tasks without an entry count as seen at Since, when the user first
@@ -38,9 +38,9 @@ type savedReadState struct {
 	Tasks          map[task.ID]time.Time `json:"tasks,omitempty"`
 }
 
-// seenFunc returns a function that reports whether the user has seen a task's current state. On a new device, existing
-// changes count as seen.
-func (m *readState) seenFunc(login *device.Login, v session.View, now time.Time) func(task.Task) bool {
+// newSeenPredicate returns a function that reports whether the user has seen a task's current state. On a new device,
+// existing changes count as seen.
+func (m *readState) newSeenPredicate(login *device.Login, v session.View, now time.Time) func(task.Task) bool {
 	if login == nil || !v.TasksLoaded {
 		return func(task.Task) bool { return true }
 	}
@@ -48,7 +48,7 @@ func (m *readState) seenFunc(login *device.Login, v session.View, now time.Time)
 	defer m.mu.Unlock()
 	if m.login != login {
 		m.login, m.saved = login, savedReadState{}
-		if data, ok := login.Area.Load(recordReadState); !ok || json.Unmarshal(data, &m.saved) != nil || m.saved.Since.IsZero() {
+		if data, ok := login.UserCache.Load(readStateRecordName); !ok || json.Unmarshal(data, &m.saved) != nil || m.saved.Since.IsZero() {
 			m.saved = savedReadState{Since: now}
 			m.runAsync(m.save)
 		}
@@ -77,7 +77,7 @@ func (m *readState) markSeen(t task.Task, tasks task.List) {
 		}
 	}
 	m.saved.Tasks = now
-	m.changes++
+	m.changeCounter++
 	m.runAsync(m.save)
 }
 
@@ -86,14 +86,14 @@ func (m *readState) save() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if data, err := json.Marshal(m.saved); err == nil {
-		_ = m.login.Area.SaveAsync(recordReadState, data)
+		_ = m.login.UserCache.SaveAsync(readStateRecordName, data)
 	}
 }
 
 // MarkTaskSeen records that the user has seen the task's current state.
 func (svc *Service) MarkTaskSeen(id task.ID) {
 	s := svc.viewContext()
-	if x, exists := s.view.Tasks.Task(id); exists && !s.seen(x) {
+	if x, exists := s.view.Tasks.Task(id); exists && !s.isSeen(x) {
 		svc.readState.markSeen(x, s.view.Tasks)
 		svc.device.MarkChanged()
 	}
@@ -101,13 +101,13 @@ func (svc *Service) MarkTaskSeen(id task.ID) {
 
 // Alerts are the task notifications to show to the user.
 type Alerts struct {
-	// Changed lists the tasks changed since the last alert, newest first.
-	Changed []Row
+	// ChangedTasks lists the tasks changed since the last alert, newest first.
+	ChangedTasks []Row
 	// Reminders lists this morning's reminders.
 	Reminders []Reminder
 }
 
-// quietHours is the period during which alerts are held back.
+// quietHours is the period of the night during which no task alerts are shown.
 var quietHours = task.QuietHours{From: 22 * time.Hour, To: 6 * time.Hour}
 
 // TakeTaskAlerts returns the alerts to show now. Each alert is returned only once on this device.
@@ -115,7 +115,7 @@ func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
 	if at := svc.now(); quietHours.NextAllowedTime(at).After(at) {
 		return alerts
 	}
-	now := svc.boardKey()
+	now := svc.currentBoardCacheKey()
 	svc.mu.Lock()
 	again := !svc.lastAlertKey.equal(now)
 	svc.lastAlertKey = now
@@ -124,23 +124,23 @@ func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
 		return alerts
 	}
 	s := svc.viewContext()
-	for _, x := range svc.readState.takeUnannounced(s) {
-		alerts.Changed = append(alerts.Changed, s.row(x))
+	for _, x := range svc.readState.takeTasksNeedingAlert(s) {
+		alerts.ChangedTasks = append(alerts.ChangedTasks, s.buildRow(x))
 	}
 	if alerts.Reminders = svc.Reminders(); len(alerts.Reminders) > 0 {
-		svc.MarkReminded()
+		svc.MarkRemindersShown()
 	}
 	return alerts
 }
 
-// takeUnannounced returns the changed tasks that have not triggered an alert yet, newest first, and marks them as
-// announced.
-func (m *readState) takeUnannounced(s viewContext) (out []task.Task) {
+// takeTasksNeedingAlert returns the changed tasks that have not caused an alert yet, newest first. It records them, so
+// that each change causes only one alert.
+func (m *readState) takeTasksNeedingAlert(s viewContext) (out []task.Task) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	last := m.saved.AnnouncedUntil
 	for _, x := range s.view.Tasks.All() {
-		if x.UpdatedAt.After(m.saved.AnnouncedUntil) && !s.seen(x) {
+		if x.UpdatedAt.After(m.saved.AnnouncedUntil) && !s.isSeen(x) {
 			out = append(out, x)
 			if x.UpdatedAt.After(last) {
 				last = x.UpdatedAt

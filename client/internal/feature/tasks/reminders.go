@@ -6,38 +6,38 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// reminderTime is the time of day for reminders.
-const reminderTime = 7*time.Hour + 30*time.Minute
+// reminderTimeOfDay is the time of day for reminders.
+const reminderTimeOfDay = 7*time.Hour + 30*time.Minute
 
-// recordLastReminder is the cache record with the time of the user's last reminder.
-const recordLastReminder = "tasks-reminded"
+// lastReminderRecordName is the cache record with the time of the user's last reminder.
+const lastReminderRecordName = "tasks-reminded"
 
 // Reminder is a task that the user is reminded of, with the reason.
 type Reminder struct {
 	Row
 	Reason task.ReminderReason
-	// WorkingDays is the number of working days until or since the deadline.
-	WorkingDays int
+	// WorkingDaysFromDeadline is the number of working days until or since the deadline.
+	WorkingDaysFromDeadline int
 }
 
-// Reminders returns the reminders that became due since the last MarkReminded on this device, most urgent first. On a
-// new device they start the next morning.
+// Reminders returns the reminders that became due since the last MarkRemindersShown on this device, most urgent first.
+// On a new device they start the next morning.
 func (svc *Service) Reminders() []Reminder {
 	v, login := svc.device.SessionView(), svc.device.CurrentLogin()
 	if login == nil || !v.TasksLoaded {
 		return nil
 	}
 	now := svc.now()
-	data, _ := login.Area.Load(recordLastReminder)
+	data, _ := login.UserCache.Load(lastReminderRecordName)
 	last, err := time.Parse(time.RFC3339, string(data))
 	if err != nil {
-		svc.MarkReminded()
+		svc.MarkRemindersShown()
 		return nil
 	}
 	var all []task.Reminder
-	mornings := task.NewSchedule(v.Roster.DaysOff, reminderTime, now)
+	mornings := task.NewSchedule(v.Roster.DaysOff, reminderTimeOfDay, now)
 	for _, x := range v.Tasks.All() {
-		for _, r := range task.Reminders(x, task.DefaultReminderRules, mornings, task.ReminderWatermark(last, now, reminderTime), now) {
+		for _, r := range task.Reminders(x, task.DefaultReminderRules, mornings, task.ReminderWatermark(last, now, reminderTimeOfDay), now) {
 			if r.To == v.Me.ID {
 				all = append(all, r)
 			}
@@ -48,15 +48,15 @@ func (svc *Service) Reminders() []Reminder {
 	for _, d := range task.GroupRemindersByPerson(all) {
 		for _, r := range d.Reminders {
 			x, _ := v.Tasks.Task(r.Task)
-			out = append(out, Reminder{seen.row(x), r.Reason, r.Days})
+			out = append(out, Reminder{seen.buildRow(x), r.Reason, r.Days})
 		}
 	}
 	return out
 }
 
-// MarkReminded records that all current reminders were shown.
-func (svc *Service) MarkReminded() {
+// MarkRemindersShown records that all current reminders were shown.
+func (svc *Service) MarkRemindersShown() {
 	if login := svc.device.CurrentLogin(); login != nil {
-		_ = login.Area.Save(recordLastReminder, []byte(svc.now().Format(time.RFC3339))) // on failure the reminders are shown again
+		_ = login.UserCache.Save(lastReminderRecordName, []byte(svc.now().Format(time.RFC3339))) // on failure the reminders are shown again
 	}
 }

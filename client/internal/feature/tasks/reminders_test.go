@@ -41,13 +41,13 @@ func TestRemindersAreShownOncePerMorning(t *testing.T) {
 	if told() == "" {
 		t.Error("the unsent data was deleted")
 	}
-	a.MarkReminded()
+	a.MarkRemindersShown()
 	if got := told(); got != "" {
 		t.Errorf("once more: %s", got)
 	}
 	d.SetNow(now.AddDate(0, 0, 6)) // Wednesday: the last morning before the holidays
 	got := a.Reminders()
-	if len(got) < 2 || got[0].ID != "late" || got[0].WorkingDays != 6 || got[1].ID != "soon" || got[1].WorkingDays != 3 || !got[1].Overdue {
+	if len(got) < 2 || got[0].ID != "late" || got[0].WorkingDaysFromDeadline != 6 || got[1].ID != "soon" || got[1].WorkingDaysFromDeadline != 3 || !got[1].Overdue {
 		t.Errorf("after some days off: %+v", got)
 	}
 }

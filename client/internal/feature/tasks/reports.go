@@ -22,10 +22,10 @@ func (svc *Service) TaskStatistics(filter session.TaskFilter, done func(all []ta
 	})
 }
 
-// TaskCalendar fetches the URL of the user's calendar feed of deadlines, or "" if there is none. With renew set, it
+// TaskCalendarURL fetches the URL of the user's calendar feed of deadlines, or "" if there is none. With renew set, it
 // creates a new URL and revokes the old one. done is called once, on any goroutine.
-func (svc *Service) TaskCalendar(renew bool, done func(address string, err error)) {
-	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) (string, error) { return s.TaskCalendar(ctx, renew) })
+func (svc *Service) TaskCalendarURL(renew bool, done func(address string, err error)) {
+	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) (string, error) { return s.TaskCalendarURL(ctx, renew) })
 }
 
 // RevokeTaskCalendar revokes the calendar feed's URL. done is called once, on any goroutine.

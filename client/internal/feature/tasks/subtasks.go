@@ -19,14 +19,14 @@ func (svc *Service) Subtasks(id task.ID) []Row {
 	var out []Row
 	for _, part := range s.subtasks[id] {
 		x, _ := s.view.Tasks.Task(part)
-		out = append(out, s.row(x))
+		out = append(out, s.buildRow(x))
 	}
 	slices.SortStableFunc(out, compareUrgency)
 	return out
 }
 
-// SubtaskAssignOptions returns the choices for assigning a subtask: in the user's own name, and not to anyone above
-// them in the task's chain.
+// SubtaskAssignOptions returns the choices for assigning a subtask. The user assigns it in their own name, and cannot
+// assign it to the people who delegated the task to them.
 func (svc *Service) SubtaskAssignOptions(parent task.ID) AssignOptions {
 	v := svc.device.SessionView()
 	x, exists := v.Tasks.Task(parent)

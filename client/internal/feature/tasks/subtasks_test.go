@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// Any assignee may assign subtasks, but not to people above them in the chain.
+// Any assignee may assign subtasks, but not to the people who delegated the task to them.
 func TestAssignSubtasks(t *testing.T) {
 	v := sampleView()
 	v.Roster.People = map[roster.PersonID]roster.Person{"tuong": {ID: "tuong"}, "ngan": {ID: "ngan"}, "van": {ID: "van"}, "binh": {ID: "binh"}}

@@ -11,7 +11,7 @@ func canTakeOver(t task.Task, who roster.Person) bool {
 	return who.Admin && !t.Assigner.RemovedAt.IsZero() && t.Assignee.Person != who.ID
 }
 
-// TakeOverTask makes the user the assigner of a task whose assigner has left the room.
+// TakeOverTask makes the user the assigner of a task whose assigner was removed from the room's roster.
 func (svc *Service) TakeOverTask(id task.ID) error {
 	return svc.device.SubmitTask(task.TakeOver{Ref: task.Ref{Task: id}})
 }

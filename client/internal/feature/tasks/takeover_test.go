@@ -10,7 +10,8 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// A secretary is offered a departed assigner's tasks only where the domain rules allow it.
+// When a task's assigner is removed from the roster, a secretary can take over the task only if the domain rules allow
+// it.
 func TestCanTakeOver(t *testing.T) {
 	left := task.Party{Person: "tuong", Name: "Tưởng", RemovedAt: now}
 	me, van := task.Party{Person: "ngan", Name: "Ngân"}, task.Party{Person: "van", Name: "Vân"}

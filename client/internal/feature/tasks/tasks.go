@@ -25,16 +25,17 @@ type Row struct {
 	DaysFromDeadline int
 	// NeedsAction means that the task is waiting for the user's response.
 	NeedsAction bool
-	// IsAssignee means that the user leads the task. IsApprover means that they act as its assigner. CanAssignSubtasks
-	// means that they may assign subtasks.
+	// IsAssignee is true if the task is assigned to the user. IsApprover is true if the user acts as the task's
+	// assigner. CanAssignSubtasks is true if the user may assign subtasks.
 	IsAssignee, IsApprover, CanAssignSubtasks bool
-	// CanTakeOver means that the assigner has left the room and the user, as a secretary, may replace them.
+	// CanTakeOver is true if the assigner was removed from the room's roster and the user, a secretary, may become the
+	// assigner.
 	CanTakeOver bool
 	Subtasks    []task.ID
-	// Unsent means that a command for this task is still pending.
-	Unsent bool
-	// Unseen means that someone else changed the task since the user last viewed it on this device.
-	Unseen bool
+	// HasUnsentCommand means that a command for this task is still pending.
+	HasUnsentCommand bool
+	// HasUnseenChange means that someone else changed the task since the user last viewed it on this device.
+	HasUnseenChange bool
 }
 
 // Board lists the user's own tasks and those they assigned. Tasks that need the user's action come first, then open
@@ -42,7 +43,7 @@ type Row struct {
 type Board struct {
 	Loaded                         bool // whether the tasks have been loaded
 	AssignedToUser, AssignedByUser []Row
-	// NeedsActionCount and OverdueCount count open tasks in both lists. UnseenCount counts the rows marked Unseen.
+	// NeedsActionCount and OverdueCount count open tasks in both lists. UnseenCount counts the rows with unseen changes.
 	NeedsActionCount, OverdueCount, UnseenCount int
 }
 
@@ -53,52 +54,52 @@ type Service struct {
 	uploads      Uploader
 	mu           sync.Mutex
 	attachments  map[string]*stepAttachments // by step key; see AttachToStep
-	cached       cachedBoard
-	lastAlertKey boardKey // state for which alerts were last computed
+	boardCache   cachedBoard
+	lastAlertKey boardCacheKey // state for which alerts were last computed
 }
 
 // New creates the service and registers its hooks with d. uploader uploads the attachments.
 func New(d device.Host, uploader Uploader) *Service {
 	svc := &Service{device: d, readState: readState{runAsync: d.Go}, uploads: uploader, attachments: map[string]*stepAttachments{}}
-	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, Reconcile: func(login *device.Login, _ session.View) { login.Session.SubscribeTasks() }})
+	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart, Reconcile: func(login *device.Login, _ session.View) { login.Session.SubscribeTasks() }})
 	return svc
 }
 
 // Board returns the user's task board.
 func (svc *Service) Board() Board {
-	now := svc.boardKey()
+	now := svc.currentBoardCacheKey()
 	svc.mu.Lock()
-	last := svc.cached
+	last := svc.boardCache
 	svc.mu.Unlock()
 	if last.key.equal(now) {
 		return last.board
 	}
-	b := boardOf(svc.viewContext())
+	b := buildBoard(svc.viewContext())
 	svc.mu.Lock()
-	svc.cached = cachedBoard{now, b}
+	svc.boardCache = cachedBoard{now, b}
 	svc.mu.Unlock()
 	return b
 }
 
 // cachedBoard memoises the board, because screens request it often.
 type cachedBoard struct {
-	key   boardKey
+	key   boardCacheKey
 	board Board
 }
 
-// boardKey holds all inputs of a Board.
-type boardKey struct {
-	login       *device.Login
-	tasks       task.List
-	minute      time.Time
-	unsentCount int
-	readChanges int
-	loaded      bool
+// boardCacheKey holds all inputs of a Board.
+type boardCacheKey struct {
+	login                *device.Login
+	tasks                task.List
+	minute               time.Time
+	unsentCount          int
+	readStateChangeCount int
+	loaded               bool
 }
 
-func (svc *Service) boardKey() boardKey {
+func (svc *Service) currentBoardCacheKey() boardCacheKey {
 	v := svc.device.SessionView()
-	b := boardKey{login: svc.device.CurrentLogin(), tasks: v.Tasks, minute: v.Now(svc.device.Now()).Truncate(time.Minute), readChanges: svc.readState.changeCount(), loaded: v.TasksLoaded}
+	b := boardCacheKey{login: svc.device.CurrentLogin(), tasks: v.Tasks, minute: v.Now(svc.device.Now()).Truncate(time.Minute), readStateChangeCount: svc.readState.changeCount(), loaded: v.TasksLoaded}
 	for _, p := range v.Outbox {
 		if _, ok := p.Command.(task.Command); ok && !p.Acknowledged {
 			b.unsentCount++
@@ -107,8 +108,8 @@ func (svc *Service) boardKey() boardKey {
 	return b
 }
 
-func (b boardKey) equal(o boardKey) bool {
-	return b.login == o.login && b.minute.Equal(o.minute) && b.unsentCount == o.unsentCount && b.readChanges == o.readChanges && b.loaded == o.loaded && b.tasks.IsCopyOf(o.tasks)
+func (b boardCacheKey) equal(o boardCacheKey) bool {
+	return b.login == o.login && b.minute.Equal(o.minute) && b.unsentCount == o.unsentCount && b.readStateChangeCount == o.readStateChangeCount && b.loaded == o.loaded && b.tasks.IsCopyOf(o.tasks)
 }
 
 // Task returns one task, or false if the user cannot see it.
@@ -118,24 +119,24 @@ func (svc *Service) Task(id task.ID) (Row, bool) {
 	if !exists {
 		return Row{}, false
 	}
-	return s.row(x), true
+	return s.buildRow(x), true
 }
 
 // viewContext holds what is needed to compute task rows for the user.
 type viewContext struct {
-	view     session.View
-	today    time.Time
-	workdays workday.Index
-	unsent   map[task.ID]bool
-	subtasks map[task.ID][]task.ID // by parent task
-	seen     func(task.Task) bool
+	view             session.View
+	today            time.Time
+	workdays         workday.Index
+	hasUnsentCommand map[task.ID]bool
+	subtasks         map[task.ID][]task.ID // by parent task
+	isSeen           func(task.Task) bool
 }
 
 func (svc *Service) viewContext() viewContext {
 	v := svc.device.SessionView()
 	now := v.Now(svc.device.Now())
-	s := viewContext{view: v, today: now, workdays: v.Roster.DaysOff.Index(now.AddDate(-1, 0, 0), now.AddDate(2, 0, 0)), unsent: map[task.ID]bool{},
-		subtasks: map[task.ID][]task.ID{}, seen: svc.readState.seenFunc(svc.device.CurrentLogin(), v, now)}
+	s := viewContext{view: v, today: now, workdays: v.Roster.DaysOff.Index(now.AddDate(-1, 0, 0), now.AddDate(2, 0, 0)), hasUnsentCommand: map[task.ID]bool{},
+		subtasks: map[task.ID][]task.ID{}, isSeen: svc.readState.newSeenPredicate(svc.device.CurrentLogin(), v, now)}
 	for _, x := range v.Tasks.All() {
 		if x.Parent != "" {
 			s.subtasks[x.Parent] = append(s.subtasks[x.Parent], x.ID)
@@ -143,15 +144,15 @@ func (svc *Service) viewContext() viewContext {
 	}
 	for _, p := range v.Outbox {
 		if c, ok := p.Command.(task.Command); ok && !p.Acknowledged {
-			s.unsent[c.TaskID()] = true
+			s.hasUnsentCommand[c.TaskID()] = true
 		}
 	}
 	return s
 }
 
-func (s viewContext) row(t task.Task) Row {
+func (s viewContext) buildRow(t task.Task) Row {
 	me := s.view.Me.ID
-	r := Row{Task: t, IsAssignee: t.Assignee.Person == me, IsApprover: t.MayActAsAssigner(me), Unsent: s.unsent[t.ID], Subtasks: s.subtasks[t.ID], Unseen: !s.seen(t)}
+	r := Row{Task: t, IsAssignee: t.Assignee.Person == me, IsApprover: t.MayActAsAssigner(me), HasUnsentCommand: s.hasUnsentCommand[t.ID], Subtasks: s.subtasks[t.ID], HasUnseenChange: !s.isSeen(t)}
 	if t.IsFinished() {
 		return r
 	}
@@ -164,10 +165,10 @@ func (s viewContext) row(t task.Task) Row {
 	return r
 }
 
-func boardOf(s viewContext) Board {
+func buildBoard(s viewContext) Board {
 	b := Board{Loaded: s.view.TasksLoaded}
 	for _, x := range s.view.Tasks.All() {
-		r := s.row(x)
+		r := s.buildRow(x)
 		if r.IsApprover && !r.IsAssignee {
 			b.AssignedByUser = append(b.AssignedByUser, r)
 		} else {
@@ -179,7 +180,7 @@ func boardOf(s viewContext) Board {
 		if r.Overdue {
 			b.OverdueCount++
 		}
-		if r.Unseen {
+		if r.HasUnseenChange {
 			b.UnseenCount++
 		}
 	}
@@ -236,7 +237,7 @@ func (svc *Service) SuggestConclusionTasks(meetingID string, item meeting.ItemID
 		assigner = ""
 	}
 	var out []Draft
-	for _, p := range task.ProposeFromConclusion(conclusion.Text, suggestablePeople(v, task.Source{Meeting: meetingID, Item: item}), svc.today()) {
+	for _, p := range task.ProposeFromConclusion(conclusion.Text, assigneeCandidates(v, task.Source{Meeting: meetingID, Item: item}), svc.today()) {
 		given := slices.ContainsFunc(v.Tasks.All(), func(x task.Task) bool {
 			return x.Source.Meeting == meetingID && x.Source.Item == item && x.Description == p.Description
 		})
@@ -309,8 +310,8 @@ func (svc *Service) AnswerTaskQuestion(id task.ID, text string) error {
 	return svc.device.SubmitTask(task.Answer{Ref: task.Ref{Task: id}, Message: newStepMessage(text, nil)})
 }
 
-// SetTaskDue sets the deadline. If the user is the assignee, it requests the change and text gives the reason.
-func (svc *Service) SetTaskDue(id task.ID, dueDate, text string) error {
+// SetTaskDeadline sets the deadline. If the user is the assignee, it requests the change and text gives the reason.
+func (svc *Service) SetTaskDeadline(id task.ID, dueDate, text string) error {
 	return svc.device.SubmitTask(task.SetDue{Ref: task.Ref{Task: id}, Step: newStepID(), Due: dueDate, Text: text, IssuedAt: svc.now()})
 }
 
@@ -330,8 +331,8 @@ func (svc *Service) SubmitTaskResult(id task.ID, text string, files ...task.File
 	return svc.device.SubmitTask(task.Submit{Ref: task.Ref{Task: id}, Message: newStepMessage(text, files), Last: x.Result.ID})
 }
 
-// ConfirmTask marks the task as complete, approving the result shown in r, if any.
-func (svc *Service) ConfirmTask(r Row) error {
+// ConfirmTaskComplete marks the task as complete, approving the result shown in r, if any.
+func (svc *Service) ConfirmTaskComplete(r Row) error {
 	c := task.Confirm{Ref: task.Ref{Task: r.ID}}
 	if r.State == task.Submitted {
 		c.Result = r.Result.ID
@@ -339,8 +340,8 @@ func (svc *Service) ConfirmTask(r Row) error {
 	return svc.device.SubmitTask(c)
 }
 
-// ReturnTask rejects the submitted result, with text explaining what is missing.
-func (svc *Service) ReturnTask(r Row, text string) error {
+// RejectTaskResult rejects the submitted result, with text explaining what is missing.
+func (svc *Service) RejectTaskResult(r Row, text string) error {
 	return svc.device.SubmitTask(task.Return{Ref: task.Ref{Task: r.ID}, Result: r.Result.ID, Text: text})
 }
 

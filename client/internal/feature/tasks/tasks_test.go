@@ -81,10 +81,10 @@ func TestCommandsReferToDisplayedResult(t *testing.T) {
 	if !ok || !r.IsApprover || !r.NeedsAction {
 		t.Fatalf("%+v", r)
 	}
-	a.ConfirmTask(r)
-	a.ReturnTask(r, "Thiếu phụ lục")
+	a.ConfirmTaskComplete(r)
+	a.RejectTaskResult(r, "Thiếu phụ lục")
 	open, _ := a.Task("theirs")
-	a.ConfirmTask(open)
+	a.ConfirmTaskComplete(open)
 	id, _ := a.AssignTask(Draft{Description: "Việc", DueDate: "2027-02-02", Assignee: "van", Helpers: []task.PersonID{"tuong"}})
 	all := d.TakeCommands()
 	given := all[3].(task.Assign)
@@ -105,13 +105,13 @@ func TestSuggestConclusionTasks(t *testing.T) {
 	m.MustExecute("van", meeting.RecordConclusion{Item: "1", Text: "Thống nhất.\nGiao Sở Tài chính hoàn thiện phương án trước ngày 15/12/2026.\nGiao Sở Nội vụ tham mưu văn bản."})
 	v := m.View("van")
 	v.Roster = roster.State{People: map[roster.PersonID]roster.Person{"tc": {ID: "tc", Name: "Sở Tài chính"}, "nv": {ID: "nv", Name: "Sở Nội vụ"}}}
-	d := devicetest.New(t, v, agendatest.Noon)
+	d := devicetest.New(t, v, agendatest.CommandTime)
 	all := New(d, nil).SuggestConclusionTasks("m", "1")
 	if len(all) != 2 || all[0].Assignee != "tc" || all[0].DueDate != "2026-12-15" || all[0].Assigner != "tuong" || all[0].Source.Conclusion != 1 {
 		t.Fatalf("%+v", all)
 	}
-	v.Tasks = task.Apply(task.List{}, task.Event{By: "van", At: agendatest.Noon, Body: task.Assigned{Ref: task.Ref{Task: "t"}, Description: all[0].Description, Source: all[0].Source, Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "tc"}}})
-	if left := New(devicetest.New(t, v, agendatest.Noon), nil).SuggestConclusionTasks("m", "1"); len(left) != 1 || left[0].Assignee != "nv" {
+	v.Tasks = task.Apply(task.List{}, task.Event{By: "van", At: agendatest.CommandTime, Body: task.Assigned{Ref: task.Ref{Task: "t"}, Description: all[0].Description, Source: all[0].Source, Assigner: task.Party{Person: "tuong"}, Assignee: task.Party{Person: "tc"}}})
+	if left := New(devicetest.New(t, v, agendatest.CommandTime), nil).SuggestConclusionTasks("m", "1"); len(left) != 1 || left[0].Assignee != "nv" {
 		t.Errorf("after the first was given: %+v", left)
 	}
 }
@@ -125,7 +125,7 @@ func TestRestrictedConclusionSuggestsOnlyAudience(t *testing.T) {
 	m.MustExecute("van", meeting.RecordConclusion{Item: "1", Text: "Giao Sở Tài chính rà soát quy hoạch cán bộ.\nGiao Sở Nội vụ tham mưu văn bản."})
 	v := m.View("van")
 	v.Roster = roster.State{People: map[roster.PersonID]roster.Person{"tc": {ID: "tc", Name: "Sở Tài chính"}, "nv": {ID: "nv", Name: "Giám đốc", Unit: "Sở Nội vụ"}, "ngan": {ID: "ngan", Name: "Phó Giám đốc", Unit: "Sở Nội vụ", Order: 2}}}
-	a := New(devicetest.New(t, v, agendatest.Noon), nil)
+	a := New(devicetest.New(t, v, agendatest.CommandTime), nil)
 	all := a.SuggestConclusionTasks("m", "1")
 	if len(all) != 1 || all[0].Assignee != "ngan" {
 		t.Fatalf("%+v", all)

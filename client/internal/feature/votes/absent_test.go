@@ -11,7 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A manual override has priority over attendance, and attendance over connectivity.
+// To decide who is absent, a manual override counts first, then the attendance list, and then whether the person's
+// device is connected.
 func TestAbsenteesWhenVoteOpens(t *testing.T) {
 	m := agendatest.New(t)
 	for _, id := range []meeting.PersonID{"dead", "left", "came", "never", "silent", "hand"} {
@@ -23,20 +24,21 @@ func TestAbsenteesWhenVoteOpens(t *testing.T) {
 	for who, as := range map[meeting.PersonID]attendance.Presence{"dead": attendance.Present, "hand": attendance.Present, "left": attendance.Left, "came": attendance.Absent, "never": attendance.Absent} {
 		m.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{who}, As: as})
 	}
-	mc := newMeetingContext(m.View("tuong"), "m", agendatest.Noon)
+	mc := newMeetingContext(m.View("tuong"), "m", agendatest.CommandTime)
 	v := meeting.Voting{Plan: meeting.VotePlan{Electors: meeting.Members, Poll: poll.Poll{Method: poll.Approve}}}
 	l := voteStatus{loaded: true, view: protocol.VoteView{Connected: []meeting.PersonID{"came", "left", "hand", "ngan"}}}
-	got := mc.absentNow(v, mc.State.CurrentVoterRoll("1", v.Plan), l, map[meeting.PersonID]bool{"hand": true})
+	got := mc.currentAbsentees(v, mc.State.CurrentVoterRoll("1", v.Plan), l, map[meeting.PersonID]bool{"hand": true})
 	if want := []meeting.PersonID{"hand", "left", "never", "silent"}; !slices.Equal(got, want) {
 		t.Errorf("absent are %v, want %v", got, want)
 	}
-	// While connectivity is unknown, a person without an entry is absent if anyone else has one.
-	got = mc.absentNow(v, mc.State.CurrentVoterRoll("1", v.Plan), voteStatus{}, nil)
+	// If it is unknown which devices are connected, a person without an attendance entry is absent, provided that
+	// someone else has an entry.
+	got = mc.currentAbsentees(v, mc.State.CurrentVoterRoll("1", v.Plan), voteStatus{}, nil)
 	if want := []meeting.PersonID{"came", "left", "never", "ngan", "silent"}; !slices.Equal(got, want) {
 		t.Errorf("without a vote status: absent %v, want %v", got, want)
 	}
 	mc.State.Attendance = nil
-	if got = mc.absentNow(v, mc.State.CurrentVoterRoll("1", v.Plan), voteStatus{}, nil); len(got) > 0 {
+	if got = mc.currentAbsentees(v, mc.State.CurrentVoterRoll("1", v.Plan), voteStatus{}, nil); len(got) > 0 {
 		t.Errorf("without a roll call: absent %v", got)
 	}
 }

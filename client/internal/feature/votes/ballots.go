@@ -24,14 +24,14 @@ import (
 // ballotStage is the progress of a ballot cast on this device.
 type ballotStage string
 
-// Ballot stages. A non-secret ballot is sent as an ordinary command and starts at stageSubmitted.
+// Ballot stages. A non-secret ballot is sent as an ordinary command and starts at ballotStageSubmitted.
 const (
-	stageChosen    ballotStage = "drawn"   // the choice and seed are saved
-	stageSigned    ballotStage = "signed"  // the blind signature was received
-	stageSubmitted ballotStage = "open"    // a non-secret ballot was queued
-	stageCounted   ballotStage = "counted" // the server has stored it durably
-	stageRefused   ballotStage = "refused" // rejected by the server
-	stageDone      ballotStage = "done"    // verified in the published list; the choice is erased
+	ballotStageChosen    ballotStage = "drawn"   // the choice and seed are saved
+	ballotStageSigned    ballotStage = "signed"  // the blind signature was received
+	ballotStageSubmitted ballotStage = "open"    // a non-secret ballot was queued
+	ballotStageCounted   ballotStage = "counted" // the server has stored it durably
+	ballotStageRefused   ballotStage = "refused" // rejected by the server
+	ballotStageDone      ballotStage = "done"    // verified in the published list; the choice is erased
 )
 
 // ballotRecord is the device's saved state of one ballot. For a secret ballot it is the only link anywhere between a
@@ -44,26 +44,26 @@ type ballotRecord struct {
 	Signature []byte      `json:"signature,omitempty"`
 	Ballot    poll.Ballot `json:"ballot"`
 	// Previous is the counted ballot that this non-secret one replaces.
-	Previous  *poll.Ballot `json:"before,omitempty"`
-	Stage     ballotStage  `json:"stage"`
-	ErrorCode string       `json:"code,omitempty"`
-	At        time.Time    `json:"at,omitzero"`
-	Check     ListCheck    `json:"check,omitempty"`
+	Previous  *poll.Ballot    `json:"before,omitempty"`
+	Stage     ballotStage     `json:"stage"`
+	ErrorCode string          `json:"code,omitempty"`
+	At        time.Time       `json:"at,omitzero"`
+	Check     BallotListCheck `json:"check,omitempty"`
 }
 
-const recordBallot = "ballot/"
+const ballotRecordPrefix = "ballot/"
 
 // Timing of the ballot sender.
 const (
-	minSendRetryDelay = time.Second
-	maxSendRetryDelay = 15 * time.Second
-	maxCastDelay      = 3 * time.Second // upper bound of the random delay before a secret ballot is cast
+	minSendRetryDelay    = time.Second
+	maxSendRetryDelay    = 15 * time.Second
+	maxSecretBallotDelay = 3 * time.Second // upper bound of the random delay before a secret ballot is cast
 )
 
 // loadBallots loads the saved ballot records and deletes unreadable ones.
 func loadBallots(area *cache.Area) map[agenda.VoteRef]ballotRecord {
 	out := map[agenda.VoteRef]ballotRecord{}
-	for _, name := range area.Records(recordBallot) {
+	for _, name := range area.RecordNames(ballotRecordPrefix) {
 		r, ok := loadBallot(area, name)
 		if !ok {
 			_ = area.Delete(name)
@@ -77,7 +77,7 @@ func loadBallots(area *cache.Area) map[agenda.VoteRef]ballotRecord {
 // loadBallot loads one ballot record. It returns false if the record is unreadable.
 func loadBallot(area *cache.Area, name string) (r ballotRecord, ok bool) {
 	data, ok := area.Load(name)
-	return r, ok && json.Unmarshal(data, &r) == nil && recordBallot+r.Name() == name
+	return r, ok && json.Unmarshal(data, &r) == nil && ballotRecordPrefix+r.Name() == name
 }
 
 // ballotRecords returns a copy of the device's ballot records.
@@ -91,12 +91,13 @@ func (svc *Service) ballotRecords() map[agenda.VoteRef]ballotRecord {
 	return maps.Clone(login.ballots)
 }
 
-// saveBallot saves and publishes a record. If the disk is full it continues in memory; the status banner reports that.
+// saveBallot saves a ballot record and notifies subscribers. If the disk is full, the record is kept only in memory,
+// and the status banner shows a warning.
 func (svc *Service) saveBallot(login *loginState, r ballotRecord) {
 	if data, err := json.Marshal(r); err == nil {
-		_ = login.Area.Save(recordBallot+r.Name(), data)
+		_ = login.UserCache.Save(ballotRecordPrefix+r.Name(), data)
 	}
-	svc.publishBallot(login, r)
+	svc.storeBallotAndNotify(login, r)
 }
 
 // CastBallot casts the user's ballot. A non-secret ballot is queued like any command. A secret ballot is first saved,
@@ -104,7 +105,7 @@ func (svc *Service) saveBallot(login *loginState, r ballotRecord) {
 func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
 	v := svc.device.SessionView()
 	mc := newMeetingContext(v, ref.Meeting, svc.device.Now())
-	vote, ok := mc.vote(ref)
+	vote, ok := mc.findVote(ref)
 	if !ok {
 		return device.NewError(protocol.CodeNotFound)
 	}
@@ -126,15 +127,15 @@ func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
 		if err := svc.device.Submit(ref.Meeting, ref.Item, meeting.CastVote{Item: ref.Item, Vote: ref.Vote, Ballot: b}); err != nil {
 			return err
 		}
-		r := ballotRecord{VoteRef: ref, Ballot: b, Previous: old.Previous, Stage: stageSubmitted}
-		if old.Stage == stageCounted {
+		r := ballotRecord{VoteRef: ref, Ballot: b, Previous: old.Previous, Stage: ballotStageSubmitted}
+		if old.Stage == ballotStageCounted {
 			r.Previous = &old.Ballot
 		}
 		svc.saveBallot(login, r)
 		return nil
 	}
 	view := mc.ballotView(ref.Item, vote, old)
-	if old.Stage != "" || view.Ballot == BallotOnOtherDevice {
+	if old.Stage != "" || view.BallotState == BallotOnOtherDevice {
 		return device.NewError("conflict")
 	}
 	if !view.MayVote {
@@ -142,7 +143,7 @@ func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
 	}
 	seed := make([]byte, ballot.SeedSize)
 	_, _ = rand.Read(seed) // documented never to fail
-	r := ballotRecord{VoteRef: ref, IsSecret: true, PublicKey: vote.Key, Seed: seed, Ballot: poll.Ballot{Marks: b.Marks}, Stage: stageChosen}
+	r := ballotRecord{VoteRef: ref, IsSecret: true, PublicKey: vote.Key, Seed: seed, Ballot: poll.Ballot{Marks: b.Marks}, Stage: ballotStageChosen}
 	if !svc.createSecretBallot(login, r) {
 		return device.NewError("conflict")
 	}
@@ -150,29 +151,29 @@ func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
 	return nil
 }
 
-// createSecretBallot saves a new secret ballot before it is used. It returns false if another browser tab already
-// saved one, whose seed must not be overwritten.
+// createSecretBallot saves a new secret ballot before anything is sent. It returns false if another browser tab already
+// saved a ballot for this vote, because that ballot's random seed must not be overwritten.
 func (svc *Service) createSecretBallot(login *loginState, r ballotRecord) bool {
 	data, err := json.Marshal(r)
 	if err == nil {
-		err = login.Area.Create(recordBallot+r.Name(), data)
+		err = login.UserCache.Create(ballotRecordPrefix+r.Name(), data)
 	}
 	if errors.Is(err, fs.ErrExist) {
-		login.Area.Refresh()
-		if other, ok := loadBallot(login.Area, recordBallot+r.Name()); ok {
-			svc.publishBallot(login, other)
+		login.UserCache.ReloadRecords()
+		if other, ok := loadBallot(login.UserCache, ballotRecordPrefix+r.Name()); ok {
+			svc.storeBallotAndNotify(login, other)
 			login.wakeSender()
 			return false
 		}
 		svc.saveBallot(login, r) // the existing record is unreadable
 		return true
 	}
-	svc.publishBallot(login, r) // even if saving failed; the status banner reports that
+	svc.storeBallotAndNotify(login, r) // even if saving failed; the status banner reports that
 	return true
 }
 
-// publishBallot stores a record in memory and notifies subscribers.
-func (svc *Service) publishBallot(login *loginState, r ballotRecord) {
+// storeBallotAndNotify stores a record in memory and notifies subscribers.
+func (svc *Service) storeBallotAndNotify(login *loginState, r ballotRecord) {
 	svc.mu.Lock()
 	login.ballots[r.VoteRef] = r
 	svc.mu.Unlock()
@@ -181,7 +182,7 @@ func (svc *Service) publishBallot(login *loginState, r ballotRecord) {
 
 func (login *loginState) wakeSender() {
 	select {
-	case login.wake <- struct{}{}:
+	case login.senderWakeup <- struct{}{}:
 	default:
 	}
 }
@@ -208,7 +209,7 @@ func (svc *Service) ballotSendLoop(login *loginState) {
 		select {
 		case <-login.Context.Done():
 			return
-		case <-login.wake:
+		case <-login.senderWakeup:
 			wait = minSendRetryDelay
 		case <-timer:
 		}
@@ -218,22 +219,22 @@ func (svc *Service) ballotSendLoop(login *loginState) {
 // advanceBallot performs the next steps for one ballot and reports whether to retry later.
 func (svc *Service) advanceBallot(login *loginState, r ballotRecord) (retry bool) {
 	if !r.IsSecret {
-		return svc.confirmOpenBallot(login, r)
+		return svc.confirmNonSecretBallot(login, r)
 	}
 	var err error
-	if r.Stage == stageChosen {
+	if r.Stage == ballotStageChosen {
 		if r.Signature, err = svc.fetchCredential(login, r); err == nil {
-			r.Stage = stageSigned
+			r.Stage = ballotStageSigned
 			svc.saveBallot(login, r)
 		}
 	}
-	if r.Stage == stageSigned {
-		if err = svc.castSecret(login, r); err == nil {
-			r.Stage, r.At, r.Signature = stageCounted, svc.device.SessionView().Now(svc.device.Now()), nil
+	if r.Stage == ballotStageSigned {
+		if err = svc.castSecretBallot(login, r); err == nil {
+			r.Stage, r.At, r.Signature = ballotStageCounted, svc.device.SessionView().Now(svc.device.Now()), nil
 			svc.saveBallot(login, r)
 		}
 	}
-	if r.Stage == stageCounted {
+	if r.Stage == ballotStageCounted {
 		return svc.verifyBallot(login, r)
 	}
 	switch {
@@ -242,7 +243,7 @@ func (svc *Service) advanceBallot(login *loginState, r ballotRecord) (retry bool
 	case isRetryable(err):
 		return true
 	}
-	r.Stage, r.ErrorCode = stageRefused, device.ErrorCode(err)
+	r.Stage, r.ErrorCode = ballotStageRefused, device.ErrorCode(err)
 	svc.saveBallot(login, r)
 	return false
 }
@@ -256,7 +257,8 @@ func isRetryable(err error) bool {
 	return !errors.Is(err, ballot.ErrForgedSignature)
 }
 
-// blindingRequest derives the blinding request from the seed, so the token is the same after a restart.
+// blindingRequest derives the request for a blind signature from the ballot's saved seed, so that the ballot token is
+// the same after a restart.
 func (r ballotRecord) blindingRequest() (*ballot.Request, error) {
 	key, err := base64.StdEncoding.DecodeString(r.PublicKey)
 	if err == nil {
@@ -274,34 +276,34 @@ func (svc *Service) fetchCredential(login *loginState, r ballotRecord) ([]byte, 
 	if err != nil {
 		return nil, err
 	}
-	answer, err := login.Session.Server().Credential(login.Context, r.VoteRef, req.BlindedToken())
+	answer, err := login.Session.Server().RequestBallotCredential(login.Context, r.VoteRef, req.BlindedToken())
 	if err != nil {
 		return nil, err
 	}
 	return req.UnblindSignature(answer)
 }
 
-// castSecret casts a ballot after a random delay, so that the order of ballots does not reveal the order of credential
-// requests.
-func (svc *Service) castSecret(login *loginState, r ballotRecord) error {
+// castSecretBallot casts a ballot after a random delay, so that the order of ballots does not reveal the order of
+// credential requests.
+func (svc *Service) castSecretBallot(login *loginState, r ballotRecord) error {
 	req, err := r.blindingRequest()
 	if err != nil {
 		return err
 	}
 	select {
-	case <-time.After(svc.capDelay(r.VoteRef, svc.castDelay())):
+	case <-time.After(svc.limitDelayToRemainingTime(r.VoteRef, svc.secretBallotDelay())):
 	case <-login.Context.Done():
 		return login.Context.Err()
 	}
 	token := req.Token()
-	_, err = login.Session.Server().CastSecret(login.Context, protocol.SecretBallot{Vote: r.Name(), Token: hex.EncodeToString(token[:]), Signature: r.Signature, Marks: r.Ballot.Marks})
+	_, err = login.Session.Server().CastSecretBallot(login.Context, protocol.SecretBallot{Vote: r.Name(), Token: hex.EncodeToString(token[:]), Signature: r.Signature, Marks: r.Ballot.Marks})
 	return err
 }
 
-// capDelay limits a delay to half of the vote's remaining time.
-func (svc *Service) capDelay(ref agenda.VoteRef, d time.Duration) time.Duration {
+// limitDelayToRemainingTime limits a delay to half of the vote's remaining time.
+func (svc *Service) limitDelayToRemainingTime(ref agenda.VoteRef, d time.Duration) time.Duration {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
-	if v, ok := mc.vote(ref); ok {
+	if v, ok := mc.findVote(ref); ok {
 		if timed, left := mc.timeRemaining(v); timed {
 			return min(d, left/2)
 		}
@@ -310,22 +312,22 @@ func (svc *Service) capDelay(ref agenda.VoteRef, d time.Duration) time.Duration 
 }
 
 func randomDelay() time.Duration {
-	n, err := rand.Int(rand.Reader, big.NewInt(int64(maxCastDelay)))
+	n, err := rand.Int(rand.Reader, big.NewInt(int64(maxSecretBallotDelay)))
 	if err != nil {
-		return maxCastDelay
+		return maxSecretBallotDelay
 	}
 	return time.Duration(n.Int64())
 }
 
-// confirmOpenBallot marks a non-secret ballot as counted once the server has it.
-func (svc *Service) confirmOpenBallot(login *loginState, r ballotRecord) bool {
-	if r.Stage != stageSubmitted {
+// confirmNonSecretBallot marks a non-secret ballot as counted once the server has it.
+func (svc *Service) confirmNonSecretBallot(login *loginState, r ballotRecord) bool {
+	if r.Stage != ballotStageSubmitted {
 		return false
 	}
 	mc := newMeetingContext(svc.device.SessionView(), r.Meeting, svc.device.Now())
-	v, ok := mc.vote(r.VoteRef)
-	if ok && mc.ballotView(r.Item, v, r).Ballot == BallotCounted {
-		r.Stage, r.At, r.Previous = stageCounted, mc.Now, nil
+	v, ok := mc.findVote(r.VoteRef)
+	if ok && mc.ballotView(r.Item, v, r).BallotState == BallotCounted {
+		r.Stage, r.At, r.Previous = ballotStageCounted, mc.Now, nil
 		svc.saveBallot(login, r)
 	}
 	return false
@@ -345,9 +347,9 @@ func (svc *Service) onBallotRefused(meetingID string, cast meeting.CastVote, cod
 	if login == nil || r.IsSecret || cast.Person != "" && cast.Person != svc.device.SessionView().Me.ID {
 		return
 	}
-	r.VoteRef, r.Stage, r.ErrorCode, r.Ballot = ref, stageRefused, device.UICode(code), cast.Ballot
+	r.VoteRef, r.Stage, r.ErrorCode, r.Ballot = ref, ballotStageRefused, device.UICode(code), cast.Ballot
 	if r.Previous != nil {
-		r.Stage, r.ErrorCode, r.Ballot, r.Previous = stageCounted, "", *r.Previous, nil
+		r.Stage, r.ErrorCode, r.Ballot, r.Previous = ballotStageCounted, "", *r.Previous, nil
 	}
 	svc.saveBallot(login, r)
 }
@@ -355,9 +357,9 @@ func (svc *Service) onBallotRefused(meetingID string, cast meeting.CastVote, cod
 // verifyBallot looks for a counted secret ballot in the published list, and erases the saved choice once it is found.
 func (svc *Service) verifyBallot(login *loginState, r ballotRecord) (retry bool) {
 	mc := newMeetingContext(svc.device.SessionView(), r.Meeting, svc.device.Now())
-	v, ok := mc.vote(r.VoteRef)
+	v, ok := mc.findVote(r.VoteRef)
 	if ok && v.State == meeting.Cancelled {
-		r.Stage, r.Seed, r.Ballot = stageDone, nil, poll.Ballot{}
+		r.Stage, r.Seed, r.Ballot = ballotStageDone, nil, poll.Ballot{}
 		svc.saveBallot(login, r)
 	}
 	if !ok || v.State != meeting.Announced || v.Digest == "" || r.Check != "" {
@@ -367,29 +369,29 @@ func (svc *Service) verifyBallot(login *loginState, r ballotRecord) (retry bool)
 	if err != nil {
 		return login.Context.Err() == nil && isRetryable(err)
 	}
-	r.Check = r.verifyList(list, v)
-	if r.Check == ListFound {
-		r.Stage, r.Seed, r.Ballot = stageDone, nil, poll.Ballot{}
+	r.Check = r.verifyPublishedList(list, v)
+	if r.Check == BallotFoundInList {
+		r.Stage, r.Seed, r.Ballot = ballotStageDone, nil, poll.Ballot{}
 	}
 	svc.saveBallot(login, r)
 	return false
 }
 
-// verifyList recounts a published list. The list must match the digest in the event log, yield the announced result
-// and contain this ballot.
-func (r ballotRecord) verifyList(list protocol.BallotList, v meeting.Voting) ListCheck {
+// verifyPublishedList recounts the published list of secret ballots. The list must match the digest in the event log.
+// It must also give the announced result and contain this ballot.
+func (r ballotRecord) verifyPublishedList(list protocol.BallotList, v meeting.Voting) BallotListCheck {
 	req, err := r.blindingRequest()
 	if err != nil {
-		return ListInvalid
+		return BallotListInvalid
 	}
 	again, err := ballot.Recount(list)
 	if err != nil || list.Vote != r.Name() || list.Digest != v.Digest || base64.StdEncoding.EncodeToString(list.Key) != v.Key || !again.Equal(v.Result) {
-		return ListInvalid
+		return BallotListInvalid
 	}
 	if !ballot.ListContainsBallot(list, req.Token(), r.Ballot.Marks) {
-		return ListMissing
+		return BallotMissingFromList
 	}
-	return ListFound
+	return BallotFoundInList
 }
 
 // pruneBallots deletes the records of finished ballots once there are more than 200 records.
@@ -400,12 +402,12 @@ func (svc *Service) pruneBallots(login *loginState) {
 		return
 	}
 	for ref, r := range known {
-		if r.Stage != stageDone && r.Stage != stageRefused && (r.IsSecret || r.Stage != stageCounted) {
+		if r.Stage != ballotStageDone && r.Stage != ballotStageRefused && (r.IsSecret || r.Stage != ballotStageCounted) {
 			continue
 		}
 		svc.mu.Lock()
 		delete(login.ballots, ref)
 		svc.mu.Unlock()
-		_ = login.Area.Delete(recordBallot + ref.Name())
+		_ = login.UserCache.Delete(ballotRecordPrefix + ref.Name())
 	}
 }

@@ -63,21 +63,21 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 	list.Result = poll.Tally(list.Poll, list.Roll, votes)
 	v := meeting.Voting{Key: mine.PublicKey, Digest: list.Digest, Result: list.Result}
 
-	if got := mine.verifyList(list, v); got != ListFound {
+	if got := mine.verifyPublishedList(list, v); got != BallotFoundInList {
 		t.Errorf("the genuine list: %q", got)
 	}
 	other := mine
 	other.Ballot = poll.Ballot{Marks: []int{0}}
-	if got := other.verifyList(list, v); got != ListMissing {
+	if got := other.verifyPublishedList(list, v); got != BallotMissingFromList {
 		t.Errorf("with another choice: %q", got)
 	}
 	other = mine
 	other.Seed = bytes.Repeat([]byte("x"), ballot.SeedSize)
-	if got := other.verifyList(list, v); got != ListMissing {
+	if got := other.verifyPublishedList(list, v); got != BallotMissingFromList {
 		t.Errorf("without the ballot: %q", got)
 	}
 	list.Ballots[0].Marks = []int{0}
-	if got := mine.verifyList(list, v); got != ListInvalid {
+	if got := mine.verifyPublishedList(list, v); got != BallotListInvalid {
 		t.Errorf("with a changed ballot: %q", got)
 	}
 }

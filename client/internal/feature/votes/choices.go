@@ -37,8 +37,8 @@ func (t Template) DefaultSettings(mode poll.Mode) VoteSettings {
 	return settingsOf(p).ForMode(mode, p.Poll.Mode)
 }
 
-// ForMode adapts the settings when the mode changes from oldMode to mode. A secret vote disables changes and remarks;
-// switching back enables changes.
+// ForMode adapts the settings when the voting mode changes from oldMode to mode. A secret vote allows neither ballot
+// changes nor remarks. Switching from a secret to a non-secret vote allows ballot changes again.
 func (s VoteSettings) ForMode(mode, oldMode poll.Mode) VoteSettings {
 	switch {
 	case mode == poll.Secret:
@@ -51,12 +51,12 @@ func (s VoteSettings) ForMode(mode, oldMode poll.Mode) VoteSettings {
 
 // settingsOf extracts the settings from a vote plan.
 func settingsOf(p meeting.VotePlan) VoteSettings {
-	return VoteSettings{AnswerSet: answersOf(p.Poll), Electors: p.Electors, NamedVoters: slices.Clone(p.Named), AllowChanges: p.Poll.AllowChanges,
+	return VoteSettings{AnswerSet: answerSetOf(p.Poll), Electors: p.Electors, NamedVoters: slices.Clone(p.Named), AllowChanges: p.Poll.AllowChanges,
 		AllowRemarks: p.Poll.AllowRemarks, AllowLateVoters: p.AllowLate, AutoClose: p.AutoClose, WaitForDisconnected: p.WaitForOffline}
 }
 
-// answersOf returns the answer set that matches a poll's options, or "".
-func answersOf(p poll.Poll) string {
+// answerSetOf returns the answer set that matches a poll's options, or "".
+func answerSetOf(p poll.Poll) string {
 	if p.Method != poll.Approve {
 		return ""
 	}
@@ -68,8 +68,8 @@ func answersOf(p poll.Poll) string {
 	return ""
 }
 
-// apply writes the settings into a plan whose mode is already set, ignoring those that do not apply.
-func (s VoteSettings) apply(p *meeting.VotePlan) {
+// applyToPlan writes the settings into a plan whose mode is already set, ignoring those that do not apply.
+func (s VoteSettings) applyToPlan(p *meeting.VotePlan) {
 	open := p.Poll.Mode != poll.Secret
 	if answers := poll.StandardAnswers(s.AnswerSet, open); p.Poll.Method == poll.Approve && answers != nil {
 		p.Poll.Options = answers
@@ -88,7 +88,7 @@ func (s VoteSettings) apply(p *meeting.VotePlan) {
 // EligibleVoters lists the people from whom the voters of an item's vote can be chosen.
 type EligibleVoters struct {
 	People []EligibleVoter
-	// StandIns attend for someone else and cannot vote under any setting.
+	// StandIns lists the people who attend instead of someone else. They cannot vote under any setting.
 	StandIns []StandIn
 }
 
@@ -120,16 +120,16 @@ func (c meetingContext) eligibleVoters(item meeting.ItemID) (out EligibleVoters)
 	for _, who := range all {
 		p := c.State.People[who]
 		if p.StandInFor != "" {
-			out.StandIns = append(out.StandIns, StandIn{c.Name(who), c.Name(p.StandInFor)})
+			out.StandIns = append(out.StandIns, StandIn{c.PersonName(who), c.PersonName(p.StandInFor)})
 			continue
 		}
-		out.People = append(out.People, EligibleVoter{ID: who, Name: c.Name(who), Position: c.position(who), IsMember: p.Member, IsGuest: p.HasRole(meeting.Guest)})
+		out.People = append(out.People, EligibleVoter{ID: who, Name: c.PersonName(who), Position: c.jobTitleOf(who), IsMember: p.Member, IsGuest: p.HasRole(meeting.Guest)})
 	}
 	return out
 }
 
-// Count returns how many of the people may vote under the settings.
-func (e EligibleVoters) Count(c VoteSettings) (n int) {
+// CountAllowedBy returns how many of the people may vote under the settings.
+func (e EligibleVoters) CountAllowedBy(c VoteSettings) (n int) {
 	for _, p := range e.People {
 		switch c.Electors {
 		case meeting.Members:

@@ -20,42 +20,43 @@ type ManualTallyView struct {
 	Grades   []Choice // for the Grade method
 	// PresentCount is the number of voters present, which limits the number of votes.
 	PresentCount int
-	// MaxMarks is how many options one ballot may mark.
-	MaxMarks int
+	// MaxSelectedOptions is how many options one ballot may mark.
+	MaxSelectedOptions int
 	// NeedsChairmanVote means that the Chairman's vote can break a tie, so the form asks for it.
 	NeedsChairmanVote bool
 	// IsCorrection means that the result was announced, so a new count needs a reason.
 	IsCorrection bool
-	// Current is the existing count, or nil if there is none or the user may not see it yet.
-	Current *poll.ManualTally
+	// CurrentTally is the existing count, or nil if there is none or the user may not see it yet.
+	CurrentTally *poll.ManualTally
 }
 
 // ManualTally returns the manual tally form of a vote. ok is false if the user can neither enter nor correct the
 // count.
 func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bool) {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
-	v, ok := mc.vote(ref)
+	v, ok := mc.findVote(ref)
 	if !ok || !mc.canEnterTally(ref.Item, v) && !mc.canCorrectTally(ref.Item, v) {
 		return form, false
 	}
 	status, overrides := svc.statusAndOverrides(ref)
-	roll, p := mc.rollForTally(ref.Item, v, status, overrides), v.Plan.Poll
-	form = ManualTallyView{VoteRef: ref, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.choices(p.Options), Grades: mc.choices(p.Grades), PresentCount: roll.CountVotersPresent(),
-		MaxMarks: max(1, p.MaxChoices), IsCorrection: v.State == meeting.Announced,
+	roll, p := mc.voterRollForTally(ref.Item, v, status, overrides), v.Plan.Poll
+	form = ManualTallyView{VoteRef: ref, Question: v.Plan.Question, Method: p.Method, Mode: p.Mode, Choices: mc.buildChoices(p.Options), Grades: mc.buildChoices(p.Grades), PresentCount: roll.CountVotersPresent(),
+		MaxSelectedOptions: max(1, p.MaxChoices), IsCorrection: v.State == meeting.Announced,
 		NeedsChairmanVote: p.Rule.Tie == poll.TieChairmanDecides && p.Mode != poll.Secret && roll.MayVote(roll.Chairman) && !slices.Contains(roll.Absent, roll.Chairman)}
 	switch {
 	case form.IsCorrection:
-		form.Current = tallyFromResult(p, v.Result)
+		form.CurrentTally = tallyFromResult(p, v.Result)
 	case v.State == meeting.Tallied && status.view.Result != nil:
-		form.Current = tallyFromResult(p, *status.view.Result)
+		form.CurrentTally = tallyFromResult(p, *status.view.Result)
 	}
-	if form.Current != nil {
-		// Fall back to the Chairman's vote recorded in earlier, corrected results.
-		for i := len(v.Corrections) - 1; i >= 0 && form.Current.Chairman < 0; i-- {
-			form.Current.Chairman = chairmanOption(p, v.Corrections[i].Result)
+	if form.CurrentTally != nil {
+		// If the current result does not show the Chairman's vote, look for it in the results from before each
+		// correction.
+		for i := len(v.Corrections) - 1; i >= 0 && form.CurrentTally.Chairman < 0; i-- {
+			form.CurrentTally.Chairman = chairmanOption(p, v.Corrections[i].Result)
 		}
-		if c := form.Current.Chairman; c >= 0 && !form.NeedsChairmanVote {
-			form.Current.Chairman = -1
+		if c := form.CurrentTally.Chairman; c >= 0 && !form.NeedsChairmanVote {
+			form.CurrentTally.Chairman = -1
 		}
 	}
 	return form, true
@@ -95,26 +96,26 @@ func chairmanOption(p poll.Poll, r poll.Result) int {
 	return found
 }
 
-// rollForTally returns the roll that a manual tally must fit: the frozen roll of an announced vote, or else those
-// present now.
-func (c meetingContext) rollForTally(item meeting.ItemID, v meeting.Voting, status voteStatus, overrides map[meeting.PersonID]bool) poll.Roll {
+// voterRollForTally returns the list of voters against which a manual count is checked. For an announced vote it is
+// the saved list; otherwise it is the people who are present now.
+func (c meetingContext) voterRollForTally(item meeting.ItemID, v meeting.Voting, status voteStatus, overrides map[meeting.PersonID]bool) poll.Roll {
 	if v.State == meeting.Announced {
 		return v.Roll
 	}
-	return c.State.VoterRollWithAbsent(item, v.Plan, c.absentNow(v, c.State.CurrentVoterRoll(item, v.Plan), status, overrides))
+	return c.State.VoterRollWithAbsent(item, v.Plan, c.currentAbsentees(v, c.State.CurrentVoterRoll(item, v.Plan), status, overrides))
 }
 
 func (c meetingContext) canEnterTally(item meeting.ItemID, v meeting.Voting) bool {
-	return c.Can(meeting.EnterManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v)})
+	return c.WouldAccept(meeting.EnterManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v)})
 }
 
-// canCorrectTally reports whether the user may correct the tally. That needs the announced result, which an
-// optimistically applied announcement does not have yet.
+// canCorrectTally reports whether the user may correct the count. A correction needs the announced result, which is not
+// available until the server has confirmed the announcement.
 func (c meetingContext) canCorrectTally(item meeting.ItemID, v meeting.Voting) bool {
-	return len(v.Result.Options) > 0 && c.Can(meeting.CorrectManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v), Reason: "-"})
+	return len(v.Result.Options) > 0 && c.WouldAccept(meeting.CorrectManualTally{Item: item, Vote: v.ID, Figures: emptyTally(v), Reason: "-"})
 }
 
-// emptyTally returns an all-zero tally, which is valid for any roll.
+// emptyTally returns a manual count with zero votes, which is valid for any number of voters.
 func emptyTally(v meeting.Voting) poll.ManualTally {
 	p := v.Plan.Poll
 	f := poll.ManualTally{Counts: make([]int, len(p.Options)), Chairman: -1}
@@ -127,15 +128,15 @@ func emptyTally(v meeting.Voting) poll.ManualTally {
 	return f
 }
 
-// EnterManualTally submits the count of a show of hands or paper ballots. The absentees are those shown by List.
+// EnterManualTally submits the count of a show of hands or paper ballots. The absentees are those shown by ListVotes.
 func (svc *Service) EnterManualTally(ref agenda.VoteRef, tally poll.ManualTally) error {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
-	v, ok := mc.vote(ref)
+	v, ok := mc.findVote(ref)
 	if !ok {
 		return device.NewError(protocol.CodeNotFound)
 	}
 	status, overrides := svc.statusAndOverrides(ref)
-	absent := mc.absentNow(v, mc.State.CurrentVoterRoll(ref.Item, v.Plan), status, overrides)
+	absent := mc.currentAbsentees(v, mc.State.CurrentVoterRoll(ref.Item, v.Plan), status, overrides)
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.EnterManualTally{Item: ref.Item, Vote: ref.Vote, Absent: absent, Figures: tally})
 }
 

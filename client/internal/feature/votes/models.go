@@ -23,15 +23,15 @@ const (
 	BallotOnOtherDevice BallotState = "away"    // issued to another of the user's devices
 )
 
-// ListCheck is the result of looking for the user's secret ballot in the published list.
-type ListCheck string
+// BallotListCheck is the result of looking for the user's secret ballot in the published list.
+type BallotListCheck string
 
 // List check results.
 const (
-	ListUnchecked ListCheck = ""        // not published yet, or nothing to check
-	ListFound     ListCheck = "found"   // the ballot is listed as cast, and the list matches the result
-	ListMissing   ListCheck = "missing" // the ballot is missing or altered
-	ListInvalid   ListCheck = "wrong"   // the list does not match the event log or the result
+	BallotListUnchecked   BallotListCheck = ""        // not published yet, or nothing to check
+	BallotFoundInList     BallotListCheck = "found"   // the ballot is listed as cast, and the list matches the result
+	BallotMissingFromList BallotListCheck = "missing" // the ballot is missing or altered
+	BallotListInvalid     BallotListCheck = "wrong"   // the list does not match the event log or the result
 )
 
 // Choice is one option on a ballot.
@@ -49,34 +49,34 @@ type BallotView struct {
 	Status   agenda.Status
 	Item     agenda.ItemRow
 	Question string
-	// Subject is the page that the vote is about. Its Item is "" if there is none.
-	Subject      agenda.Position
+	// SubjectPage is the page that the vote is about. Its Item is "" if there is none.
+	SubjectPage  agenda.Position
 	SubjectTitle string
 	// SubjectOutdated means that the subject's document has a newer version.
-	SubjectOutdated bool
-	Method          poll.Method
-	Mode            poll.Mode
-	Choices         []Choice
-	Grades          []Choice
-	MaxMarks        int
-	AllowsRemarks   bool
-	Threshold       poll.Phrase
-	State           meeting.VoteState
+	SubjectOutdated    bool
+	Method             poll.Method
+	Mode               poll.Mode
+	Choices            []Choice
+	Grades             []Choice
+	MaxSelectedOptions int
+	AllowsRemarks      bool
+	Threshold          poll.Phrase
+	State              meeting.VoteState
 	// HasDeadline means that the vote has a deadline. Remaining is the time until then, by the server's clock.
-	HasDeadline bool
-	Remaining   time.Duration
-	// Turnout is how many of the Voters have voted.
-	Turnout, Voters int
-	MayVote         bool
-	MayChange       bool
-	AllowsChanges   bool
-	// IsWrittenOpinion marks a written opinion, which can be given any time before Deadline. A zero Deadline means that
-	// it is closed manually.
+	HasDeadline   bool
+	RemainingTime time.Duration
+	// VotedCount is how many of the voters have voted.
+	VotedCount, VoterCount int
+	MayVote                bool
+	MayChangeBallot        bool
+	AllowsChanges          bool
+	// IsWrittenOpinion is true if the vote collects written opinions, which voters can give at any time before
+	// Deadline. A zero Deadline means that the vote is closed manually.
 	IsWrittenOpinion bool
 	Deadline         time.Time
 
-	Ballot    BallotState
-	ErrorCode string // set for BallotRefused
+	BallotState BallotState
+	ErrorCode   string // set for BallotRefused
 	// OwnBallot is the user's choice, or nil if this device does not know it.
 	OwnBallot *poll.Ballot
 	// CountedAt is the server time at which the ballot was counted.
@@ -84,19 +84,20 @@ type BallotView struct {
 	ReminderCount int
 	Reason        string // why the vote was cancelled
 	// Result is set once the result is announced.
-	Result *VoteResult
-	Check  ListCheck
+	Result          *VoteResult
+	BallotListCheck BallotListCheck
 }
 
-// Outcome is the result for one option.
-type Outcome struct {
+// OptionResult is the result for one option.
+type OptionResult struct {
 	Choice
-	Count int
-	// Grades holds the count per grade, for the Grade method.
-	Grades []int
-	Won    bool
-	Tied   bool
-	// ConsequenceKey is the translation key of the most serious consequence reached.
+	VoteCount int
+	// CountByGrade holds the number of votes for each grade. It is set only if the voting method is Grade.
+	CountByGrade []int
+	Won          bool
+	Tied         bool
+	// ConsequenceKey is the translation key of the most serious consequence that the voting rule attaches to this
+	// result.
 	ConsequenceKey string
 }
 
@@ -110,27 +111,28 @@ type Voter struct {
 
 // VoteResult is the outcome of a vote.
 type VoteResult struct {
-	Outcomes     []Outcome
-	Grades       []Choice
-	Verdict      poll.Verdict
-	Reason       poll.Reason
-	Headline     poll.Phrase
-	Sentence     poll.Phrase
-	RuleCitation poll.Phrase
-	// Members and Present count committee members. Cast counts ballots, NotVoted those present who cast none, and
-	// Absent those not present.
-	Members, Present, Voters, Cast, NotVoted, Absent int
+	OptionResults []OptionResult
+	Grades        []Choice
+	Verdict       poll.Verdict
+	Reason        poll.Reason
+	Headline      poll.Phrase
+	Sentence      poll.Phrase
+	RuleCitation  poll.Phrase
+	// MemberCount and PresentCount count committee members. NotVotedCount counts those present who cast no ballot.
+	// AbsentCount counts the voters who were not present.
+	MemberCount, PresentCount, VoterCount, BallotCount, NotVotedCount, AbsentCount int
 	// NamedBallots lists the named ballots of a non-secret vote.
 	NamedBallots []Voter
 	// BallotListDigest is the hash of a secret vote's ballot list.
 	BallotListDigest string
-	// IsWrittenOpinion marks written opinions, for which nobody counts as absent.
+	// IsWrittenOpinion is true if the vote collects written opinions. In such a vote nobody counts as absent.
 	IsWrittenOpinion bool
-	// Repeatable means that this secret vote is tied and a non-secret repeat could decide it.
-	Repeatable bool
+	// CanRepeatAsNonSecret is true if this secret vote is tied and repeating it as a non-secret vote could break the
+	// tie.
+	CanRepeatAsNonSecret bool
 }
 
-// VoterRow is a person on the current or prospective roll.
+// VoterRow is a person who may vote, or who could vote if the vote opened now.
 type VoterRow struct {
 	ID       meeting.PersonID
 	Name     string
@@ -152,31 +154,31 @@ type VoteRow struct {
 	Method           poll.Method
 	Mode             poll.Mode
 	State            meeting.VoteState
-	Cause            meeting.CloseCause
+	CloseCause       meeting.CloseCause
 	Threshold        poll.Phrase
 	Choices          []Choice
 	HasDeadline      bool
-	Remaining        time.Duration
+	RemainingTime    time.Duration
 	TimeLimitSeconds int // planned time limit
 	Electors         []VoterRow
-	// StandIns attend for someone else and cannot vote.
+	// StandIns lists the people who attend instead of someone else. They cannot vote.
 	StandIns []StandIn
-	// Shortfall explains why the vote could not pass if it opened now.
-	Shortfall poll.Phrase
-	// Turnout is how many of the Voters have voted. NotYetVoted lists those present who have not.
-	Turnout, Voters int
-	NotYetVoted     []VoterRow
-	BallotsReceived int
-	// Disconnected names the voters who were offline when the time ran out.
-	Disconnected []string
-	Reason       string
-	Repeated     bool // this vote repeats another
+	// CannotPassReason explains why the vote could not pass if it opened now.
+	CannotPassReason poll.Phrase
+	// VotedCount is how many of the voters have voted. NotYetVoted lists those present who have not.
+	VotedCount, VoterCount int
+	NotYetVoted            []VoterRow
+	BallotsReceived        int
+	// DisconnectedVoterNames names the voters who were offline when the time ran out.
+	DisconnectedVoterNames []string
+	Reason                 string
+	Repeated               bool // this vote repeats another
 	// Result is set once the user may see it. ResultIsPublic means that everyone may see it.
 	Result         *VoteResult
 	ResultIsPublic bool
-	// IsRunByUser means that the user runs the vote and sees the result first.
-	IsRunByUser bool
-	// IsWrittenOpinion marks a written opinion, for which nobody counts as absent.
+	// UserManagesVote is true if the user manages the vote and therefore sees the result before it is announced.
+	UserManagesVote bool
+	// IsWrittenOpinion is true if the vote collects written opinions. In such a vote nobody counts as absent.
 	IsWrittenOpinion bool
 	Deadline         time.Time // planned or actual deadline; zero if closed manually
 	// DeadlineUncertain means that a written opinion's deadline, or its next extension, falls in a year whose days off
@@ -185,35 +187,36 @@ type VoteRow struct {
 	CorrectionCount   int
 	// HasPendingCommand means that a command that changes the vote's state is waiting for the server.
 	HasPendingCommand bool
-	// Actions available to the user. CanEnterTally and CanCorrectTally refer to the manual tally.
+	// The following fields report which actions are enabled. CanEnterTally and CanCorrectTally refer to the manual
+	// count.
 	CanEnterTally, CanCorrectTally bool
 	// CanVoteOnBehalf means that the user may enter a ballot for a person in NotYetVoted.
-	CanVoteOnBehalf                                                                                         bool
-	CanEdit, CanRemove, CanPose, CanOpen, CanRemind, CanExtend, CanClose, CanCancel, CanRepeat, CanAnnounce bool
+	CanVoteOnBehalf                                                                                                 bool
+	CanEdit, CanRemove, CanShowQuestion, CanOpen, CanRemind, CanExtend, CanClose, CanCancel, CanRepeat, CanAnnounce bool
 }
 
 // ListView is the view model of a meeting's votes, in agenda order.
 type ListView struct {
-	Status      agenda.Status
-	CurrentItem meeting.ItemID
-	Votes       []VoteRow
-	CanPrepare  bool
-	Now         time.Time
+	Status         agenda.Status
+	CurrentItem    meeting.ItemID
+	Votes          []VoteRow
+	CanPrepareVote bool
+	Now            time.Time
 	// DaysOff is the room's calendar, for computing deadlines.
 	DaysOff workday.Calendar
 }
 
-// ProjectedVote is a vote as the projector shows it.
-type ProjectedVote struct {
+// VoteOnProjector is a vote as the projector shows it.
+type VoteOnProjector struct {
 	agenda.VoteRef
-	Question        string
-	Mode            poll.Mode
-	State           meeting.VoteState
-	Choices         []Choice
-	Threshold       poll.Phrase
-	HasDeadline     bool
-	Remaining       time.Duration
-	Turnout, Voters int
-	AbsentCount     int
-	Result          *VoteResult
+	Question               string
+	Mode                   poll.Mode
+	State                  meeting.VoteState
+	Choices                []Choice
+	Threshold              poll.Phrase
+	HasDeadline            bool
+	RemainingTime          time.Duration
+	VotedCount, VoterCount int
+	AbsentCount            int
+	Result                 *VoteResult
 }

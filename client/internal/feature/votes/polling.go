@@ -32,7 +32,8 @@ type voteStatus struct {
 	fetching  bool
 }
 
-// reconcile wakes the ballot sender if needed, and fetches the results of tallied votes that the user runs.
+// reconcile wakes the goroutine that sends ballots, if needed. It also fetches the results of the counted votes that
+// the user manages.
 func (svc *Service) reconcile(_ *device.Login, v session.View) {
 	svc.mu.Lock()
 	login := svc.currentState()
@@ -45,7 +46,7 @@ func (svc *Service) reconcile(_ *device.Login, v session.View) {
 	open := v.ConnState == session.Live && login.connState != session.Live // just reconnected
 	login.connState = v.ConnState
 	for _, r := range login.ballots {
-		open = open || r.Stage == stageSubmitted || r.Stage == stageCounted && r.IsSecret && r.Check == ""
+		open = open || r.Stage == ballotStageSubmitted || r.Stage == ballotStageCounted && r.IsSecret && r.Check == ""
 	}
 	svc.mu.Unlock()
 	if begins {
@@ -58,7 +59,7 @@ func (svc *Service) reconcile(_ *device.Login, v session.View) {
 		mc := newMeetingContext(v, id, svc.device.Now())
 		for item, content := range mc.State.Contents {
 			for _, vote := range content.Votes {
-				if vote.State != meeting.Tallied || !mc.userRunsVote(vote) || v.ConnState != session.Live {
+				if vote.State != meeting.Tallied || !mc.userManagesVote(vote) || v.ConnState != session.Live {
 					continue
 				}
 				if status, _ := svc.statusAndOverrides(mc.VoteRef(item, vote)); status.view.Result == nil {
@@ -70,8 +71,9 @@ func (svc *Service) reconcile(_ *device.Login, v session.View) {
 	svc.pruneBallots(login)
 }
 
-// userRunsVote reports whether the user runs the vote: as chair, or as a secretary for a written opinion.
-func (c meetingContext) userRunsVote(v meeting.Voting) bool {
+// userManagesVote reports whether the user manages the vote. The chair manages votes, and a secretary also manages
+// written opinions.
+func (c meetingContext) userManagesVote(v meeting.Voting) bool {
 	return c.State.MayChair(c.Me) || v.Plan.InAdvance && c.State.People[c.Me].HasRole(meeting.Secretary)
 }
 
@@ -94,11 +96,11 @@ func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
 	svc.device.Go(func() { svc.fetchVoteStatus(login, ref) })
 }
 
-// userRunsVote reports whether the user runs the vote and may therefore see its result first.
-func (svc *Service) userRunsVote(ref agenda.VoteRef) bool {
+// userManagesVote reports whether the user manages the vote and may therefore see its result before it is announced.
+func (svc *Service) userManagesVote(ref agenda.VoteRef) bool {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
-	v, ok := mc.vote(ref)
-	return ok && mc.userRunsVote(v)
+	v, ok := mc.findVote(ref)
+	return ok && mc.userManagesVote(v)
 }
 
 func voteState(v session.View, ref agenda.VoteRef) meeting.VoteState {
@@ -110,10 +112,10 @@ func voteState(v session.View, ref agenda.VoteRef) meeting.VoteState {
 // counting.
 func (svc *Service) fetchVoteStatus(login *loginState, ref agenda.VoteRef) {
 	for {
-		view, err := login.Session.Server().Vote(login.Context, ref)
+		view, err := login.Session.Server().FetchVoteDetails(login.Context, ref)
 		svc.mu.Lock()
 		state := voteState(svc.device.SessionView(), ref)
-		again := err == nil && state == meeting.Tallied && view.Result == nil && svc.currentState() == login && svc.userRunsVote(ref)
+		again := err == nil && state == meeting.Tallied && view.Result == nil && svc.currentState() == login && svc.userManagesVote(ref)
 		status := login.statuses[ref]
 		status.fetching = again
 		if err == nil {
@@ -135,11 +137,11 @@ func (svc *Service) fetchVoteStatus(login *loginState, ref agenda.VoteRef) {
 	}
 }
 
-// List returns a meeting's votes for those who prepare or run them.
-func (svc *Service) List(meetingID string) ListView {
+// ListVotes returns a meeting's votes for those who prepare or run them.
+func (svc *Service) ListVotes(meetingID string) ListView {
 	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := ListView{Status: agenda.StatusOf(mc.View), CurrentItem: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
-	out.CanPrepare = mc.State.Exists() && mc.State.Phase != meeting.Closed && (mc.State.People[mc.Me].HasRole(meeting.Secretary) || mc.State.MayChair(mc.Me))
+	out.CanPrepareVote = mc.State.Exists() && mc.State.Phase != meeting.Closed && (mc.State.People[mc.Me].HasRole(meeting.Secretary) || mc.State.MayChair(mc.Me))
 	for _, item := range mc.State.Agenda {
 		if !mc.State.MaySeeItem(mc.Me, item) {
 			continue
@@ -168,17 +170,17 @@ func (svc *Service) statusAndOverrides(ref agenda.VoteRef) (voteStatus, map[meet
 
 func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status voteStatus, overrides map[meeting.PersonID]bool) VoteRow {
 	p, ref := v.Plan.Poll, c.VoteRef(item, v)
-	roll := c.rollOf(item, v)
+	roll := c.voterRollOf(item, v)
 	out := VoteRow{VoteRef: ref, ItemNumber: c.State.ItemNumber(item), ItemTitle: c.State.ItemDetails(item).Title, Question: v.Plan.Question, Template: v.Plan.Template, Method: p.Method, Mode: p.Mode,
-		State: v.State, Cause: v.Cause, Threshold: p.DescribeRequiredVotes(roll), Choices: c.choices(p.Options), TimeLimitSeconds: v.Plan.Seconds, Turnout: v.Voted.Len(),
-		Voters: len(roll.Voters) + len(roll.Late), Reason: v.Reason, Repeated: v.RepeatOf != "", BallotsReceived: status.view.BallotsReceived, IsRunByUser: c.userRunsVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
-	out.HasDeadline, out.Remaining = c.timeRemaining(v)
+		State: v.State, CloseCause: v.Cause, Threshold: p.DescribeRequiredVotes(roll), Choices: c.buildChoices(p.Options), TimeLimitSeconds: v.Plan.Seconds, VotedCount: v.Voted.Len(),
+		VoterCount: len(roll.Voters) + len(roll.Late), Reason: v.Reason, Repeated: v.RepeatOf != "", BallotsReceived: status.view.BallotsReceived, UserManagesVote: c.userManagesVote(v), HasPendingCommand: c.HasPendingVoteCommand(item, v.ID), CorrectionCount: len(v.Corrections), IsWrittenOpinion: v.Plan.InAdvance, Deadline: voteDeadline(v)}
+	out.HasDeadline, out.RemainingTime = c.timeRemaining(v)
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
 	here := status.view.Connected
 	absent := roll.Absent
 	if v.State == meeting.Prepared || v.State == meeting.Posed {
-		absent = c.absentNow(v, roll, status, overrides)
-		out.Shortfall = p.WhyCannotPass(c.State.VoterRollWithAbsent(item, v.Plan, absent))
+		absent = c.currentAbsentees(v, roll, status, overrides)
+		out.CannotPassReason = p.WhyCannotPass(c.State.VoterRollWithAbsent(item, v.Plan, absent))
 		if !p.Rule.StandIns {
 			out.StandIns = c.eligibleVoters(item).StandIns
 		}
@@ -188,17 +190,17 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status vo
 		out.NotYetVoted = c.voterRows(v, v.PendingVoters(), here, status.loaded, absent)
 	}
 	for _, who := range v.OfflineVoters {
-		out.Disconnected = append(out.Disconnected, c.Name(who))
+		out.DisconnectedVoterNames = append(out.DisconnectedVoterNames, c.PersonName(who))
 	}
 	switch {
 	case v.State == meeting.Announced:
-		r := c.result(v, v.Result, v.Digest)
+		r := c.buildVoteResult(v, v.Result, v.Digest)
 		out.Result, out.ResultIsPublic = &r, true
-	case v.State == meeting.Tallied && c.userRunsVote(v) && status.view.Result != nil:
+	case v.State == meeting.Tallied && c.userManagesVote(v) && status.view.Result != nil:
 		if v.Plan.InAdvance {
 			v.Choices = meeting.NewPersonMap(status.view.Choices)
 		}
-		r := c.result(v, *status.view.Result, status.view.Digest)
+		r := c.buildVoteResult(v, *status.view.Result, status.view.Digest)
 		out.Result = &r
 	}
 	c.fillActions(item, v, &out)
@@ -223,10 +225,10 @@ func (c meetingContext) isDeadlineUncertain(v meeting.Voting) bool {
 	return !off.HasSchedule(end) || v.State == meeting.Polling && !off.HasSchedule(off.NextWorkday(end.AddDate(0, 0, 1)))
 }
 
-// absentNow returns who would count as absent if the vote opened now. A manual override has priority, then the
+// currentAbsentees returns who would count as absent if the vote opened now. A manual override has priority, then the
 // attendance list, then device connectivity if known. Nobody is absent from a written opinion, which stays open for
 // days.
-func (c meetingContext) absentNow(v meeting.Voting, roll poll.Roll, status voteStatus, overrides map[meeting.PersonID]bool) (out []meeting.PersonID) {
+func (c meetingContext) currentAbsentees(v meeting.Voting, roll poll.Roll, status voteStatus, overrides map[meeting.PersonID]bool) (out []meeting.PersonID) {
 	if v.Plan.InAdvance {
 		return nil
 	}
@@ -244,9 +246,10 @@ func (c meetingContext) absentNow(v meeting.Voting, roll poll.Roll, status voteS
 	return out
 }
 
-// isAbsent combines attendance and connectivity. A person recorded as absent counts as present if connected, since
-// they may have arrived late. A person who left is absent even if their device is still connected. Someone with no
-// entry is absent unless connected, provided that connectivity or any attendance is known.
+// isAbsent reports whether a person counts as absent, based on the attendance list and on connected devices. A person
+// recorded as absent counts as present if connected, because they may have arrived late. A person who left is absent
+// even if their device is still connected. A person with no attendance entry is absent unless connected; this applies
+// only if connectivity or some attendance is known.
 func (c meetingContext) isAbsent(person meeting.PersonID, status voteStatus) bool {
 	connected := status.loaded && slices.Contains(status.view.Connected, person)
 	switch c.State.Attendance.LatestEntry(person).As {
@@ -262,9 +265,9 @@ func (c meetingContext) isAbsent(person meeting.PersonID, status voteStatus) boo
 
 func (c meetingContext) fillActions(item meeting.ItemID, v meeting.Voting, out *VoteRow) {
 	id := v.ID
-	out.CanEdit = v.State == meeting.Prepared && c.Can(meeting.PrepareVote{Item: item, Vote: id, Plan: v.Plan})
+	out.CanEdit = v.State == meeting.Prepared && c.WouldAccept(meeting.PrepareVote{Item: item, Vote: id, Plan: v.Plan})
 	out.CanRemove = c.WouldChange(meeting.RemoveVote{Item: item, Vote: id})
-	out.CanPose = !v.Plan.InAdvance && c.WouldChange(meeting.PoseVote{Item: item, Vote: id})
+	out.CanShowQuestion = !v.Plan.InAdvance && c.WouldChange(meeting.PoseVote{Item: item, Vote: id})
 	out.CanOpen = c.WouldChange(meeting.OpenVote{Item: item, Vote: id})
 	out.CanRemind = c.WouldChange(meeting.RemindVoters{Item: item, Vote: id}) && len(v.PendingVoters()) > 0
 	out.CanClose = c.WouldChange(meeting.CloseVote{Item: item, Vote: id})
@@ -289,20 +292,20 @@ func (svc *Service) MarkAbsent(ref agenda.VoteRef, person meeting.PersonID, abse
 	svc.device.MarkChanged()
 }
 
-// PoseVote displays the vote's question to the participants.
-func (svc *Service) PoseVote(ref agenda.VoteRef) error {
+// ShowVoteQuestion displays the vote's question to the participants.
+func (svc *Service) ShowVoteQuestion(ref agenda.VoteRef) error {
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.PoseVote{Item: ref.Item, Vote: ref.Vote})
 }
 
-// OpenVote starts accepting ballots. The absentees are those shown by List.
+// OpenVote starts accepting ballots. The absentees are those shown by ListVotes.
 func (svc *Service) OpenVote(ref agenda.VoteRef) error {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
-	v, ok := mc.vote(ref)
+	v, ok := mc.findVote(ref)
 	if !ok {
 		return device.NewError(protocol.CodeNotFound)
 	}
 	status, overrides := svc.statusAndOverrides(ref)
-	absent := mc.absentNow(v, mc.rollOf(ref.Item, v), status, overrides)
+	absent := mc.currentAbsentees(v, mc.voterRollOf(ref.Item, v), status, overrides)
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.OpenVote{Item: ref.Item, Vote: ref.Vote, Absent: absent})
 }
 
@@ -315,7 +318,7 @@ func (svc *Service) RemindVoters(ref agenda.VoteRef) error {
 // day.
 func (svc *Service) ExtendVote(ref agenda.VoteRef, extra time.Duration) error {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
-	v, ok := mc.vote(ref)
+	v, ok := mc.findVote(ref)
 	if !ok {
 		return device.NewError(protocol.CodeNotFound)
 	}
@@ -340,12 +343,12 @@ func (svc *Service) CancelVote(ref agenda.VoteRef, reason string) error {
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.CancelVote{Item: ref.Item, Vote: ref.Vote, Reason: reason})
 }
 
-// RepeatVote prepares a repeat of a vote, as a non-secret one if nonSecret is set, and returns its reference. It is
-// idempotent across devices until the repeat is opened.
+// RepeatVote prepares a repetition of a vote and returns its reference. If nonSecret is set, the new vote is not
+// secret. Until the new vote is opened, further calls from any device return the same vote.
 func (svc *Service) RepeatVote(ref agenda.VoteRef, nonSecret bool) (repeat agenda.VoteRef, err error) {
 	repeat = ref
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
-	v, ok := mc.vote(ref)
+	v, ok := mc.findVote(ref)
 	if !ok {
 		return ref, device.NewError(protocol.CodeNotFound)
 	}
@@ -368,8 +371,8 @@ func (svc *Service) RepeatVote(ref agenda.VoteRef, nonSecret bool) (repeat agend
 	return repeat, svc.device.Submit(ref.Meeting, ref.Item, meeting.RepeatVote{Item: ref.Item, Vote: ref.Vote, NewID: repeat.Vote, Openly: nonSecret})
 }
 
-// AnnounceVote publishes the result to all participants.
-func (svc *Service) AnnounceVote(ref agenda.VoteRef) error {
+// AnnounceResult publishes the result to all participants.
+func (svc *Service) AnnounceResult(ref agenda.VoteRef) error {
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.AnnounceVote{Item: ref.Item, Vote: ref.Vote})
 }
 
@@ -378,13 +381,14 @@ func (svc *Service) RemoveVote(ref agenda.VoteRef) error {
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.RemoveVote{Item: ref.Item, Vote: ref.Vote})
 }
 
-// ProjectedVoteOf returns the vote of an item that the projector shows, or nil.
-func ProjectedVoteOf(v session.View, meetingID string, deviceTime time.Time, item meeting.ItemID) *ProjectedVote {
-	return newMeetingContext(v, meetingID, deviceTime).voteToProject(item)
+// BuildVoteOnProjector returns the vote of an item that the projector shows, or nil.
+func BuildVoteOnProjector(v session.View, meetingID string, deviceTime time.Time, item meeting.ItemID) *VoteOnProjector {
+	return newMeetingContext(v, meetingID, deviceTime).pickVoteForProjector(item)
 }
 
-// voteToProject picks the vote that is accepting ballots, or else the last one posed or announced.
-func (c meetingContext) voteToProject(item meeting.ItemID) *ProjectedVote {
+// pickVoteForProjector picks the vote that is accepting ballots, or else the last vote whose question or result was
+// shown.
+func (c meetingContext) pickVoteForProjector(item meeting.ItemID) *VoteOnProjector {
 	var found *meeting.Voting
 	for i, v := range c.State.Contents[item].Votes {
 		if v.Plan.InAdvance && v.State != meeting.Announced {
@@ -392,7 +396,7 @@ func (c meetingContext) voteToProject(item meeting.ItemID) *ProjectedVote {
 		}
 		switch v.State {
 		case meeting.Polling:
-			return c.projectedVote(item, v)
+			return c.buildVoteOnProjector(item, v)
 		case meeting.Posed, meeting.PollClosed, meeting.Tallied, meeting.Announced:
 			if found == nil || found.State == meeting.Announced || v.State != meeting.Announced {
 				found = &c.State.Contents[item].Votes[i]
@@ -402,16 +406,16 @@ func (c meetingContext) voteToProject(item meeting.ItemID) *ProjectedVote {
 	if found == nil {
 		return nil
 	}
-	return c.projectedVote(item, *found)
+	return c.buildVoteOnProjector(item, *found)
 }
 
-func (c meetingContext) projectedVote(item meeting.ItemID, v meeting.Voting) *ProjectedVote {
-	roll := c.rollOf(item, v)
-	out := &ProjectedVote{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.choices(v.Plan.Poll.Options),
-		Threshold: v.Plan.Poll.DescribeRequiredVotes(roll), Turnout: v.Voted.Len(), Voters: len(roll.Voters) + len(roll.Late), AbsentCount: len(roll.Absent)}
-	out.HasDeadline, out.Remaining = c.timeRemaining(v)
+func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voting) *VoteOnProjector {
+	roll := c.voterRollOf(item, v)
+	out := &VoteOnProjector{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question, Mode: v.Plan.Poll.Mode, State: v.State, Choices: c.buildChoices(v.Plan.Poll.Options),
+		Threshold: v.Plan.Poll.DescribeRequiredVotes(roll), VotedCount: v.Voted.Len(), VoterCount: len(roll.Voters) + len(roll.Late), AbsentCount: len(roll.Absent)}
+	out.HasDeadline, out.RemainingTime = c.timeRemaining(v)
 	if v.State == meeting.Announced {
-		r := c.result(v, v.Result, v.Digest)
+		r := c.buildVoteResult(v, v.Result, v.Digest)
 		out.Result = &r
 	}
 	return out
@@ -424,7 +428,7 @@ func (c meetingContext) sortByPrecedence(people []meeting.PersonID) []meeting.Pe
 		if p, ok := c.State.People[id]; ok {
 			order = p.Order
 		}
-		return order, c.Name(id), string(id)
+		return order, c.PersonName(id), string(id)
 	})
 	return people
 }

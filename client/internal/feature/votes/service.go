@@ -19,18 +19,19 @@ import (
 type Service struct {
 	device device.Host
 	agenda *agenda.Service
-	// castDelay returns how long a secret ballot waits before it is cast.
-	castDelay func() time.Duration
+	// secretBallotDelay returns how long a secret ballot waits before it is cast.
+	secretBallotDelay func() time.Duration
 
 	mu    sync.Mutex
 	state *loginState
 }
 
-// loginState is the voting state of one login that is not in the streams. The service's mutex guards it.
+// loginState is the voting state that exists only on this device, for one signed-in user. The service's mutex guards
+// it.
 type loginState struct {
 	*device.Login
 	ballots       map[agenda.VoteRef]ballotRecord
-	wake          chan struct{}
+	senderWakeup  chan struct{}
 	senderStarted bool
 	statuses      map[agenda.VoteRef]voteStatus
 	// absentOverrides holds the people marked absent or present manually before a vote opens.
@@ -38,19 +39,19 @@ type loginState struct {
 	connState       session.ConnState // last observed
 }
 
-// New creates the service and registers its hooks with d. castDelay returns how long a secret ballot waits before it is
-// cast; nil means a random time of up to three seconds.
+// New creates the service and registers its hooks with d. secretBallotDelay returns how long a secret ballot waits
+// before it is cast; nil means a random time of up to three seconds.
 func New(d device.Host, agendaService *agenda.Service, castDelay func() time.Duration) *Service {
 	if castDelay == nil {
 		castDelay = randomDelay
 	}
-	svc := &Service{device: d, agenda: agendaService, castDelay: castDelay}
-	d.AddHooks(device.Hooks{OnEnter: svc.onEnter, Reconcile: svc.reconcile, OnRefused: svc.onRefused, UnsentRecords: pendingBallotRecords})
+	svc := &Service{device: d, agenda: agendaService, secretBallotDelay: castDelay}
+	d.AddHooks(device.Hooks{OnLoginStart: svc.onLoginStart, Reconcile: svc.reconcile, OnCommandRefused: svc.onCommandRefused, UnsentRecords: pendingBallotRecords})
 	return svc
 }
 
-func (svc *Service) onEnter(login *device.Login) {
-	p := &loginState{Login: login, ballots: loadBallots(login.Area), wake: make(chan struct{}, 1), statuses: map[agenda.VoteRef]voteStatus{}, absentOverrides: map[agenda.VoteRef]map[meeting.PersonID]bool{}}
+func (svc *Service) onLoginStart(login *device.Login) {
+	p := &loginState{Login: login, ballots: loadBallots(login.UserCache), senderWakeup: make(chan struct{}, 1), statuses: map[agenda.VoteRef]voteStatus{}, absentOverrides: map[agenda.VoteRef]map[meeting.PersonID]bool{}}
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 	svc.state = p
@@ -64,8 +65,8 @@ func (svc *Service) currentState() *loginState {
 	return svc.state
 }
 
-// onRefused records a rejected ballot. It returns false, so the user also gets the usual notice.
-func (svc *Service) onRefused(r replica.RefusedCommand) (handled bool) {
+// onCommandRefused records a rejected ballot. It returns false, so the user also gets the usual notice.
+func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
 	name, _ := protocol.ParseStream(r.Stream)
 	if cast, ok := r.Command.(meeting.CastVote); ok {
 		svc.onBallotRefused(name.Meeting, cast, r.Code)
@@ -75,8 +76,8 @@ func (svc *Service) onRefused(r replica.RefusedCommand) (handled bool) {
 
 // pendingBallotRecords lists the cache records of secret ballots that have not been cast yet.
 func pendingBallotRecords(area *cache.Area) (names []string) {
-	for _, name := range area.Records(recordBallot) {
-		if b, ok := loadBallot(area, name); ok && b.isPendingSecret() {
+	for _, name := range area.RecordNames(ballotRecordPrefix) {
+		if b, ok := loadBallot(area, name); ok && b.isUnsentSecretBallot() {
 			names = append(names, name)
 		}
 	}

@@ -38,7 +38,7 @@ func (t Template) IsElection() bool { return t == meeting.TemplateElection }
 // deadline instead of a time limit and is never secret.
 func (t Template) IsWrittenOpinion() bool { return t == meeting.TemplateOpinion }
 
-// Threshold describes the template's required majority, without a roll.
+// Threshold describes the majority that the template requires, independent of the number of voters.
 func (t Template) Threshold() poll.Phrase {
 	p, _ := meeting.VoteTemplate(string(t))
 	return p.Poll.DescribeRequiredVotes(poll.Roll{})
@@ -74,9 +74,10 @@ type VoteForm struct {
 	Settings *VoteSettings `json:"Choices"`
 }
 
-// PrepareVote adds a vote to an item if vote is "", or edits one that has not been posed.
+// PrepareVote adds a vote to an item if vote is "". Otherwise it edits that vote, whose question must not have been
+// shown yet.
 func (svc *Service) PrepareVote(meetingID string, item meeting.ItemID, vote meeting.VoteID, f VoteForm) error {
-	plan, ok := f.plan()
+	plan, ok := f.buildPlan()
 	if ok && f.Rule != "" && f.Template.AllowsCustomRule() {
 		plan, ok = withRule(plan, f.Rule, svc.device.SessionView().Roster.Rules, f.SavedRule)
 	}
@@ -95,12 +96,12 @@ func (svc *Service) PrepareVote(meetingID string, item meeting.ItemID, vote meet
 // VoteForm returns the form of an existing vote.
 func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
-	v, ok := mc.vote(ref)
+	v, ok := mc.findVote(ref)
 	if !ok {
 		return f, false
 	}
 	p := v.Plan.Poll
-	about := svc.agenda.PositionAsOf(ref.Meeting, agenda.Position{Item: ref.Item, Place: v.Plan.About}, time.Time{})
+	about := svc.agenda.PositionInVersionAt(ref.Meeting, agenda.Position{Item: ref.Item, Place: v.Plan.About}, time.Time{})
 	if d, _ := mc.State.Contents[ref.Item].Document(about.Place.Document); about.Place.Version > 0 && about.Place.Version < d.LatestVersion().Number {
 		about.Place.Page = 0 // the page has no match in the latest version
 	}
@@ -119,8 +120,8 @@ func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 	return f, true
 }
 
-// plan builds a vote plan from the form and its template.
-func (f VoteForm) plan() (meeting.VotePlan, bool) {
+// buildPlan builds a vote plan from the form and its template.
+func (f VoteForm) buildPlan() (meeting.VotePlan, bool) {
 	p, ok := meeting.VoteTemplate(string(f.Template))
 	if !ok || !slices.Contains(Templates(), f.Template) {
 		return p, false
@@ -145,7 +146,7 @@ func (f VoteForm) plan() (meeting.VotePlan, bool) {
 	if f.Settings != nil {
 		choices = *f.Settings
 	}
-	choices.apply(&p)
+	choices.applyToPlan(&p)
 	return p, !f.Template.IsWrittenOpinion() || f.Mode != poll.Secret
 }
 

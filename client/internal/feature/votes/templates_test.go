@@ -12,7 +12,7 @@ import (
 
 func TestWrittenOpinionsAreNeverSecret(t *testing.T) {
 	f := VoteForm{Question: "Cho ý kiến?", Template: meeting.TemplateOpinion, Mode: poll.Secret}
-	if _, ok := f.plan(); ok {
+	if _, ok := f.buildPlan(); ok {
 		t.Error("a secret vote asks for a remark")
 	}
 }
@@ -24,7 +24,7 @@ func committeeRule() roster.Rule {
 
 func TestVoteKeepsCopyOfItsRule(t *testing.T) {
 	f := VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive}
-	plan, _ := f.plan()
+	plan, _ := f.buildPlan()
 	rules := map[roster.RuleID]roster.Rule{"r-1": committeeRule()}
 	got, ok := withRule(plan, "r-1", rules, poll.Rule{})
 	want := poll.Rule{Set: "r-1", Version: 1, Source: "Quy chế làm việc (Quyết định số 12/QĐ-UBND)", Date: "2026-09-05", Confirmed: true, Base: poll.OfMembers,
@@ -50,7 +50,7 @@ func TestVoteKeepsCopyOfItsRule(t *testing.T) {
 
 func TestCustomRuleAppliesToElection(t *testing.T) {
 	f := VoteForm{Question: "Bầu?", Template: meeting.TemplateElection, Mode: poll.Secret, Options: []string{"A", "B", "C"}, Seats: 2}
-	plan, _ := f.plan()
+	plan, _ := f.buildPlan()
 	got, ok := withRule(plan, "r-1", map[roster.RuleID]roster.Rule{"r-1": committeeRule()}, poll.Rule{})
 	r := got.Poll.Rule
 	if _, what := got.Poll.Normalize(); !ok || what != "" || !r.Plurality || r.Seats != 2 || r.Tie != poll.TieUndecided {

@@ -10,8 +10,8 @@ type UnsentCounts struct {
 	Commands int // all other commands: strokes, notes, requests
 }
 
-// Unsent counts the user's ballots and commands that the server has not acknowledged.
-func (svc *Service) Unsent() (counts UnsentCounts) {
+// CountUnsent counts the user's ballots and commands that the server has not acknowledged.
+func (svc *Service) CountUnsent() (counts UnsentCounts) {
 	v := svc.device.SessionView()
 	for _, p := range v.Outbox {
 		switch {
@@ -23,7 +23,7 @@ func (svc *Service) Unsent() (counts UnsentCounts) {
 		}
 	}
 	for _, r := range svc.ballotRecords() {
-		if r.isPendingSecret() {
+		if r.isUnsentSecretBallot() {
 			counts.Ballots++
 		}
 	}
@@ -35,7 +35,7 @@ func isBallot(cmd meeting.Command) bool {
 	return ok
 }
 
-// isPendingSecret reports whether this is a secret ballot that has not been cast yet.
-func (r ballotRecord) isPendingSecret() bool {
-	return r.IsSecret && (r.Stage == stageChosen || r.Stage == stageSigned)
+// isUnsentSecretBallot reports whether this is a secret ballot that has not been cast yet.
+func (r ballotRecord) isUnsentSecretBallot() bool {
+	return r.IsSecret && (r.Stage == ballotStageChosen || r.Stage == ballotStageSigned)
 }

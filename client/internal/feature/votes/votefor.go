@@ -17,11 +17,11 @@ func (c meetingContext) canVoteForOthers(v meeting.Voting) bool {
 	return one && v.Plan.Poll.Mode != poll.Secret && v.State == meeting.Polling && c.State.People[c.Me].HasRole(meeting.Secretary)
 }
 
-// CastBallotFor enters a non-secret ballot that a person gave orally or on paper. The event log names both people. It
-// does not replace a ballot that the person already cast.
+// CastBallotFor enters a non-secret ballot that a person gave orally or on paper. The event log names both the voter
+// and the user who entered the ballot. It does not replace a ballot that the person already cast.
 func (svc *Service) CastBallotFor(ref agenda.VoteRef, who meeting.PersonID, b poll.Ballot) error {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
-	v, ok := mc.vote(ref)
+	v, ok := mc.findVote(ref)
 	switch {
 	case !ok:
 		return device.NewError(protocol.CodeNotFound)

@@ -25,7 +25,7 @@ func (svc *Service) ActiveBallots() []BallotView {
 			for _, vote := range mc.State.Contents[item].Votes {
 				b := mc.ballotView(item, vote, known[agenda.VoteRef{Meeting: id, Item: item, Vote: vote.ID}])
 				svc.resolveSubject(&b, vote.Opened)
-				if b.MayVote || b.Ballot == BallotWaiting || b.Ballot == BallotSending {
+				if b.MayVote || b.BallotState == BallotWaiting || b.BallotState == BallotSending {
 					out = append(out, b)
 				}
 			}
@@ -37,7 +37,7 @@ func (svc *Service) ActiveBallots() []BallotView {
 // Ballot returns the user's view of one vote, or false if they cannot see it.
 func (svc *Service) Ballot(ref agenda.VoteRef) (b BallotView, ok bool) {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
-	vote, ok := mc.vote(ref)
+	vote, ok := mc.findVote(ref)
 	if !ok {
 		return b, false
 	}
@@ -48,12 +48,12 @@ func (svc *Service) Ballot(ref agenda.VoteRef) (b BallotView, ok bool) {
 
 // resolveSubject maps the vote's subject page to the version that was the latest when the vote opened.
 func (svc *Service) resolveSubject(b *BallotView, openedAt time.Time) {
-	b.Subject = svc.agenda.PositionAsOf(b.Meeting, b.Subject, openedAt)
-	d, ok := svc.device.SessionView().Meetings[b.Meeting].Contents[b.Subject.Item].Document(b.Subject.Place.Document)
-	b.SubjectOutdated = ok && b.Subject.Place.Version > 0 && b.Subject.Place.Version < d.LatestVersion().Number
+	b.SubjectPage = svc.agenda.PositionInVersionAt(b.Meeting, b.SubjectPage, openedAt)
+	d, ok := svc.device.SessionView().Meetings[b.Meeting].Contents[b.SubjectPage.Item].Document(b.SubjectPage.Place.Document)
+	b.SubjectOutdated = ok && b.SubjectPage.Place.Version > 0 && b.SubjectPage.Place.Version < d.LatestVersion().Number
 }
 
-func (c meetingContext) vote(ref agenda.VoteRef) (meeting.Voting, bool) {
+func (c meetingContext) findVote(ref agenda.VoteRef) (meeting.Voting, bool) {
 	if !c.State.MaySeeItem(c.Me, ref.Item) {
 		return meeting.Voting{}, false
 	}
@@ -69,23 +69,23 @@ func (c meetingContext) timeRemaining(v meeting.Voting) (timed bool, remaining t
 
 func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ballotRecord) BallotView {
 	p := v.Plan.Poll
-	out := BallotView{VoteRef: c.VoteRef(item, v), Status: agenda.StatusOf(c.View), Item: c.Item(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
-		Choices: c.choices(p.Options), Grades: c.choices(p.Grades), MaxMarks: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: p.DescribeRequiredVotes(c.rollOf(item, v)), State: v.State,
-		Turnout: v.Voted.Len(), Voters: len(v.Roll.Voters) + len(v.Roll.Late), ReminderCount: v.Reminded, Reason: v.Reason, Check: rec.Check, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
-	out.Item.UsedTime, out.Item.Overtime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
-	out.HasDeadline, out.Remaining = c.timeRemaining(v)
+	out := BallotView{VoteRef: c.VoteRef(item, v), Status: agenda.StatusOf(c.View), Item: c.BuildItemRow(item), Question: v.Plan.Question, Method: p.Method, Mode: p.Mode,
+		Choices: c.buildChoices(p.Options), Grades: c.buildChoices(p.Grades), MaxSelectedOptions: p.MaxChoices, AllowsRemarks: p.AllowRemarks, Threshold: p.DescribeRequiredVotes(c.voterRollOf(item, v)), State: v.State,
+		VotedCount: v.Voted.Len(), VoterCount: len(v.Roll.Voters) + len(v.Roll.Late), ReminderCount: v.Reminded, Reason: v.Reason, BallotListCheck: rec.Check, IsWrittenOpinion: v.Plan.InAdvance, Deadline: v.Deadline}
+	out.Item.UsedTime, out.Item.ExceedsPlannedTime, out.Item.Documents, out.Item.Votes = 0, false, nil, nil
+	out.HasDeadline, out.RemainingTime = c.timeRemaining(v)
 	if d, ok := c.State.Contents[item].Document(v.Plan.About.Document); ok {
-		out.Subject, out.SubjectTitle = agenda.Position{Item: item, Place: v.Plan.About}, d.Title
+		out.SubjectPage, out.SubjectTitle = agenda.Position{Item: item, Place: v.Plan.About}, d.Title
 	}
 	c.fillBallotState(item, v, rec, &out)
-	open := v.State == meeting.Polling && (!out.HasDeadline || out.Remaining > 0 || v.Plan.WaitForOffline)
+	open := v.State == meeting.Polling && (!out.HasDeadline || out.RemainingTime > 0 || v.Plan.WaitForOffline)
 	open = open && (p.Mode != poll.Secret || v.Key != "") // without a key, the opening is only applied optimistically
 	allowed := open && c.State.MayVote(c.Me, item, v)
 	out.AllowsChanges = p.AllowChanges && p.Mode != poll.Secret
-	out.MayVote = allowed && out.Ballot == BallotNone
-	out.MayChange = allowed && out.AllowsChanges && out.Ballot != BallotNone
+	out.MayVote = allowed && out.BallotState == BallotNone
+	out.MayChangeBallot = allowed && out.AllowsChanges && out.BallotState != BallotNone
 	if v.State == meeting.Announced {
-		r := c.result(v, v.Result, v.Digest)
+		r := c.buildVoteResult(v, v.Result, v.Digest)
 		out.Result = &r
 	}
 	return out
@@ -95,20 +95,20 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 func (c meetingContext) fillBallotState(item meeting.ItemID, v meeting.Voting, rec ballotRecord, out *BallotView) {
 	c.fillUserChoice(item, v, rec, out)
 	taken := v.Voted.Has(c.Me)
-	waiting := rec.IsSecret && (rec.Stage == stageChosen || rec.Stage == stageSigned) || !rec.IsSecret && c.HasPendingBallot(item, v.ID)
+	waiting := rec.IsSecret && (rec.Stage == ballotStageChosen || rec.Stage == ballotStageSigned) || !rec.IsSecret && c.HasPendingBallot(item, v.ID)
 	switch {
 	case waiting && c.View.ConnState == session.Live:
-		out.Ballot = BallotSending
+		out.BallotState = BallotSending
 	case waiting:
-		out.Ballot = BallotWaiting
-	case rec.Stage == stageRefused && rec.ErrorCode == string(meeting.BadState):
-		out.Ballot = BallotLate
-	case rec.Stage == stageRefused && !taken:
-		out.Ballot = BallotRefused
-	case rec.IsSecret && (rec.Stage == stageCounted || rec.Stage == stageDone), taken && v.Plan.Poll.Mode != poll.Secret:
-		out.Ballot = BallotCounted
-	case taken, rec.Stage == stageRefused:
-		out.Ballot = BallotOnOtherDevice
+		out.BallotState = BallotWaiting
+	case rec.Stage == ballotStageRefused && rec.ErrorCode == string(meeting.BadState):
+		out.BallotState = BallotLate
+	case rec.Stage == ballotStageRefused && !taken:
+		out.BallotState = BallotRefused
+	case rec.IsSecret && (rec.Stage == ballotStageCounted || rec.Stage == ballotStageDone), taken && v.Plan.Poll.Mode != poll.Secret:
+		out.BallotState = BallotCounted
+	case taken, rec.Stage == ballotStageRefused:
+		out.BallotState = BallotOnOtherDevice
 	}
 }
 
@@ -117,7 +117,7 @@ func (c meetingContext) fillUserChoice(item meeting.ItemID, v meeting.Voting, re
 	if rec.IsSecret || rec.Stage != "" {
 		mine := rec.Ballot
 		out.OwnBallot, out.CountedAt, out.ErrorCode = &mine, rec.At, rec.ErrorCode
-		if rec.Stage == stageDone {
+		if rec.Stage == ballotStageDone {
 			out.OwnBallot = nil // the choice has been erased
 		}
 	}
@@ -126,42 +126,43 @@ func (c meetingContext) fillUserChoice(item meeting.ItemID, v meeting.Voting, re
 	}
 }
 
-// rollOf returns a vote's roll, or the prospective one if it has not opened.
-func (c meetingContext) rollOf(item meeting.ItemID, v meeting.Voting) poll.Roll {
+// voterRollOf returns the list of a vote's voters. If the vote has not opened, it lists who could vote if it opened
+// now.
+func (c meetingContext) voterRollOf(item meeting.ItemID, v meeting.Voting) poll.Roll {
 	if v.State != meeting.Prepared && v.State != meeting.Posed {
 		return v.Roll
 	}
 	return c.State.CurrentVoterRoll(item, v.Plan)
 }
 
-func (c meetingContext) choices(options []poll.Option) []Choice {
+func (c meetingContext) buildChoices(options []poll.Option) []Choice {
 	out := make([]Choice, len(options))
 	for i, o := range options {
-		out[i] = Choice{Label: o.LabelPhrase(), Side: o.Side, Remark: o.Remark, Position: c.position(o.Person)}
+		out[i] = Choice{Label: o.LabelPhrase(), Side: o.Side, Remark: o.Remark, Position: c.jobTitleOf(o.Person)}
 	}
 	return out
 }
 
-func (c meetingContext) position(person meeting.PersonID) string {
+func (c meetingContext) jobTitleOf(person meeting.PersonID) string {
 	if p, ok := c.State.People[person]; ok {
 		return p.Position
 	}
 	return c.View.Roster.People[person].Position
 }
 
-// result converts a tally result to its view model.
-func (c meetingContext) result(v meeting.Voting, r poll.Result, digest string) VoteResult {
+// buildVoteResult converts a tally result to its view model.
+func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest string) VoteResult {
 	p := v.Plan.Poll
-	out := VoteResult{Grades: c.choices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.VerdictHeadline(p), Sentence: v.VerdictSentence(r), RuleCitation: r.Rule.SourcePhrase(),
-		Members: r.Members, Present: r.Present, Voters: r.Voters, Cast: r.Cast, NotVoted: r.NotVoted, Absent: r.Absent, BallotListDigest: digest, IsWrittenOpinion: v.Plan.InAdvance,
-		Repeatable: r.Reason == poll.TiedSecret}
-	for i, o := range c.choices(p.Options) {
-		line := Outcome{Choice: o}
+	out := VoteResult{Grades: c.buildChoices(p.Grades), Verdict: r.Verdict, Reason: r.Reason, Headline: r.VerdictHeadline(p), Sentence: v.VerdictSentence(r), RuleCitation: r.Rule.SourcePhrase(),
+		MemberCount: r.Members, PresentCount: r.Present, VoterCount: r.Voters, BallotCount: r.Cast, NotVotedCount: r.NotVoted, AbsentCount: r.Absent, BallotListDigest: digest, IsWrittenOpinion: v.Plan.InAdvance,
+		CanRepeatAsNonSecret: r.Reason == poll.TiedSecret}
+	for i, o := range c.buildChoices(p.Options) {
+		line := OptionResult{Choice: o}
 		if i < len(r.Options) {
 			got := r.Options[i]
-			line.Count, line.Grades, line.Won, line.Tied, line.ConsequenceKey = got.Count, got.Grades, got.Won, got.Tied, got.Mark
+			line.VoteCount, line.CountByGrade, line.Won, line.Tied, line.ConsequenceKey = got.Count, got.Grades, got.Won, got.Tied, got.Mark
 		}
-		out.Outcomes = append(out.Outcomes, line)
+		out.OptionResults = append(out.OptionResults, line)
 	}
 	out.NamedBallots = c.namedBallots(v)
 	return out
@@ -177,7 +178,7 @@ func (c meetingContext) namedBallots(v meeting.Voting) []Voter {
 	out := make([]Voter, 0, len(who))
 	for _, id := range who {
 		b, _ := v.Choices.Get(id)
-		out = append(out, Voter{ID: id, Name: c.Name(id), Choice: v.Plan.Poll.DescribeBallot(b), Remark: b.Remark})
+		out = append(out, Voter{ID: id, Name: c.PersonName(id), Choice: v.Plan.Poll.DescribeBallot(b), Remark: b.Remark})
 	}
 	return out
 }
@@ -186,7 +187,7 @@ func (c meetingContext) namedBallots(v meeting.Voting) []Voter {
 func (c meetingContext) voterRows(v meeting.Voting, people []meeting.PersonID, connected []meeting.PersonID, connectionsKnown bool, absent []meeting.PersonID) []VoterRow {
 	out := make([]VoterRow, 0, len(people))
 	for _, id := range c.sortByPrecedence(slices.Clone(people)) {
-		out = append(out, VoterRow{ID: id, Name: c.Name(id), Position: c.position(id), Connected: slices.Contains(connected, id), ConnectionKnown: connectionsKnown,
+		out = append(out, VoterRow{ID: id, Name: c.PersonName(id), Position: c.jobTitleOf(id), Connected: slices.Contains(connected, id), ConnectionKnown: connectionsKnown,
 			Absent: slices.Contains(absent, id), Voted: v.Voted.Has(id), JoinedLate: slices.Contains(v.Roll.Late, id)})
 	}
 	return out

@@ -7,15 +7,15 @@ import (
 )
 
 var (
-	mu      sync.Mutex
-	waiting []chan struct{} // in FIFO order
+	mu                sync.Mutex
+	waitingGoroutines []chan struct{} // in FIFO order
 
 	// messagePort posts messages that the browser delivers from its event loop. Timers do not work here, because the
 	// Go runtime fires them without returning to the browser.
 	messagePort = sync.OnceValue(func() js.Value {
 		channel := js.Global().Get("MessageChannel").New()
 		channel.Get("port1").Set("onmessage", js.FuncOf(func(js.Value, []js.Value) any {
-			wakeNext()
+			wakeNextGoroutine()
 			return nil
 		}))
 		return channel.Get("port2")
@@ -27,17 +27,17 @@ var (
 func Yield() {
 	turn := make(chan struct{})
 	mu.Lock()
-	waiting = append(waiting, turn)
+	waitingGoroutines = append(waitingGoroutines, turn)
 	mu.Unlock()
 	messagePort().Call("postMessage", js.Null())
 	<-turn
 }
 
-func wakeNext() {
+func wakeNextGoroutine() {
 	mu.Lock()
 	defer mu.Unlock()
-	if len(waiting) > 0 {
-		close(waiting[0])
-		waiting = waiting[1:]
+	if len(waitingGoroutines) > 0 {
+		close(waitingGoroutines[0])
+		waitingGoroutines = waitingGoroutines[1:]
 	}
 }

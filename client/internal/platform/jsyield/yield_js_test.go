@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// Pending browser work must be done when Yield returns, even while other goroutines are busy and a short sleep would
-// not reach the event loop.
+// Pending browser work must be done when Yield returns, even while other goroutines are busy. A short sleep would not
+// return to the event loop in that case.
 func TestYieldRunsEventLoop(t *testing.T) {
 	global := js.Global()
 	global.Set("came", 0)

@@ -10,66 +10,67 @@ import (
 // Browser converts the browser's Pointer Events to the event stream. Fyne handles only mouse events, so Browser
 // listens first, in the capture phase:
 //
-//   - A pointer down is forwarded as a mouse down. The widget that receives it may call Claim to get that pointer's
+//   - A pointer down is forwarded as a mouse down. The widget that receives it may call AttachReceiver to get that pointer's
 //     full stream in order, with coalesced moves and pressure.
-//   - An unclaimed pointer continues as a mouse, so fingers can press buttons and drag lists.
+//   - Any other pointer continues as a mouse, so fingers can press buttons and drag lists.
 //
 // Positions are CSS pixels, which equal Fyne's canvas units when the canvas scale is the device pixel ratio.
 type Browser struct {
-	mu              sync.Mutex
-	activeContacts  map[int]*contact
-	unclaimed       []*contact // oldest first, including pointers that have lifted
-	lastVelocity    [2]float32 // velocity of the last lifted pointer, in canvas units per second
-	stopFling       func(x, y float32) bool
-	target          js.Value
-	onLeaveTimeout  js.Func
-	onCancelTimeout js.Func
-	handlers        []handler
+	mu                      sync.Mutex
+	activeContacts          map[int]*pointerContact
+	contactsWithoutReceiver []*pointerContact // oldest first, including pointers that have lifted
+	lastVelocity            [2]float32        // velocity of the last lifted pointer, in canvas units per second
+	stopFling               func(x, y float32) bool
+	target                  js.Value
+	onLeaveTimeout          js.Func
+	onCancelTimeout         js.Func
+	handlers                []domEventListener
 }
 
-// contact is a pointer that is down or was just lifted. Its events are buffered until it is claimed, because Fyne sees
-// it only on the next frame, when a quick tap is already over.
-type contact struct {
-	emit     func(Event)
-	buffered []Event
-	kind     Kind
-	// stoppedFling means that the touch stopped a fling. Fyne is told about it only if it starts to drag.
+// pointerContact is a pointer that is down or was just lifted. Its events are buffered until a widget calls AttachReceiver.
+// Fyne notices a pointer only on the next frame, and a quick tap has ended by then.
+type pointerContact struct {
+	emit           func(Event)
+	bufferedEvents []Event
+	kind           Kind
+	// stoppedFling is true if this touch stopped inertial scrolling. Such a touch is forwarded to Fyne only if it
+	// starts to drag.
 	stoppedFling bool
 }
 
-// buffer stores an event for a later claim. A long path keeps only its start and end.
-func (c *contact) buffer(e Event) {
-	if len(c.buffered) >= maxBufferedEvents {
-		c.buffered = slices.Delete(c.buffered, 1, 1+maxBufferedEvents/2)
+// bufferEvent stores an event until a widget calls AttachReceiver. Of a long path, only the start and the end are kept.
+func (c *pointerContact) bufferEvent(e Event) {
+	if len(c.bufferedEvents) >= maxBufferedEvents {
+		c.bufferedEvents = slices.Delete(c.bufferedEvents, 1, 1+maxBufferedEvents/2)
 	}
-	c.buffered = append(c.buffered, e)
+	c.bufferedEvents = append(c.bufferedEvents, e)
 }
 
-// ended reports whether and when the pointer lifted.
-func (c *contact) ended() (at time.Duration, lifted bool) {
-	last := c.buffered[len(c.buffered)-1]
+// liftTime reports whether and when the pointer lifted.
+func (c *pointerContact) liftTime() (at time.Duration, lifted bool) {
+	last := c.bufferedEvents[len(c.bufferedEvents)-1]
 	return last.Time, last.Phase == Up || last.Phase == Cancel
 }
 
 // liftVelocity returns the pointer's velocity when it lifted.
-func (c *contact) liftVelocity() (v [2]float32) {
-	end := c.buffered[len(c.buffered)-1]
+func (c *pointerContact) liftVelocity() (v [2]float32) {
+	end := c.bufferedEvents[len(c.bufferedEvents)-1]
 	if end.Phase != Up {
 		return v
 	}
-	var trail []sample
-	for _, e := range c.buffered[:len(c.buffered)-1] {
-		trail = append(trail, sample{e.X, e.Y, e.Time})
+	var trail []positionSample
+	for _, e := range c.bufferedEvents[:len(c.bufferedEvents)-1] {
+		trail = append(trail, positionSample{e.X, e.Y, e.Time})
 	}
-	v[0], v[1] = endVelocity(trail, sample{end.X, end.Y, end.Time})
+	v[0], v[1] = endVelocity(trail, positionSample{end.X, end.Y, end.Time})
 	return v
 }
 
-// wasNear reports whether the pointer passed near a point. Fyne may already have seen a later move, so all buffered
-// events count.
-func (c *contact) wasNear(x, y float32) bool {
+// wasNear reports whether the pointer passed near a point. It checks all buffered events, because Fyne may report the
+// position of any of them.
+func (c *pointerContact) wasNear(x, y float32) bool {
 	const room = 3
-	for _, e := range c.buffered {
+	for _, e := range c.bufferedEvents {
 		if abs(e.X-x) <= room && abs(e.Y-y) <= room {
 			return true
 		}
@@ -77,22 +78,22 @@ func (c *contact) wasNear(x, y float32) bool {
 	return false
 }
 
-type handler struct {
+type domEventListener struct {
 	name     string
 	callback js.Func
 }
 
-// Limits for unclaimed pointers. A claim normally comes within one frame.
+// Limits for pointers for which no widget has called AttachReceiver yet. A widget normally calls it within one frame.
 const (
-	maxBufferedEvents = 256
-	maxUnclaimed      = 16
-	unclaimedTimeout  = time.Second // applies to lifted pointers
+	maxBufferedEvents          = 256
+	maxContactsWithoutReceiver = 16
+	attachReceiverTimeout      = time.Second // applies to lifted pointers
 )
 
 // ListenToBrowser starts listening on the document until Close. stopFling is called on each finger or pen down; it must
 // stop any fling at that point and report whether there was one. It runs in a browser callback and must not block.
 func ListenToBrowser(stopFling func(x, y float32) bool) *Browser {
-	b := &Browser{activeContacts: map[int]*contact{}, stopFling: stopFling, target: js.Global().Get("document")}
+	b := &Browser{activeContacts: map[int]*pointerContact{}, stopFling: stopFling, target: js.Global().Get("document")}
 	b.disableNativeGestures()
 	b.listen("pointerdown", b.pointerDown)
 	b.listen("pointermove", b.pointerMove)
@@ -120,7 +121,7 @@ func (b *Browser) disableNativeGestures() {
 }
 
 func (b *Browser) listen(name string, f func(event js.Value)) {
-	h := handler{name, js.FuncOf(func(_ js.Value, args []js.Value) any {
+	h := domEventListener{name, js.FuncOf(func(_ js.Value, args []js.Value) any {
 		if !isNativeInput(args[0]) {
 			f(args[0])
 		}
@@ -140,7 +141,7 @@ func isNativeInput(event js.Value) bool {
 	return tag == "INPUT" || tag == "TEXTAREA"
 }
 
-// Close stops listening, including for claimed pointers.
+// Close stops listening for events, including those of pointers that a widget is receiving.
 func (b *Browser) Close() {
 	for _, h := range b.handlers {
 		b.target.Call("removeEventListener", h.name, h.callback, map[string]any{"capture": true})
@@ -151,8 +152,8 @@ func (b *Browser) Close() {
 	b.onCancelTimeout.Release()
 }
 
-// FlingVelocity returns the velocity of the last unclaimed pointer when it lifted, in canvas units per second. It
-// returns 0 while another pointer is down.
+// FlingVelocity returns the velocity, in canvas units per second, at which the last pointer lifted. It ignores pointers
+// for which a widget called AttachReceiver. It returns 0 while another pointer is down.
 func (b *Browser) FlingVelocity() (vx, vy float32) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -162,28 +163,28 @@ func (b *Browser) FlingVelocity() (vx, vy float32) {
 	return b.lastVelocity[0], b.lastVelocity[1]
 }
 
-// Claim routes the unclaimed pointer that went down at (x, y) to emit: first the buffered events, then new ones from
-// browser callbacks. Further fingers that go down meanwhile go to the same emit. It returns false if there is nothing
-// to claim.
-func (b *Browser) Claim(x, y float32, emit func(Event)) bool {
+// AttachReceiver sends the events of the pointer that went down at (x, y) to emit. It first sends the buffered events,
+// and then new ones from browser callbacks. The events of further fingers that go down meanwhile also go to emit. It
+// returns false if no pointer there is waiting for a receiver.
+func (b *Browser) AttachReceiver(x, y float32, emit func(Event)) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	at := slices.IndexFunc(b.unclaimed, func(c *contact) bool { return c.wasNear(x, y) })
+	at := slices.IndexFunc(b.contactsWithoutReceiver, func(c *pointerContact) bool { return c.wasNear(x, y) })
 	if at < 0 {
 		return false
 	}
-	c := b.unclaimed[at]
-	b.unclaimed = b.unclaimed[at+1:] // earlier pointers belonged to other widgets
+	c := b.contactsWithoutReceiver[at]
+	b.contactsWithoutReceiver = b.contactsWithoutReceiver[at+1:] // earlier pointers belonged to other widgets
 	c.emit = emit
-	for _, e := range c.buffered {
+	for _, e := range c.bufferedEvents {
 		emit(e)
 	}
-	c.buffered = nil
+	c.bufferedEvents = nil
 	return true
 }
 
-// claimedReceiver returns the receiver of a claimed pointer that is still down, or nil.
-func (b *Browser) claimedReceiver() func(Event) {
+// activeReceiver returns the function that AttachReceiver attached to a pointer that is still down, or nil.
+func (b *Browser) activeReceiver() func(Event) {
 	for _, c := range b.activeContacts {
 		if c.emit != nil {
 			return c.emit
@@ -195,24 +196,24 @@ func (b *Browser) claimedReceiver() func(Event) {
 func (b *Browser) pointerDown(event js.Value) {
 	e := toEvent(event, Down)
 	b.mu.Lock()
-	c := &contact{kind: e.Kind, emit: b.claimedReceiver()}
+	c := &pointerContact{kind: e.Kind, emit: b.activeReceiver()}
 	b.activeContacts[e.ID] = c
 	if c.emit != nil {
 		c.emit(e)
 	} else {
-		c.buffer(e)
-		b.unclaimed = slices.DeleteFunc(b.unclaimed, func(old *contact) bool {
-			at, up := old.ended()
-			return up && e.Time-at > unclaimedTimeout // e.g. a tap on a button, which never claims
+		c.bufferEvent(e)
+		b.contactsWithoutReceiver = slices.DeleteFunc(b.contactsWithoutReceiver, func(old *pointerContact) bool {
+			at, up := old.liftTime()
+			return up && e.Time-at > attachReceiverTimeout // e.g. a tap on a button, which never claims
 		})
-		b.unclaimed = append(b.unclaimed, c)
-		b.unclaimed = b.unclaimed[max(0, len(b.unclaimed)-maxUnclaimed):]
+		b.contactsWithoutReceiver = append(b.contactsWithoutReceiver, c)
+		b.contactsWithoutReceiver = b.contactsWithoutReceiver[max(0, len(b.contactsWithoutReceiver)-maxContactsWithoutReceiver):]
 	}
 	claimed := c.emit != nil
 	b.mu.Unlock()
-	b.capture(event, e.ID)
+	b.capturePointer(event, e.ID)
 	if e.Kind != KindFinger && (claimed || e.Kind != KindMouse) {
-		// Otherwise the browser sends its own mouse events after the pen lifts.
+		// Without preventDefault, the browser would send its own mouse events after the pen lifts.
 		event.Call("preventDefault")
 	}
 	switch {
@@ -228,10 +229,10 @@ func (b *Browser) pointerDown(event js.Value) {
 	}
 }
 
-// startDragIfMoved forwards a finger that stopped a fling to Fyne, from its starting point, once it has moved far
-// enough to drag.
-func (b *Browser) startDragIfMoved(c *contact, event js.Value) bool {
-	first := c.buffered[0]
+// startDragIfMoved handles a finger that stopped inertial scrolling. Once the finger has moved far enough to drag, it
+// forwards the touch to Fyne from the starting point.
+func (b *Browser) startDragIfMoved(c *pointerContact, event js.Value) bool {
+	first := c.bufferedEvents[0]
 	if distanceSquared(float32(event.Get("clientX").Float())-first.X, float32(event.Get("clientY").Float())-first.Y) <= fingerMoveTolerance*fingerMoveTolerance {
 		return false
 	}
@@ -241,7 +242,7 @@ func (b *Browser) startDragIfMoved(c *contact, event js.Value) bool {
 	return true
 }
 
-func (b *Browser) capture(event js.Value, id int) {
+func (b *Browser) capturePointer(event js.Value, id int) {
 	target := event.Get("target")
 	if target.Truthy() && target.Get("setPointerCapture").Truthy() {
 		target.Call("setPointerCapture", id)
@@ -260,7 +261,7 @@ func (b *Browser) pointerMove(event js.Value) {
 		if c.emit != nil {
 			c.emit(e)
 		} else {
-			c.buffer(e)
+			c.bufferEvent(e)
 		}
 	}
 	claimed := c.emit != nil
@@ -288,12 +289,12 @@ func (b *Browser) pointerUp(event js.Value) {
 	case c.emit != nil:
 		c.emit(e)
 	default:
-		c.buffer(e)
+		c.bufferEvent(e)
 		b.lastVelocity = c.liftVelocity()
 	}
 	b.mu.Unlock()
 	if c != nil && c.kind != KindMouse && !c.stoppedFling {
-		// Send this for claimed pointers too: Fyne saw the mouse down and needs the mouse up.
+		// Send a mouse-up event even if a widget receives this pointer directly, because Fyne saw the mouse-down event.
 		if phase == Cancel && !claimed {
 			b.cancelPress(event)
 		} else {
@@ -303,8 +304,8 @@ func (b *Browser) pointerUp(event js.Value) {
 	}
 }
 
-// cancelPress releases Fyne's mouse button off screen, so that a cancelled touch presses nothing. It moves sideways so
-// that no list scrolls.
+// cancelPress releases Fyne's mouse button outside the screen, so that a cancelled touch activates no button. It moves
+// the mouse horizontally, so that no list scrolls.
 func (b *Browser) cancelPress(event js.Value) {
 	b.dispatchMouseAt("mousemove", event, -1, float32(event.Get("clientY").Float()))
 	js.Global().Call("setTimeout", b.onCancelTimeout, 0)

@@ -43,14 +43,14 @@ func (g Fling) Distance(elapsed time.Duration) float32 {
 	return float32(g.speed * flingTimeConstant * (1 - math.Exp(-t/flingTimeConstant)))
 }
 
-// endVelocity returns the velocity at the end of a trail in canvas units per second, using the events' timestamps. It
-// is 0 if the pointer stopped before lifting.
-func endVelocity(trail []sample, end sample) (vx, vy float32) {
-	if len(trail) == 0 || end.at-trail[len(trail)-1].at > flingWindow {
+// endVelocity returns the velocity at the end of a series of positions, in canvas units per second. It uses the events'
+// timestamps. The velocity is 0 if the pointer stopped before lifting.
+func endVelocity(trail []positionSample, end positionSample) (vx, vy float32) {
+	if len(trail) == 0 || end.at-trail[len(trail)-1].at > velocitySampleWindow {
 		return 0, 0
 	}
 	first := trail[len(trail)-1]
-	for i := len(trail) - 1; i >= 0 && end.at-trail[i].at <= flingWindow; i-- {
+	for i := len(trail) - 1; i >= 0 && end.at-trail[i].at <= velocitySampleWindow; i-- {
 		first = trail[i]
 	}
 	d := float32((end.at - first.at).Seconds())

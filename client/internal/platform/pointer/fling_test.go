@@ -40,23 +40,23 @@ func TestFlingSlowsDownAndStops(t *testing.T) {
 }
 
 func TestEndVelocityUsesLastSamples(t *testing.T) {
-	line := func(each time.Duration, ys ...float32) (all []sample) {
+	line := func(each time.Duration, ys ...float32) (all []positionSample) {
 		for i, y := range ys {
-			all = append(all, sample{0, y, time.Duration(i) * each})
+			all = append(all, positionSample{0, y, time.Duration(i) * each})
 		}
 		return all
 	}
 	ms := time.Millisecond
 	for name, c := range map[string]struct {
-		trail []sample
-		end   sample
+		trail []positionSample
+		end   positionSample
 		want  float32
 	}{
-		"steady":                {line(10*ms, 0, -10, -20, -30), sample{0, -40, 40 * ms}, -1000},
-		"slow first":            {line(100*ms, 0, 1, 2, 102), sample{0, 102, 305 * ms}, 0},
-		"rested before it left": {line(10*ms, 0, 10, 20), sample{0, 20, 200 * ms}, 0},
-		"in no time":            {line(0, 0, 10, 20), sample{0, 30, 0}, 0},
-		"no trail":              {nil, sample{0, 30, ms}, 0},
+		"steady":                {line(10*ms, 0, -10, -20, -30), positionSample{0, -40, 40 * ms}, -1000},
+		"slow first":            {line(100*ms, 0, 1, 2, 102), positionSample{0, 102, 305 * ms}, 0},
+		"rested before it left": {line(10*ms, 0, 10, 20), positionSample{0, 20, 200 * ms}, 0},
+		"in no time":            {line(0, 0, 10, 20), positionSample{0, 30, 0}, 0},
+		"no trail":              {nil, positionSample{0, 30, ms}, 0},
 	} {
 		if _, got := endVelocity(c.trail, c.end); abs(got-c.want) > 1 {
 			t.Errorf("%s: %v, want %v", name, got, c.want)

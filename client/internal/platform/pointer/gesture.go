@@ -50,7 +50,7 @@ const (
 	longPressTime           = 500 * time.Millisecond
 	doubleTapTimeout        = 300 * time.Millisecond
 	doubleTapDistance       = 40 // canvas units between the two taps
-	flingWindow             = 100 * time.Millisecond
+	velocitySampleWindow    = 100 * time.Millisecond
 	minSwipeDistance        = 60  // canvas units
 	minSwipeSpeed           = 300 // canvas units per second
 )
@@ -61,22 +61,22 @@ type Recognizer struct {
 	// DetectDoubleTap enables double taps. Single taps are then delayed by doubleTapTimeout.
 	DetectDoubleTap bool
 
-	touches      []touch // pointers that are down, oldest first; at most two
-	ignoredIDs   map[int]bool
-	mode         mode
-	pendingTap   *Gesture // a tap that may become a double tap
-	tapDeadline  time.Duration
-	panSamples   []sample // recent pan samples, for the velocity
-	midpoint     sample
-	fingerSpread float32
+	touches        []touch // pointers that are down, oldest first; at most two
+	ignoredIDs     map[int]bool
+	mode           recognizerState
+	pendingTap     *Gesture // a tap that may become a double tap
+	tapDeadline    time.Duration
+	panSamples     []positionSample // recent pan samples, for the velocity
+	midpoint       positionSample
+	fingerDistance float32
 }
 
-type mode uint8
+type recognizerState uint8
 
 const (
-	idle     mode = iota
-	pressed       // one pointer is down and has not moved
-	consumed      // after a long press or double tap, until the pointer lifts
+	stateIdle     recognizerState = iota
+	statePressed                  // one pointer is down and has not moved
+	stateConsumed                 // after a long press or double tap, until the pointer lifts
 	panning
 	pinching
 )
@@ -89,7 +89,7 @@ type touch struct {
 	start          time.Duration
 }
 
-type sample struct {
+type positionSample struct {
 	x, y float32
 	at   time.Duration
 }
@@ -98,7 +98,7 @@ type sample struct {
 // ok is false if nothing is pending.
 func (r *Recognizer) NextDeadline() (at time.Duration, ok bool) {
 	switch {
-	case r.mode == pressed && len(r.touches) == 1:
+	case r.mode == statePressed && len(r.touches) == 1:
 		return r.touches[0].start + longPressTime, true
 	case r.pendingTap != nil && len(r.touches) == 0:
 		return r.tapDeadline, true
@@ -109,18 +109,18 @@ func (r *Recognizer) NextDeadline() (at time.Duration, ok bool) {
 
 // Tick advances the time and returns the gestures that complete by timeout.
 func (r *Recognizer) Tick(now time.Duration) []Gesture {
-	if r.mode == pressed && len(r.touches) == 1 && now >= r.touches[0].start+longPressTime {
+	if r.mode == statePressed && len(r.touches) == 1 && now >= r.touches[0].start+longPressTime {
 		t := r.touches[0]
-		r.mode = consumed
-		return append(r.flush(), Gesture{Kind: LongPress, PointerKind: t.kind, X: t.startX, Y: t.startY})
+		r.mode = stateConsumed
+		return append(r.flushPendingTap(), Gesture{Kind: LongPress, PointerKind: t.kind, X: t.startX, Y: t.startY})
 	}
 	if r.pendingTap != nil && len(r.touches) == 0 && now >= r.tapDeadline {
-		return r.flush()
+		return r.flushPendingTap()
 	}
 	return nil
 }
 
-func (r *Recognizer) flush() []Gesture {
+func (r *Recognizer) flushPendingTap() []Gesture {
 	if r.pendingTap == nil {
 		return nil
 	}
@@ -135,17 +135,17 @@ func (r *Recognizer) Feed(e Event) []Gesture {
 	before := r.Tick(e.Time)
 	switch e.Phase {
 	case Down:
-		return append(before, r.down(e)...)
+		return append(before, r.handleDown(e)...)
 	case Move:
-		return append(before, r.move(e)...)
+		return append(before, r.handleMove(e)...)
 	case Up, Cancel:
-		return append(before, r.up(e)...)
+		return append(before, r.handleUp(e)...)
 	default:
 		return before
 	}
 }
 
-func (r *Recognizer) find(id int) int {
+func (r *Recognizer) touchIndexByID(id int) int {
 	for i, t := range r.touches {
 		if t.id == id {
 			return i
@@ -154,8 +154,8 @@ func (r *Recognizer) find(id int) int {
 	return -1
 }
 
-func (r *Recognizer) down(e Event) []Gesture {
-	if r.find(e.ID) >= 0 || r.ignoredIDs[e.ID] {
+func (r *Recognizer) handleDown(e Event) []Gesture {
+	if r.touchIndexByID(e.ID) >= 0 || r.ignoredIDs[e.ID] {
 		return nil
 	}
 	if len(r.touches) == 2 || len(r.touches) == 1 && (r.touches[0].kind == KindPen || e.Kind == KindPen) {
@@ -168,41 +168,42 @@ func (r *Recognizer) down(e Event) []Gesture {
 	t := touch{id: e.ID, kind: e.Kind, x: e.X, y: e.Y, startX: e.X, startY: e.Y, start: e.Time}
 	r.touches = append(r.touches, t)
 	if len(r.touches) == 1 {
-		r.mode = pressed
+		r.mode = statePressed
 		r.panSamples = r.panSamples[:0]
-		return r.secondTap(t)
+		return r.handleSecondTap(t)
 	}
-	gestures := r.flush()
+	gestures := r.flushPendingTap()
 	if r.mode == panning {
 		gestures = append(gestures, Gesture{Kind: PanEnd, PointerKind: r.touches[0].kind, X: r.touches[0].x, Y: r.touches[0].y})
 	}
 	r.mode = pinching
-	r.midpoint, r.fingerSpread = r.midpointAndSpread(e.Time)
+	r.midpoint, r.fingerDistance = r.fingerMidpointAndDistance(e.Time)
 	return append(gestures, Gesture{Kind: PinchStart, PointerKind: e.Kind, X: r.midpoint.x, Y: r.midpoint.y, Scale: 1})
 }
 
-// secondTap completes a double tap on the second touch down, which is when users expect a response.
-func (r *Recognizer) secondTap(t touch) []Gesture {
+// handleSecondTap reports a double tap as soon as the second touch goes down, because users expect a response at that
+// moment.
+func (r *Recognizer) handleSecondTap(t touch) []Gesture {
 	if r.pendingTap == nil {
 		return nil
 	}
 	first := *r.pendingTap
 	if distanceSquared(first.X-t.x, first.Y-t.y) > doubleTapDistance*doubleTapDistance {
-		return r.flush()
+		return r.flushPendingTap()
 	}
 	r.pendingTap = nil
-	r.mode = consumed
+	r.mode = stateConsumed
 	return []Gesture{{Kind: DoubleTap, PointerKind: t.kind, X: first.X, Y: first.Y}}
 }
 
-func (r *Recognizer) midpointAndSpread(at time.Duration) (sample, float32) {
+func (r *Recognizer) fingerMidpointAndDistance(at time.Duration) (positionSample, float32) {
 	a, b := r.touches[0], r.touches[1]
 	spread := float32(math.Hypot(float64(a.x-b.x), float64(a.y-b.y)))
-	return sample{(a.x + b.x) / 2, (a.y + b.y) / 2, at}, max(spread, 1)
+	return positionSample{(a.x + b.x) / 2, (a.y + b.y) / 2, at}, max(spread, 1)
 }
 
-func (r *Recognizer) move(e Event) []Gesture {
-	i := r.find(e.ID)
+func (r *Recognizer) handleMove(e Event) []Gesture {
+	i := r.touchIndexByID(e.ID)
 	if i < 0 {
 		return nil
 	}
@@ -210,7 +211,7 @@ func (r *Recognizer) move(e Event) []Gesture {
 	dx, dy := e.X-t.x, e.Y-t.y
 	t.x, t.y = e.X, e.Y
 	switch r.mode {
-	case pressed:
+	case statePressed:
 		slop := float32(mouseOrPenMoveTolerance)
 		if t.kind == KindFinger {
 			slop = fingerMoveTolerance
@@ -218,14 +219,14 @@ func (r *Recognizer) move(e Event) []Gesture {
 		if distanceSquared(t.x-t.startX, t.y-t.startY) <= slop*slop {
 			return nil
 		}
-		gestures := append(r.flush(), r.startPan(*t, t.startX, t.startY, t.start)...)
+		gestures := append(r.flushPendingTap(), r.startPan(*t, t.startX, t.startY, t.start)...)
 		return append(gestures, r.pan(*t, t.x-t.startX, t.y-t.startY, e.Time))
 	case panning:
 		return []Gesture{r.pan(*t, dx, dy, e.Time)}
 	case pinching:
-		middle, spread := r.midpointAndSpread(e.Time)
-		g := Gesture{Kind: Pinch, PointerKind: t.kind, X: middle.x, Y: middle.y, DX: middle.x - r.midpoint.x, DY: middle.y - r.midpoint.y, Scale: spread / r.fingerSpread}
-		r.midpoint, r.fingerSpread = middle, spread
+		middle, spread := r.fingerMidpointAndDistance(e.Time)
+		g := Gesture{Kind: Pinch, PointerKind: t.kind, X: middle.x, Y: middle.y, DX: middle.x - r.midpoint.x, DY: middle.y - r.midpoint.y, Scale: spread / r.fingerDistance}
+		r.midpoint, r.fingerDistance = middle, spread
 		return []Gesture{g}
 	default:
 		return nil
@@ -234,37 +235,37 @@ func (r *Recognizer) move(e Event) []Gesture {
 
 func (r *Recognizer) startPan(t touch, x, y float32, at time.Duration) []Gesture {
 	r.mode = panning
-	r.panSamples = append(r.panSamples[:0], sample{x, y, at})
+	r.panSamples = append(r.panSamples[:0], positionSample{x, y, at})
 	return []Gesture{{Kind: PanStart, PointerKind: t.kind, X: x, Y: y}}
 }
 
 func (r *Recognizer) pan(t touch, dx, dy float32, at time.Duration) Gesture {
-	r.panSamples = append(r.panSamples, sample{t.x, t.y, at})
+	r.panSamples = append(r.panSamples, positionSample{t.x, t.y, at})
 	if len(r.panSamples) > 64 {
 		r.panSamples = append(r.panSamples[:0], r.panSamples[32:]...)
 	}
 	return Gesture{Kind: Pan, PointerKind: t.kind, X: t.x, Y: t.y, DX: dx, DY: dy}
 }
 
-func (r *Recognizer) up(e Event) []Gesture {
+func (r *Recognizer) handleUp(e Event) []Gesture {
 	if r.ignoredIDs[e.ID] {
 		delete(r.ignoredIDs, e.ID)
 		return nil
 	}
-	i := r.find(e.ID)
+	i := r.touchIndexByID(e.ID)
 	if i < 0 {
 		return nil
 	}
 	t := r.touches[i]
 	r.touches = append(r.touches[:i], r.touches[i+1:]...)
 	was := r.mode
-	r.mode = idle
+	r.mode = stateIdle
 	switch was {
-	case pressed:
+	case statePressed:
 		if e.Phase == Cancel {
 			return nil
 		}
-		return r.tap(t, e.Time)
+		return r.handleTap(t, e.Time)
 	case panning:
 		return []Gesture{r.endPan(t, e)}
 	case pinching:
@@ -278,7 +279,7 @@ func (r *Recognizer) up(e Event) []Gesture {
 	}
 }
 
-func (r *Recognizer) tap(t touch, at time.Duration) []Gesture {
+func (r *Recognizer) handleTap(t touch, at time.Duration) []Gesture {
 	g := Gesture{Kind: Tap, PointerKind: t.kind, X: t.startX, Y: t.startY}
 	if !r.DetectDoubleTap {
 		return []Gesture{g}
@@ -292,7 +293,7 @@ func (r *Recognizer) endPan(t touch, e Event) Gesture {
 	if e.Phase == Cancel {
 		return g
 	}
-	g.VX, g.VY = endVelocity(r.panSamples, sample{t.x, t.y, e.Time})
+	g.VX, g.VY = endVelocity(r.panSamples, positionSample{t.x, t.y, e.Time})
 	dx, dy := t.x-t.startX, t.y-t.startY
 	if abs(dx) >= minSwipeDistance && abs(dx) > 2*abs(dy) && abs(g.VX) >= minSwipeSpeed && (g.VX > 0) == (dx > 0) {
 		g.Swipe = Left

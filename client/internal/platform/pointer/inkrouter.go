@@ -15,39 +15,40 @@ import "time"
 type InkRouter struct {
 	Enabled bool
 
-	penDetected    bool
-	writing        bool
-	strokeStart    Event // Down event of the writing pointer
-	strokeLast     Event // latest event of the writing pointer
-	fingers        []fingerState
-	pinching       bool // two fingers control the page
-	lastPenTime    time.Duration
-	hasLastPenTime bool // lastPenTime is valid
+	penDetected      bool
+	strokeInProgress bool
+	firstStrokeEvent Event // Down event of the writing pointer
+	lastStrokeEvent  Event // latest event of the writing pointer
+	fingers          []fingerState
+	pinching         bool // two fingers control the page
+	lastPenTime      time.Duration
+	hasLastPenTime   bool // lastPenTime is valid
 }
 
 // fingerState is a finger that is down.
 type fingerState struct {
 	downEvent, lastEvent Event
-	// ignored marks a palm or a finger whose gesture has ended. It does nothing until it lifts.
+	// ignored is true for a palm, or for a finger whose gesture has ended. Its events are dropped until it lifts.
 	ignored bool
 }
 
 // Thresholds for two-finger gestures and palm rejection.
 const (
-	// twoFingerWindow is the longest gap between two fingers that count as one gesture.
-	twoFingerWindow = 250 * time.Millisecond
-	// A second finger cancels a stroke unless it exceeds both strokeCancelWindow and strokeCancelDistance.
+	// maxTwoFingerDelay is the longest gap between two fingers that count as one gesture.
+	maxTwoFingerDelay = 250 * time.Millisecond
+	// A second finger cancels the stroke in progress, unless the stroke is both older than strokeCancelWindow and
+	// longer than strokeCancelDistance.
 	strokeCancelWindow   = 400 * time.Millisecond
 	strokeCancelDistance = 24 // canvas units
 	pinchStartDistance   = 10 // canvas units; applies once a pen is detected
-	palmRejectWindow     = 400 * time.Millisecond
+	palmRejectionPeriod  = 400 * time.Millisecond
 )
 
 // PenDetected reports whether a pen has been used.
 func (r *InkRouter) PenDetected() bool { return r.penDetected }
 
 // IsWriting reports whether a stroke is in progress.
-func (r *InkRouter) IsWriting() bool { return r.writing }
+func (r *InkRouter) IsWriting() bool { return r.strokeInProgress }
 
 // StartsStroke reports whether a pointer going down now would start a stroke. A palm or a second finger would not.
 func (r *InkRouter) StartsStroke(e Event) bool {
@@ -57,7 +58,7 @@ func (r *InkRouter) StartsStroke(e Event) bool {
 	case e.Kind == KindFinger:
 		return !r.penDetected && len(r.fingers) == 0 && !r.isPalm(e.Time)
 	}
-	return !r.writing || r.strokeStart.Kind == KindFinger
+	return !r.strokeInProgress || r.firstStrokeEvent.Kind == KindFinger
 }
 
 // Feed processes an event. inkEvents holds Down, Move and Up of one pointer at a time, or Cancel to discard the stroke.
@@ -66,7 +67,7 @@ func (r *InkRouter) Feed(e Event) (inkEvents, pageEvents []Event) {
 	if e.Kind == KindPen {
 		r.penDetected, r.hasLastPenTime, r.lastPenTime = true, true, e.Time
 	}
-	if !r.Enabled && !r.writing {
+	if !r.Enabled && !r.strokeInProgress {
 		r.fingers, r.pinching = nil, false
 		return nil, []Event{e}
 	}
@@ -84,21 +85,21 @@ func (r *InkRouter) Feed(e Event) (inkEvents, pageEvents []Event) {
 func (r *InkRouter) feedPenOrMouse(e Event) (inkEvents, pageEvents []Event) {
 	switch e.Phase {
 	case Down:
-		if r.writing && r.strokeStart.Kind != KindFinger {
+		if r.strokeInProgress && r.firstStrokeEvent.Kind != KindFinger {
 			return nil, nil
 		}
-		if r.writing { // a palm was mistaken for a finger
+		if r.strokeInProgress { // a palm was mistaken for a finger
 			inkEvents = append(inkEvents, r.endStroke(Cancel, e.Time))
 		}
 		pageEvents = r.cancelFingers(e.Time)
-		r.writing, r.strokeStart, r.strokeLast = true, e, e
+		r.strokeInProgress, r.firstStrokeEvent, r.lastStrokeEvent = true, e, e
 		return append(inkEvents, e), pageEvents
 	case Move, Up, Cancel:
-		if !r.writing || r.strokeStart.ID != e.ID || r.strokeStart.Kind != e.Kind {
+		if !r.strokeInProgress || r.firstStrokeEvent.ID != e.ID || r.firstStrokeEvent.Kind != e.Kind {
 			return nil, nil
 		}
-		r.strokeLast = e
-		r.writing = e.Phase == Move
+		r.lastStrokeEvent = e
+		r.strokeInProgress = e.Phase == Move
 		return []Event{e}, nil
 	default:
 		return nil, nil
@@ -107,9 +108,9 @@ func (r *InkRouter) feedPenOrMouse(e Event) (inkEvents, pageEvents []Event) {
 
 // endStroke ends the current stroke.
 func (r *InkRouter) endStroke(p Phase, at time.Duration) Event {
-	e := r.strokeLast
+	e := r.lastStrokeEvent
 	e.Phase, e.Time = p, at
-	r.writing = false
+	r.strokeInProgress = false
 	return e
 }
 
@@ -128,7 +129,7 @@ func (r *InkRouter) cancelFingers(at time.Duration) (pageEvents []Event) {
 	return pageEvents
 }
 
-func (r *InkRouter) find(id int) int {
+func (r *InkRouter) fingerIndexByID(id int) int {
 	for i := range r.fingers {
 		if r.fingers[i].downEvent.ID == id {
 			return i
@@ -138,7 +139,7 @@ func (r *InkRouter) find(id int) int {
 }
 
 func (r *InkRouter) feedFinger(e Event) (inkEvents, pageEvents []Event) {
-	i := r.find(e.ID)
+	i := r.fingerIndexByID(e.ID)
 	switch e.Phase {
 	case Down:
 		if i >= 0 {
@@ -162,7 +163,7 @@ func (r *InkRouter) feedFinger(e Event) (inkEvents, pageEvents []Event) {
 
 // isPalm reports whether a new touch is the hand that holds the pen.
 func (r *InkRouter) isPalm(at time.Duration) bool {
-	return r.writing && r.strokeStart.Kind != KindFinger || r.hasLastPenTime && at-r.lastPenTime < palmRejectWindow
+	return r.strokeInProgress && r.firstStrokeEvent.Kind != KindFinger || r.hasLastPenTime && at-r.lastPenTime < palmRejectionPeriod
 }
 
 func (r *InkRouter) fingerDown(e Event) (inkEvents, pageEvents []Event) {
@@ -173,11 +174,11 @@ func (r *InkRouter) fingerDown(e Event) (inkEvents, pageEvents []Event) {
 	case len(r.fingers) > 2:
 		last.ignored = true
 	case len(r.fingers) == 1 && !r.penDetected:
-		r.writing, r.strokeStart, r.strokeLast = true, e, e
+		r.strokeInProgress, r.firstStrokeEvent, r.lastStrokeEvent = true, e, e
 		return []Event{e}, nil
 	case len(r.fingers) == 2 && !r.penDetected:
 		return r.secondFingerDown(e)
-	case len(r.fingers) == 2 && e.Time-r.fingers[0].downEvent.Time > twoFingerWindow:
+	case len(r.fingers) == 2 && e.Time-r.fingers[0].downEvent.Time > maxTwoFingerDelay:
 		last.ignored = true // a shifting hand, not a two-finger gesture
 	}
 	return nil, nil
@@ -191,17 +192,17 @@ func (r *InkRouter) secondFingerDown(e Event) (inkEvents, pageEvents []Event) {
 		return nil, nil
 	}
 	long := e.Time-before.downEvent.Time > strokeCancelWindow && distance(before.downEvent, before.lastEvent) > strokeCancelDistance
-	if r.writing && long {
+	if r.strokeInProgress && long {
 		r.fingers[1].ignored = true
 		return nil, nil
 	}
-	if r.writing {
+	if r.strokeInProgress {
 		inkEvents = append(inkEvents, r.endStroke(Cancel, e.Time))
 	}
 	return inkEvents, r.startPinch(e.Time)
 }
 
-// startPinch sends both fingers to the page.
+// startPinch returns the Down events of both fingers as page events, which starts a pinch.
 func (r *InkRouter) startPinch(at time.Duration) []Event {
 	r.pinching = true
 	page := make([]Event, 0, 2)
@@ -216,8 +217,8 @@ func (r *InkRouter) startPinch(at time.Duration) []Event {
 func (r *InkRouter) fingerMove(i int, e Event) (inkEvents, pageEvents []Event) {
 	f := &r.fingers[i]
 	switch {
-	case r.writing && r.strokeStart.Kind == KindFinger && r.strokeStart.ID == e.ID:
-		r.strokeLast = e
+	case r.strokeInProgress && r.firstStrokeEvent.Kind == KindFinger && r.firstStrokeEvent.ID == e.ID:
+		r.lastStrokeEvent = e
 		return []Event{e}, nil
 	case f.ignored:
 		return nil, nil
@@ -233,8 +234,8 @@ func (r *InkRouter) fingerUp(i int, e Event) (inkEvents, pageEvents []Event) {
 	f := r.fingers[i]
 	r.fingers = append(r.fingers[:i], r.fingers[i+1:]...)
 	switch {
-	case r.writing && r.strokeStart.Kind == KindFinger && r.strokeStart.ID == e.ID:
-		r.writing = false
+	case r.strokeInProgress && r.firstStrokeEvent.Kind == KindFinger && r.firstStrokeEvent.ID == e.ID:
+		r.strokeInProgress = false
 		return []Event{e}, nil
 	case r.pinching && !f.ignored:
 		pageEvents = append(pageEvents, e)

@@ -49,13 +49,13 @@ func parseEvent(t *testing.T, line string) Event {
 	if _, err := fmt.Sscanf(line, "%d %s %s %d %f %f", &ms, &phase, &kind, &id, &x, &y); err != nil {
 		t.Fatalf("%q: %v", line, err)
 	}
-	return Event{ID: id, Kind: kinds[kind], Phase: phases[phase], X: x, Y: y, Pressure: DefaultPressure, Time: time.Duration(ms) * time.Millisecond}
+	return Event{ID: id, Kind: kindByName[kind], Phase: phaseByName[phase], X: x, Y: y, Pressure: DefaultPressure, Time: time.Duration(ms) * time.Millisecond}
 }
 
 func describeRouted(inkEvents, pageEvents []Event) string {
 	names := map[Phase]string{Down: "down", Move: "move", Up: "up", Cancel: "cancel", Hover: "hover"}
 	var out []string
-	// A cancelled stroke comes before the page events; other ink comes after them.
+	// List a stroke's Cancel event before the page events, and all other ink events after them.
 	for _, e := range inkEvents {
 		if e.Phase == Cancel {
 			out = append(out, fmt.Sprintf("ink %s %g %g", names[e.Phase], e.X, e.Y))
@@ -86,7 +86,7 @@ func TestDisabledRouterSendsAllToPage(t *testing.T) {
 	}
 }
 
-// For any input, strokes are paired and use one pointer, and no finger writes after a pen is detected.
+// For any input, every stroke that starts also ends and uses one pointer. No finger writes after a pen is detected.
 func TestInkRouterInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := &InkRouter{Enabled: true}

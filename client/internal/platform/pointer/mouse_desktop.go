@@ -17,16 +17,16 @@ func (m *Mouse) Press(x, y float32, at time.Duration) []Event {
 		return nil
 	}
 	m.buttonDown, m.x, m.y = true, x, y
-	return []Event{m.event(Down, at)}
+	return []Event{m.newEvent(Down, at)}
 }
 
 // Motion handles a mouse move, with or without the button pressed.
 func (m *Mouse) Motion(x, y float32, at time.Duration) []Event {
 	m.x, m.y = x, y
 	if m.buttonDown {
-		return []Event{m.event(Move, at)}
+		return []Event{m.newEvent(Move, at)}
 	}
-	return []Event{m.event(Hover, at)}
+	return []Event{m.newEvent(Hover, at)}
 }
 
 // Release handles the primary button going up. It is ignored if the button was not down.
@@ -35,12 +35,12 @@ func (m *Mouse) Release(x, y float32, at time.Duration) []Event {
 		return nil
 	}
 	m.buttonDown, m.x, m.y = false, x, y
-	return []Event{m.event(Up, at)}
+	return []Event{m.newEvent(Up, at)}
 }
 
 // ReleaseAtLastPosition is Release at the last known position, for drag-end events that have none.
 func (m *Mouse) ReleaseAtLastPosition(at time.Duration) []Event { return m.Release(m.x, m.y, at) }
 
-func (m *Mouse) event(p Phase, at time.Duration) Event {
+func (m *Mouse) newEvent(p Phase, at time.Duration) Event {
 	return Event{ID: mouseID, Kind: KindMouse, Phase: p, X: m.x, Y: m.y, Pressure: DefaultPressure, Time: at}
 }

@@ -47,8 +47,8 @@ func TestRecognizerWithRecordedStreams(t *testing.T) {
 	}
 }
 
-var phases = map[string]Phase{"down": Down, "move": Move, "up": Up, "cancel": Cancel, "hover": Hover}
-var kinds = map[string]Kind{"mouse": KindMouse, "finger": KindFinger, "pen": KindPen}
+var phaseByName = map[string]Phase{"down": Down, "move": Move, "up": Up, "cancel": Cancel, "hover": Hover}
+var kindByName = map[string]Kind{"mouse": KindMouse, "finger": KindFinger, "pen": KindPen}
 
 func feedLine(t *testing.T, r *Recognizer, line string) []Gesture {
 	t.Helper()
@@ -64,7 +64,7 @@ func feedLine(t *testing.T, r *Recognizer, line string) []Gesture {
 	if _, err := fmt.Sscanf(line, "%d %s %s %d %f %f", &ms, &phase, &kind, &id, &x, &y); err != nil {
 		t.Fatalf("%q: %v", line, err)
 	}
-	return r.Feed(Event{ID: id, Kind: kinds[kind], Phase: phases[phase], X: x, Y: y, Pressure: DefaultPressure, Time: time.Duration(ms) * time.Millisecond})
+	return r.Feed(Event{ID: id, Kind: kindByName[kind], Phase: phaseByName[phase], X: x, Y: y, Pressure: DefaultPressure, Time: time.Duration(ms) * time.Millisecond})
 }
 
 func describeGesture(g Gesture) string {
@@ -90,7 +90,7 @@ func describeGesture(g Gesture) string {
 	}
 }
 
-// For any event order, starts and ends are paired, and velocities and scales are valid numbers.
+// For any event order, every gesture that starts also ends, and velocities and scales are valid numbers.
 func TestRecognizerInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := &Recognizer{DetectDoubleTap: rapid.Bool().Draw(t, "double")}
@@ -167,7 +167,8 @@ func TestMouse(t *testing.T) {
 	}
 }
 
-// Simulates the mobile driver with two fingers: the first lifts with inertia, the second continues and lifts at rest.
+// The test simulates the mobile driver with two fingers. The first finger lifts while moving. The second continues,
+// stops and then lifts.
 func TestTouchesDistinguishFingers(t *testing.T) {
 	s := &Touches{}
 	ms := func(n int) time.Duration { return time.Duration(n) * time.Millisecond }

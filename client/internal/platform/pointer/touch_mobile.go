@@ -6,10 +6,10 @@ import (
 	"time"
 )
 
-// Touches converts the touch events of Fyne's mobile driver to the stream. The driver gives no touch IDs and reports
-// moves only as drags with a position and a delta, so each drag is matched to the finger that both fit. After a
-// dragging finger lifts, the driver keeps reporting the same position with a shrinking delta; the first such call
-// counts as the lift.
+// Touches converts the touch events of Fyne's mobile driver to pointer events. The driver gives no touch IDs, and
+// reports a move only as a drag with a position and a delta. Touches assigns each drag to the finger that matches both
+// values. After a dragging finger lifts, the driver keeps reporting the same position with a shrinking delta. Touches
+// treats the first such report as the lift.
 type Touches struct {
 	fingers []finger
 	nextID  int
@@ -29,7 +29,7 @@ func (t *Touches) Down(x, y float32, at time.Duration) []Event {
 	f := finger{id: t.nextID, x: x, y: y + driverYOffset, movedAt: at}
 	t.nextID++
 	t.fingers = append(t.fingers, f)
-	return []Event{f.event(Down, at)}
+	return []Event{f.newEvent(Down, at)}
 }
 
 // Drag handles a move to (x, y) by (dx, dy).
@@ -48,18 +48,18 @@ func (t *Touches) Drag(x, y, dx, dy float32, at time.Duration) []Event {
 			return nil
 		}
 		f.x, f.y, f.movedAt = x, y, at
-		return []Event{f.event(Move, at)}
+		return []Event{f.newEvent(Move, at)}
 	}
 	for i, f := range t.fingers {
 		if distanceSquared(f.x-x, f.y-y) <= close2 {
-			return t.end(i, Up, at)
+			return t.endTouch(i, Up, at)
 		}
 	}
 	return nil
 }
 
-// DragEnd handles the end of a drag whose lift was not detected, by lifting the finger that has been still the
-// longest.
+// DragEnd handles the end of a drag for which Drag did not detect a lifted finger. It ends the touch of the finger that
+// has not moved for the longest time.
 func (t *Touches) DragEnd(at time.Duration) []Event {
 	if len(t.fingers) == 0 {
 		return nil
@@ -70,18 +70,18 @@ func (t *Touches) DragEnd(at time.Duration) []Event {
 			still = i
 		}
 	}
-	return t.end(still, Up, at)
+	return t.endTouch(still, Up, at)
 }
 
 // Up handles a finger that lifts without dragging.
-func (t *Touches) Up(x, y float32, at time.Duration) []Event { return t.endNearest(x, y, Up, at) }
+func (t *Touches) Up(x, y float32, at time.Duration) []Event { return t.endNearestTouch(x, y, Up, at) }
 
 // Cancel handles a touch that the system interrupted or that left the widget.
 func (t *Touches) Cancel(x, y float32, at time.Duration) []Event {
-	return t.endNearest(x, y, Cancel, at)
+	return t.endNearestTouch(x, y, Cancel, at)
 }
 
-func (t *Touches) endNearest(x, y float32, p Phase, at time.Duration) []Event {
+func (t *Touches) endNearestTouch(x, y float32, p Phase, at time.Duration) []Event {
 	best, d := -1, float32(math.MaxFloat32)
 	for i, f := range t.fingers {
 		if e := distanceSquared(f.x-x, f.y-y-driverYOffset); e < d {
@@ -91,16 +91,16 @@ func (t *Touches) endNearest(x, y float32, p Phase, at time.Duration) []Event {
 	if best < 0 {
 		return nil
 	}
-	return t.end(best, p, at)
+	return t.endTouch(best, p, at)
 }
 
-func (t *Touches) end(i int, p Phase, at time.Duration) []Event {
-	e := t.fingers[i].event(p, at)
+func (t *Touches) endTouch(i int, p Phase, at time.Duration) []Event {
+	e := t.fingers[i].newEvent(p, at)
 	t.fingers = slices.Delete(t.fingers, i, i+1)
 	return []Event{e}
 }
 
-func (f finger) event(p Phase, at time.Duration) Event {
+func (f finger) newEvent(p Phase, at time.Duration) Event {
 	return Event{ID: f.id, Kind: KindFinger, Phase: p, X: f.x, Y: f.y, Pressure: DefaultPressure, Time: at}
 }
 

@@ -164,8 +164,8 @@ func (v *Page) buildStatusChips() []fyne.CanvasObject {
 			kind = widget.ChipNotice
 		}
 		word := i18n.T(v.view.PhaseKey)
-		if !v.view.ResumesAt.IsZero() {
-			word = i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(v.view.ResumesAt.Local()))
+		if !v.view.BreakEndsAt.IsZero() {
+			word = i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(v.view.BreakEndsAt.Local()))
 		}
 		out = append(out, widget.NewChip(word, kind))
 	}
@@ -286,7 +286,7 @@ func (v *Page) buildPresenterPanels() []fyne.CanvasObject {
 			objects = append(objects, widget.NewText(p.PresenterName, widget.StyleStrong))
 		}
 		if p.DocumentTitle != "" {
-			objects = append(objects, widget.NewText(i18n.T("agenda.presenting_what", p.DocumentTitle, p.Position.Place.Page, p.Pages), widget.StyleSecondary))
+			objects = append(objects, widget.NewText(i18n.T("agenda.presenting_what", p.DocumentTitle, p.Position.Place.Page, p.PageCount), widget.StyleSecondary))
 		}
 	case v.view.Phase == meeting.Open:
 		objects = append(objects, widget.NewText(i18n.T("presenter.nobody"), widget.StyleSecondary.Colored(theme.Secondary)))

@@ -63,7 +63,7 @@ func TestCheckInWithOneTap(t *testing.T) {
 	if s.ShowsText(i18n.T("attendance.title")) {
 		t.Error("a delegate is offered the attendance list")
 	}
-	f.MeetingView.CheckIn = agenda.CheckIn{CanCheckIn: true, Presence: attendance.Present, Since: time.Date(2026, 11, 23, 7, 52, 0, 0, time.Local)}
+	f.MeetingView.CheckIn = agenda.CheckInStatus{CanCheckIn: true, Presence: attendance.Present, Since: time.Date(2026, 11, 23, 7, 52, 0, 0, time.Local)}
 	s.Update()
 	if s.ShowsText(i18n.T("attendance.i_am_here")) || !s.ShowsText(i18n.T("attendance.noted", "07:52")) {
 		t.Error("the check-in is not confirmed")
@@ -81,7 +81,7 @@ func TestConsoleButtonIsPrimaryBeforeMeetingOpens(t *testing.T) {
 	}
 	for _, size := range []fyne.Size{screentest.TabletSize, screentest.PhoneSize} {
 		f := screentest.SignedInFake()
-		f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
+		f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentationView{}, ""
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
 		s.OpenAgenda("m")
 		if k, ok := kind(s, i18n.T("chair.title")); !ok || k != widget.Filled {
@@ -103,9 +103,9 @@ func TestAgendaShowsBreakEndTime(t *testing.T) {
 	if !s.ShowsText(i18n.T("meetings.paused")) {
 		t.Error("a break without an end time is not shown")
 	}
-	f.MeetingView.ResumesAt = screentest.SampleMeetingTime.Add(15 * time.Minute)
+	f.MeetingView.BreakEndsAt = screentest.SampleMeetingTime.Add(15 * time.Minute)
 	s.Update()
-	if want := i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(f.MeetingView.ResumesAt.Local())); !s.ShowsText(want) {
+	if want := i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(f.MeetingView.BreakEndsAt.Local())); !s.ShowsText(want) {
 		t.Errorf("the screen does not show %s", want)
 	}
 }

@@ -72,8 +72,8 @@ type AgendaService interface {
 
 // ChairService is the part of chair.Service that this package uses.
 type ChairService interface {
-	ChairAbsence() chair.Absence
-	ContinueWithoutChair(a chair.Absence) error
+	ChairAbsence() chair.ChairAbsence
+	ContinueWithoutChair(a chair.ChairAbsence) error
 }
 
 // SpeakerService is the part of speakers.Service that this package uses.

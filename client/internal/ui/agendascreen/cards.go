@@ -51,7 +51,7 @@ func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
 	switch {
 	case i.Unseen:
 		out = append(out, widget.NewChip(i18n.T("toread.new"), widget.ChipNotice))
-	case i.AddedLate:
+	case i.AddedAfterInvitation:
 		out = append(out, widget.NewChip(i18n.T("toread.late"), widget.ChipNeutral))
 	}
 	renewed := slices.IndexFunc(i.Documents, agenda.DocumentRow.HasUnreadVersion)
@@ -61,7 +61,7 @@ func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
 	switch i.State {
 	case meeting.Running:
 		out = append(out, widget.NewChip(i18n.T(i.StateKey), widget.ChipAccent))
-		if i.Overtime {
+		if i.ExceedsPlannedTime {
 			out = append(out, widget.NewChip(i18n.T("agenda.late", max(int((i.UsedTime-i.PlannedTime)/time.Minute), 1)), widget.ChipNotice).WithIcon(icons.Clock))
 		}
 	case meeting.Suspended, meeting.Postponed, meeting.Withdrawn:
@@ -69,7 +69,7 @@ func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
 	}
 	ready := 0
 	for _, d := range i.Documents {
-		if d.Progress.Complete() {
+		if d.Progress.IsComplete() {
 			ready++
 		}
 	}
@@ -81,7 +81,7 @@ func buildItemStatusChips(i agenda.ItemRow) []*widget.Chip {
 
 // documentCard builds the card of a document, including its download progress.
 func documentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: display.JoinWithDots(d.Kind, i18n.N("agenda.pages", d.Pages), readingProgressText(d)), ShowChevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: display.JoinWithDots(d.Kind, i18n.N("agenda.pages", d.PageCount), readingProgressText(d)), ShowChevron: true}
 	data.Chips = display.ReadingStatusChips(d, false)
 	if d.PresentedPage > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
@@ -91,7 +91,7 @@ func documentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.afterwards"), widget.ChipNotice))
 	}
 	switch {
-	case d.Progress.Complete():
+	case d.Progress.IsComplete():
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.on_device"), widget.ChipNeutral).WithIcon(icons.Check))
 	case d.Progress.CachedPages > 0:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.loading_pages", strconv.Itoa(d.Progress.CachedPages), strconv.Itoa(d.Progress.TotalPages)), widget.ChipNeutral).WithIcon(icons.Download))
@@ -102,7 +102,7 @@ func documentCard(d agenda.DocumentRow, onTap func()) fyne.CanvasObject {
 // checkInPanel asks the user to check in, or confirms the check-in. It returns nil if neither applies.
 func (v *Page) checkInPanel() fyne.CanvasObject {
 	in := v.view.CheckIn
-	if in.IsPending() {
+	if in.NeedsCheckIn() {
 		kind := widget.Filled
 		if len(v.presentedPageButton()) > 0 || v.roleOfPrimaryConsole() != "" {
 			kind = widget.Outlined // only one button per screen is filled

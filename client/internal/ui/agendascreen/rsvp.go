@@ -23,7 +23,7 @@ func (v *Page) buildInvitationReplyPanel() fyne.CanvasObject {
 	}
 	if i.NeedsAnswer() || v.isEditingInvitationReply {
 		kind := widget.Outlined
-		if v.roleOfPrimaryConsole() == "" && !v.view.CheckIn.IsPending() { // check-in has priority for a user who is in the room
+		if v.roleOfPrimaryConsole() == "" && !v.view.CheckIn.NeedsCheckIn() { // check-in has priority for a user who is in the room
 			kind = widget.Filled
 		}
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("answer.title"), widget.StyleHeading)}
@@ -72,7 +72,7 @@ func (a *Area) submitInvitationReply(meetingID string, reply meeting.GiveRSVP, o
 	if onAnswered != nil {
 		onAnswered()
 	}
-	a.Shell.ShowToast(i18n.T(a.Agenda.Meetings().Status.ConfirmationKey("answer.thanks")))
+	a.Shell.ShowToast(i18n.T(a.Agenda.Meetings().Status.ConfirmationMessageKey("answer.thanks")))
 	a.Shell.Update()
 	return true
 }

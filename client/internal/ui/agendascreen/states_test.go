@@ -48,7 +48,7 @@ func screenCases() []screentest.Case {
 		{"agenda-phone-vi-200", screentest.SignedInFake, screentest.VietnameseOptions(2), screentest.PhoneSize, toMeeting},
 		{"agenda-before-vi", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
+			f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentationView{}, ""
 			return f
 		}, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
 		{"agenda-contrast-vi-dark", screentest.SignedInFake, shell.Options{Preferences: shell.Preferences{Mode: theme.Dark, Scale: 1, Contrast: true}}, screentest.TabletSize, toMeeting},

@@ -16,7 +16,7 @@ func (a *Area) AddUnattendedMeetingPrompt() {
 	shell.AddPrompt(a.Shell, a.Chair.ChairAbsence, a.buildUnattendedMeetingPanel)
 }
 
-func (a *Area) buildUnattendedMeetingPanel(absence chair.Absence, postpone func()) fyne.CanvasObject {
+func (a *Area) buildUnattendedMeetingPanel(absence chair.ChairAbsence, postpone func()) fyne.CanvasObject {
 	help, yes := "alone.secretary_help", "alone.cover"
 	if absence.CanPreside {
 		help, yes = "alone.chair_help", "alone.preside"
@@ -31,7 +31,7 @@ func (a *Area) buildUnattendedMeetingPanel(absence chair.Absence, postpone func(
 }
 
 // continueMeeting lets the user run the unattended meeting and opens the chair's console.
-func (a *Area) continueMeeting(absence chair.Absence) {
+func (a *Area) continueMeeting(absence chair.ChairAbsence) {
 	if err := a.Chair.ContinueWithoutChair(absence); err != nil {
 		a.Shell.ShowCommandResult(err)
 		return

@@ -28,7 +28,7 @@ func fakeWithHugeData() *screentest.Fake {
 		row := agenda.ItemRow{ID: id, Number: fmt.Sprint(i + 1), Title: string([]rune(strings.Repeat("Tờ trình dự thảo Nghị quyết ", 18))[:meeting.MaxTitle]),
 			Unit: "Sở Tài chính", State: meeting.Waiting, StateKey: "agenda.planned", Readable: true}
 		for d := range 5 {
-			row.Documents = append(row.Documents, agenda.DocumentRow{ID: meeting.DocumentID(fmt.Sprint("d", i, d)), Title: fmt.Sprint("Phụ lục ", d), Kind: "Phụ lục", Pages: 10})
+			row.Documents = append(row.Documents, agenda.DocumentRow{ID: meeting.DocumentID(fmt.Sprint("d", i, d)), Title: fmt.Sprint("Phụ lục ", d), Kind: "Phụ lục", PageCount: 10})
 		}
 		f.MeetingView.Items = append(f.MeetingView.Items, row)
 	}

@@ -45,8 +45,8 @@ func (a *App) connectConsoles() {
 
 // openDocumentPageOfVote opens the document page that a vote refers to.
 func (a *App) openDocumentPageOfVote(v votes.BallotView) {
-	at := v.Subject.Place
-	if err := a.reader.OpenDocument(v.Meeting, v.Subject.Item, at.Document, at.Version, max(at.Page, 1)); err != nil {
+	at := v.SubjectPage.Place
+	if err := a.reader.OpenDocument(v.Meeting, v.SubjectPage.Item, at.Document, at.Version, max(at.Page, 1)); err != nil {
 		a.Shell.ShowCommandResult(err)
 		return
 	}

@@ -21,7 +21,7 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 	}
 	o, size := screentest.VietnameseOptions(1), screentest.TabletSize
 	screentest.AssertNotClipped(t, []screentest.Case{
-		{"join", at(device.StageRooms), o, size, nil},
+		{"join", at(device.StageRoomList), o, size, nil},
 		{"names", at(device.StageSignIn), o, size, nil},
 		{"pin", at(device.StageSignIn), o, size, func(s *screentest.Harness) { s.Tap(screentest.LongName) }},
 		{"meetings", screentest.FakeWithExtremeData, o, size, nil},
@@ -37,7 +37,7 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	rooms := func() *screentest.Fake {
-		return &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms()}
+		return &screentest.Fake{CurrentStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
 	}
 	names := func() *screentest.Fake {
 		return &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}

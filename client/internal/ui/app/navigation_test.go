@@ -87,7 +87,7 @@ func TestSearchHitOpensPage(t *testing.T) {
 }
 
 func TestEachSignInStageShowsItsScreen(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms(), SignInView: screentest.SampleSignIn()}
+	f := &screentest.Fake{CurrentStage: device.StageRoomList, RoomsView: screentest.SampleRooms(), SignInView: screentest.SampleSignIn()}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap("Hội trường Thống Nhất")
 	s.ExpectCommands("choose b")
@@ -110,7 +110,7 @@ func TestEachSignInStageShowsItsScreen(t *testing.T) {
 	if len(s.Views()) != 1 {
 		t.Error("the meeting reopened after the user left it")
 	}
-	f.CurrentStage = device.StageRooms
+	f.CurrentStage = device.StageRoomList
 	s.Update()
 	if !s.ShowsText(i18n.T("join.title")) {
 		t.Error("the room list is not shown after leaving the room")

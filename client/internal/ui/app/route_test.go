@@ -44,14 +44,14 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 	f := fakeWithoutAutoOpen()
 	at := &fakeRouteStore{}
 	s := screentest.New(t, f, withRouteStore(at), fyne.NewSize(800, 1200))
-	f.ReaderView.Following, f.ReaderView.Position = true, agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
+	f.ReaderView.IsFollowingPresenter, f.ReaderView.Position = true, agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
 	s.OpenAgenda("m1")
 	s.OpenReader("m1")
 	s.Update()
 	if want := (shell.Route{Person: f.MeetingsView.Me.ID, Meeting: "m1", ReaderOpen: true}); at.route != want {
 		t.Errorf("saved route = %+v, want %+v", at.route, want)
 	}
-	f.ReaderView.Following = false
+	f.ReaderView.IsFollowingPresenter = false
 	s.Update()
 	if !at.route.ReadingAlone || at.route.Position != f.ReaderView.Position {
 		t.Errorf("saved route while reading alone = %+v", at.route)
@@ -82,7 +82,7 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := fakeWithoutAutoOpen()
 			f.MeetingView.Status.ConnState = session.Live
-			f.ReaderView.Following, f.ReaderView.Position = true, agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
+			f.ReaderView.IsFollowingPresenter, f.ReaderView.Position = true, agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
 			was := *at
 			c.change(f, &was.route)
 			s := screentest.New(t, f, withRouteStore(&was), fyne.NewSize(800, 1200))

@@ -18,7 +18,7 @@ func (a *Area) AddGuestCallPrompt() {
 
 func (a *Area) guestCallPanel(call rollcall.GuestCall, postpone func()) fyne.CanvasObject {
 	title := "guests.called"
-	if call.Address == meeting.SirMadam {
+	if call.FormOfAddress == meeting.SirMadam {
 		title = "guests.called_sir"
 	}
 	return widget.NewPanel(widget.Column(10,

@@ -13,7 +13,7 @@ import (
 // A waiting guest is prompted on every screen, and can confirm or postpone.
 func TestGuestCallPrompt(t *testing.T) {
 	f := screentest.SignedInFake()
-	to := rollcall.GuestCall{Meeting: "m", Item: "i3", ItemNumber: "3", Address: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
+	to := rollcall.GuestCall{Meeting: "m", Item: "i3", ItemNumber: "3", FormOfAddress: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}
 	f.GuestCall = to
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.AssertScreenshot("called-tablet")
@@ -24,7 +24,7 @@ func TestGuestCallPrompt(t *testing.T) {
 	if s.ShowsText("vào phòng họp") {
 		t.Error("the prompt remains after being postponed")
 	}
-	to.Address, to.Since = meeting.Comrade, to.Since.Add(time.Minute)
+	to.FormOfAddress, to.Since = meeting.Comrade, to.Since.Add(time.Minute)
 	f.GuestCall = to
 	s.Update()
 	if !s.ShowsText("Mời đại biểu vào phòng họp: nội dung 3") {

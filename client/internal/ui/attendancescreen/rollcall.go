@@ -50,7 +50,7 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil)), nil)
 	}
 	objects := append(v.Shell.StatusBanners(a.Status), v.quorumPanel(), v.seatsCard(v.meetingID))
-	if a.CanRecord {
+	if a.CanRecordAttendance {
 		objects = append(objects, widget.NewText(i18n.T("attendance.tap"), widget.StyleSecondary))
 	}
 	for _, r := range a.Rows {
@@ -63,7 +63,7 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.Inset(0, 10, widget.Flow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx"))))
 	}
 	var foot fyne.CanvasObject
-	if a.CanRecord && v.countPeopleWithoutRecordedPresence() > 0 {
+	if a.CanRecordAttendance && v.countPeopleWithoutRecordedPresence() > 0 {
 		foot = pane.ButtonFooter([]fyne.CanvasObject{widget.NewButton(i18n.T("attendance.all"), widget.Filled, func() { v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID)) }).
 			WithHeight(widget.HeightLarge).WithIcon(icons.Users)})
 	}
@@ -74,7 +74,7 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
 	q := v.attendanceView.Quorum
 	if q.Members == 0 {
-		return widget.NewPanel(widget.NewText(i18n.T("attendance.present")+": "+strconv.Itoa(v.attendanceView.StandIns+v.attendanceView.OtherAttendees), widget.StyleTitle))
+		return widget.NewPanel(widget.NewText(i18n.T("attendance.present")+": "+strconv.Itoa(v.attendanceView.StandInCount+v.attendanceView.OtherAttendeeCount), widget.StyleTitle))
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("attendance.members", q.Present, q.Members), widget.StyleTitle)}
 	if q.Needed > 0 {
@@ -88,8 +88,8 @@ func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
 		}
 		objects = append(objects, widget.Flow(8, chip), widget.NewText(source, widget.StyleSecondary))
 	}
-	if v.attendanceView.StandIns+v.attendanceView.OtherAttendees > 0 {
-		objects = append(objects, widget.NewText(i18n.T("attendance.beside", v.attendanceView.StandIns, v.attendanceView.OtherAttendees), widget.StyleBody))
+	if v.attendanceView.StandInCount+v.attendanceView.OtherAttendeeCount > 0 {
+		objects = append(objects, widget.NewText(i18n.T("attendance.beside", v.attendanceView.StandInCount, v.attendanceView.OtherAttendeeCount), widget.StyleBody))
 	}
 	return widget.NewPanel(widget.Column(8, objects...))
 }
@@ -109,10 +109,10 @@ func (v *rollCallPage) attendeeRow(r rollcall.Attendee) fyne.CanvasObject {
 	if r.StandInFor != "" {
 		data.Subtitle = display.JoinWithDots(r.Position, i18n.T("answer.account_for", r.StandInFor))
 	}
-	if r.Answer.Reason != "" && r.Presence != attendance.Present {
-		data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.T("answer.because", r.Answer.Reason))
+	if r.InvitationResponse.Reason != "" && r.Presence != attendance.Present {
+		data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.T("answer.because", r.InvitationResponse.Reason))
 	}
-	if !v.attendanceView.CanRecord {
+	if !v.attendanceView.CanRecordAttendance {
 		return widget.NewCard(data, nil)
 	}
 	return widget.NewCard(data, func() {
@@ -151,7 +151,7 @@ func buildPresenceChips(r rollcall.Attendee) []*widget.Chip {
 		}
 		return out
 	}
-	if r.Answer.Reply == meeting.Absent || r.Answer.Reply == meeting.StandsIn {
+	if r.InvitationResponse.Reply == meeting.Absent || r.InvitationResponse.Reply == meeting.StandsIn {
 		return []*widget.Chip{widget.NewChip(i18n.T("attendance.said_absent"), widget.ChipNotice)}
 	}
 	return []*widget.Chip{widget.NewChip(i18n.T("attendance.unknown"), widget.ChipNeutral)}

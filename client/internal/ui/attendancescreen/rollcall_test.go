@@ -38,7 +38,7 @@ func TestRollCall(t *testing.T) {
 	if saved != "diem-danh.xlsx xlsx" {
 		t.Errorf("saved file: %q", saved)
 	}
-	f.AttendanceView.CanRecord = false // the meeting has been closed in the meantime
+	f.AttendanceView.CanRecordAttendance = false // the meeting has been closed in the meantime
 	s.Update()
 	s.Tap("Trần Thị An")
 	s.ExpectCommands()

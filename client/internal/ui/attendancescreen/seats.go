@@ -97,9 +97,9 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 	if s.CanAssignSeats && v.selectedPerson.ID == "" {
 		objects = append(objects, v.buildSeatingPlanButtons())
 	}
-	if len(s.Unseated) > 0 {
-		objects = append(objects, widget.NewText(i18n.N("seats.without", len(s.Unseated)), widget.StyleHeading))
-		for _, row := range s.Unseated {
+	if len(s.PeopleWithoutSeat) > 0 {
+		objects = append(objects, widget.NewText(i18n.N("seats.without", len(s.PeopleWithoutSeat)), widget.StyleHeading))
+		for _, row := range s.PeopleWithoutSeat {
 			p := row.Person
 			var choose func()
 			if s.CanAssignSeats {
@@ -137,7 +137,7 @@ func (v *seatingPage) buildLayoutChoices() []fyne.CanvasObject {
 // without a seat.
 func (v *seatingPage) buildLegend() fyne.CanvasObject {
 	count, speaker := map[chart.SeatState]int{}, ""
-	for _, s := range slices.Concat(v.seatsView.Seats, v.seatsView.Unseated) {
+	for _, s := range slices.Concat(v.seatsView.Seats, v.seatsView.PeopleWithoutSeat) {
 		if s.IsSpeaking {
 			speaker, s.IsSpeaking = s.Person.Name, false
 		}
@@ -165,7 +165,7 @@ func (v *seatingPage) buildLegend() fyne.CanvasObject {
 			chips = append(chips, chip)
 		}
 	}
-	if n := len(v.seatsView.Unseated); n > 0 {
+	if n := len(v.seatsView.PeopleWithoutSeat); n > 0 {
 		chips = append(chips, widget.NewChip(i18n.N("seats.without", n), widget.ChipNotice))
 	}
 	return widget.Flow(8, chips...)
@@ -236,7 +236,7 @@ func (v *seatingPage) buildSeatingPlanButtons() fyne.CanvasObject {
 	}
 	return widget.Flow(theme.Gap, append(v.qrCardsButton(),
 		button("seats.more", icons.Plus, func() {
-			v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: v.seatsView.Shape, Seats: len(v.seatsView.Seats) + max(1, len(v.seatsView.Unseated))}))
+			v.Shell.ShowCommandResult(v.RollCall.ArrangeSeats(v.meetingID, meeting.ArrangeSeats{Shape: v.seatsView.Shape, Seats: len(v.seatsView.Seats) + max(1, len(v.seatsView.PeopleWithoutSeat))}))
 		}),
 		button("seats.by_precedence", icons.Users, func() {
 			v.Shell.Confirm(widget.Confirmation{Title: i18n.T("seats.by_precedence_ask"), YesLabel: i18n.T("seats.by_precedence"), NoLabel: i18n.T("common.cancel")}, func() {

@@ -33,7 +33,7 @@ func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *scree
 		f := screentest.FakeWithAttendance(canSeat)
 		room := seating.NewLayout(shape, seats)
 		f.SeatsView = rollcall.SeatsView{Exists: true, Shape: shape, Width: room.Width, Height: room.Height, CanAssignSeats: canSeat,
-			Unseated: []rollcall.SeatRow{{Person: device.PersonRow{ID: "late", Name: "Tạ Bích Vân", Position: "Phó Giám đốc Sở Xây dựng"}, Presence: attendance.Present}}}
+			PeopleWithoutSeat: []rollcall.SeatRow{{Person: device.PersonRow{ID: "late", Name: "Tạ Bích Vân", Position: "Phó Giám đốc Sở Xây dựng"}, Presence: attendance.Present}}}
 		for i, at := range room.Seats {
 			row := rollcall.SeatRow{Number: i + 1, Location: at}
 			if i < seats-2 {

@@ -48,7 +48,7 @@ func (s *Screen) agendaModel() any {
 	for _, i := range s.view.Items {
 		rows = append(rows, newAgendaRow(i))
 	}
-	return []any{rows, wholeMinutes(s.view.UsedTotal), wholeMinutes(s.view.PlannedTotal), s.view.Exists}
+	return []any{rows, wholeMinutes(s.view.TotalUsedTime), wholeMinutes(s.view.TotalPlannedTime), s.view.Exists}
 }
 
 func (s *Screen) buildAgenda() fyne.CanvasObject {
@@ -57,8 +57,8 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 		return nil
 	}
 	head := i18n.T("agenda.title")
-	if total := wholeMinutes(v.PlannedTotal); total > 0 {
-		head = i18n.JoinWithDots(head, i18n.T("agenda.minutes_used", wholeMinutes(v.UsedTotal), total))
+	if total := wholeMinutes(v.TotalPlannedTime); total > 0 {
+		head = i18n.JoinWithDots(head, i18n.T("agenda.minutes_used", wholeMinutes(v.TotalUsedTime), total))
 	}
 	s.currentItemCard = nil
 	objects := []fyne.CanvasObject{widget.NewText(head, widget.StyleStrong.Colored(theme.Secondary))}

@@ -231,7 +231,7 @@ func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
 
 func TestCloseMeetingNeedsConfirmation(t *testing.T) {
 	v := viewOfMeetingInProgress()
-	v.NextStep = chair.Step{Kind: chair.StepClose, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
+	v.NextStep = chair.Step{Kind: chair.StepCloseMeeting, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.close_meeting"))
 		pressButton(t, c, i18n.T("common.cancel"))
@@ -267,7 +267,7 @@ func TestBannersUpdateWithView(t *testing.T) {
 			for _, v := range []chair.ConsoleView{now, viewOfMeetingInProgress()} {
 				r.view = v
 				s.Refresh()
-				want := map[bool]int{true: 1}[v.CanUndoOpening || v.Undo.ID != ""]
+				want := map[bool]int{true: 1}[v.CanUndoSittingOpening || v.Undo.ID != ""]
 				if n := len(findAll[*widget.Banner](c)); n != want {
 					t.Errorf("%s: %d notices, want %d", name, n, want)
 				}

@@ -40,7 +40,7 @@ func TestCloseConfirmationListsWhatIsOpen(t *testing.T) {
 		"all kinds": {unfinishedView(), "Chưa họp:\nNội dung 5\n6. Kết luận phiên họp\n\nĐang tạm dừng:\n3. Tờ trình về việc ban hành Nghị…\n\n" +
 			"Kết luận chưa thông qua:\n1. Báo cáo tình hình kinh tế…\n\n"},
 	} {
-		c.view.NextStep = chair.Step{Kind: chair.StepClose, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
+		c.view.NextStep = chair.Step{Kind: chair.StepCloseMeeting, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
 		for button, open := range map[string]func(*Screen){"main button": func(s *Screen) { s.footer.runNextStep() }, "more actions": (*Screen).confirmCloseMeeting} {
 			t.Run(name+", "+button, func(t *testing.T) {
 				runWithConsole(t, c.view, func(t *testing.T, _ *fakeConsoleServices, s *Screen, canvas fyne.Canvas) {

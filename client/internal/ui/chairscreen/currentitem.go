@@ -29,7 +29,7 @@ func (s *Screen) currentItem() (agenda.ItemRow, bool) {
 func (s *Screen) currentItemModel() any {
 	item, ok := s.currentItem()
 	return []any{ok, item.Number, item.Title, item.TitleKey, item.Reporter, item.Unit, item.Restricted, item.State, wholeMinutes(item.UsedTime), item.PlannedTime,
-		s.view.Phase, s.view.NextStep.Kind == chair.StepClose, s.view.Exists, s.view.UnavailableCode, len(s.view.Items), s.view.Starts, s.view.Place}
+		s.view.Phase, s.view.NextStep.Kind == chair.StepCloseMeeting, s.view.Exists, s.view.UnavailableCode, len(s.view.Items), s.view.Starts, s.view.Place}
 }
 
 // buildCurrentItem shows the number, title, reporter and elapsed time of the running item.
@@ -92,7 +92,7 @@ func (s *Screen) buildNoRunningItemPanel() fyne.CanvasObject {
 		title, help, icon = i18n.T("projector.closed"), i18n.T("chair.close_help"), icons.CircleCheck
 	case len(v.Items) == 0:
 		title, icon = i18n.T("agenda.empty"), icons.List
-	case v.NextStep.Kind == chair.StepClose:
+	case v.NextStep.Kind == chair.StepCloseMeeting:
 		title, help, icon = i18n.T("chair.all_done"), i18n.T("chair.all_done_help"), icons.CircleCheck
 	default:
 		title, help, icon = i18n.T("chair.between_items"), i18n.T("chair.between_items_help"), icons.List
@@ -140,7 +140,7 @@ func reporterText(i agenda.ItemRow) string {
 
 func (s *Screen) presentationModel() any {
 	v := s.view
-	return []any{v.CurrentItem, v.Phase, v.CurrentItemHidden, v.Presenting, v.Followers, v.CanRecallFollowers, v.FollowersHeld, v.CanHoldFollowers, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.isVoteOnProjector(), s.projectorScrollOffset(), v.Presenting.IsMe && s.services.Reader.IsPresentedPagePortrait(s.meetingID)}
+	return []any{v.CurrentItem, v.Phase, v.CurrentItemHidden, v.Presenting, v.Followers, v.CanReturnAllToPresenter, v.ReadingAheadForbidden, v.CanForbidReadingAhead, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.isVoteOnProjector(), s.projectorScrollOffset(), v.Presenting.UserIsPresenter && s.services.Reader.IsPresentedPagePortrait(s.meetingID)}
 }
 
 // buildPresentation shows what is on the projector, who is presenting and how many people follow.
@@ -154,7 +154,7 @@ func (s *Screen) buildPresentation() fyne.CanvasObject {
 	if p.PresenterName != "" {
 		who = i18n.T("presenter.is", p.PresenterName)
 	}
-	if p.IsMe && v.ActingForName == "" {
+	if p.UserIsPresenter && v.ActingForName == "" {
 		who = i18n.T("presenter.you_turn")
 	}
 	objects := []fyne.CanvasObject{
@@ -184,14 +184,14 @@ func (s *Screen) projectorText() string {
 	case p.DocumentTitle == "":
 		return i18n.T("projector.no_page")
 	}
-	return i18n.T("agenda.presenting_what", p.DocumentTitle, p.Position.Place.Page, p.Pages)
+	return i18n.T("agenda.presenting_what", p.DocumentTitle, p.Position.Place.Page, p.PageCount)
 }
 
 // isVoteOnProjector reports whether the projector shows a vote (its question, progress or result) instead of the
 // document page.
 func (s *Screen) isVoteOnProjector() bool {
 	switch s.view.NextStep.Kind {
-	case chair.StepOpenVote, chair.StepCloseVote, chair.StepCounting, chair.StepAnnounce:
+	case chair.StepOpenVote, chair.StepCloseVote, chair.StepCountingBallots, chair.StepAnnounceResult:
 		return s.view.ProjectorMode != meeting.ProjectorPage
 	}
 	return false
@@ -204,13 +204,13 @@ func (s *Screen) restrictedAudienceText() string {
 	if !s.view.HiddenFromProjector || s.view.CurrentItemHidden || p.DocumentTitle == "" {
 		return ""
 	}
-	return i18n.T("chair.audience_sees", i18n.T("agenda.presenting_what", p.DocumentTitle, p.Position.Place.Page, p.Pages))
+	return i18n.T("chair.audience_sees", i18n.T("agenda.presenting_what", p.DocumentTitle, p.Position.Place.Page, p.PageCount))
 }
 
 // buildPageTurnButtons returns the page buttons if the user is the presenter, otherwise nil.
 func (s *Screen) buildPageTurnButtons() fyne.CanvasObject {
 	p := s.view.Presenting
-	if !p.IsMe || p.DocumentTitle == "" {
+	if !p.UserIsPresenter || p.DocumentTitle == "" {
 		return nil
 	}
 	turn := func(to int) func() {
@@ -224,7 +224,7 @@ func (s *Screen) buildPageTurnButtons() fyne.CanvasObject {
 	back := widget.NewButton(i18n.T("reader.previous"), widget.Outlined, turn(page-1)).WithIcon(icons.ChevronLeft)
 	on := widget.NewButton(i18n.T("reader.next"), widget.Outlined, turn(page+1)).WithIcon(icons.ChevronRight)
 	back.SetEnabled(page > 1)
-	on.SetEnabled(page < p.Pages)
+	on.SetEnabled(page < p.PageCount)
 	objects := []fyne.CanvasObject{back, on}
 	if s.services.Reader.IsPresentedPagePortrait(s.meetingID) {
 		objects = append(objects, s.buildProjectorScrollButton())
@@ -267,15 +267,17 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 	v := s.view
 	item := v.CurrentItem
 	var buttons []fyne.CanvasObject
-	if v.CanRecallFollowers {
-		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.Outlined, func() { s.showCommandResult(s.services.Chair.RecallFollowers(s.meetingID)) }).WithIcon(icons.CornerUpLeft))
+	if v.CanReturnAllToPresenter {
+		buttons = append(buttons, widget.NewButton(i18n.T("presenter.bring_back"), widget.Outlined, func() { s.showCommandResult(s.services.Chair.ReturnAllToPresenter(s.meetingID)) }).WithIcon(icons.CornerUpLeft))
 	}
-	if v.CanHoldFollowers {
+	if v.CanForbidReadingAhead {
 		key := "presenter.hold"
-		if v.FollowersHeld {
+		if v.ReadingAheadForbidden {
 			key = "presenter.let_go"
 		}
-		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() { s.showCommandResult(s.services.Chair.HoldFollowers(s.meetingID, !v.FollowersHeld)) }).WithIcon(icons.Users))
+		buttons = append(buttons, widget.NewButton(i18n.T(key), widget.Outlined, func() {
+			s.showCommandResult(s.services.Chair.ForbidReadingAhead(s.meetingID, !v.ReadingAheadForbidden))
+		}).WithIcon(icons.Users))
 	}
 	if !v.CurrentItemHidden {
 		buttons = append(buttons, widget.NewButton(i18n.T("chair.read"), widget.Outlined, func() { s.openDocuments(item) }).WithIcon(icons.BookOpen))
@@ -285,7 +287,7 @@ func (s *Screen) presentationButtons() fyne.CanvasObject {
 		if v.HasPresented {
 			take = i18n.T("presenter.take_back")
 		}
-		buttons = append(buttons, widget.NewButton(take, widget.Outlined, func() { s.showCommandResult(s.services.Chair.GivePresenter(s.meetingID, s.view.Me.Person)) }).WithIcon(icons.Presentation))
+		buttons = append(buttons, widget.NewButton(take, widget.Outlined, func() { s.showCommandResult(s.services.Chair.AssignPresenterRole(s.meetingID, s.view.Me.Person)) }).WithIcon(icons.Presentation))
 	}
 	if len(v.Presenters) > 0 {
 		buttons = append(buttons, widget.NewButton(i18n.T("presenter.give"), widget.Outlined, s.pickPresenter).WithIcon(icons.Users))
@@ -316,7 +318,7 @@ func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 		if i > 0 {
 			objects = append(objects, widget.Divider())
 		}
-		give := widget.NewButton(i18n.T("chair.invite"), widget.Outlined, func() { s.showCommandResult(s.services.Chair.GivePresenter(s.meetingID, w.Person)) })
+		give := widget.NewButton(i18n.T("chair.invite"), widget.Outlined, func() { s.showCommandResult(s.services.Chair.AssignPresenterRole(s.meetingID, w.Person)) })
 		decline := widget.NewButton(i18n.T("chair.decline"), widget.Plain, func() { s.showCommandResult(s.services.Chair.DeclinePresenterRequest(s.meetingID, w.Person)) })
 		objects = append(objects, widget.Column(8, widget.Row(theme.Gap, 1, widget.NewIcon(icons.Hand, theme.Accent, 24),
 			widget.Column(0, widget.NewText(w.Name, widget.StyleStrong), widget.NewText(w.Position, widget.StyleSecondary))),

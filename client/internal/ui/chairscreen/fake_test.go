@@ -33,11 +33,11 @@ func (f *fakeConsoleServices) record(format string, args ...any) error {
 	return f.err
 }
 
-func (f *fakeConsoleServices) Console(string) chair.ConsoleView { return f.view }
+func (f *fakeConsoleServices) ConsoleView(string) chair.ConsoleView { return f.view }
 func (f *fakeConsoleServices) PerformStep(_ string, step chair.Step) error {
 	return f.record("do %s %s", step.Kind, step.Item)
 }
-func (f *fakeConsoleServices) Pause(_ string, until time.Time) error {
+func (f *fakeConsoleServices) StartBreak(_ string, until time.Time) error {
 	if until.IsZero() {
 		return f.record("pause")
 	}
@@ -52,10 +52,10 @@ func (f *fakeConsoleServices) SetProjectorMode(_ string, mode meeting.ProjectorV
 func (f *fakeConsoleServices) EndSitting(string) error   { return f.record("end sitting") }
 func (f *fakeConsoleServices) UndoOpening(string) error  { return f.record("undo opening") }
 func (f *fakeConsoleServices) CloseMeeting(string) error { return f.record("close") }
-func (f *fakeConsoleServices) PassChair(_ string, newChair meeting.PersonID) error {
+func (f *fakeConsoleServices) HandOverChair(_ string, newChair meeting.PersonID) error {
 	return f.record("pass chair to %s", newChair)
 }
-func (f *fakeConsoleServices) AllowActing(_ string, person meeting.PersonID, enabled bool) error {
+func (f *fakeConsoleServices) AllowActingForChair(_ string, person meeting.PersonID, enabled bool) error {
 	return f.record("allow %s %t", person, enabled)
 }
 func (f *fakeConsoleServices) StartItem(_ string, i meeting.ItemID) error {
@@ -82,19 +82,19 @@ func (f *fakeConsoleServices) IsPresentedPagePortrait(string) bool { return f.pa
 func (f *fakeConsoleServices) ScrollProjector(_ string, offsetFraction float64) {
 	f.record("wall from %.2f", offsetFraction)
 }
-func (f *fakeConsoleServices) GivePresenter(_ string, presenter meeting.PersonID) error {
+func (f *fakeConsoleServices) AssignPresenterRole(_ string, presenter meeting.PersonID) error {
 	return f.record("give %s", presenter)
 }
 func (f *fakeConsoleServices) DeclinePresenterRequest(_ string, person meeting.PersonID) error {
 	return f.record("decline %s", person)
 }
-func (f *fakeConsoleServices) HoldFollowers(_ string, enabled bool) error {
+func (f *fakeConsoleServices) ForbidReadingAhead(_ string, enabled bool) error {
 	return f.record("together %t", enabled)
 }
 func (f *fakeConsoleServices) SetGuestPresence(_ string, i meeting.ItemID, presence attendance.Presence, people ...meeting.PersonID) error {
 	return f.record("guests %s %s %v", i, presence, people)
 }
-func (f *fakeConsoleServices) RecallFollowers(string) error { return f.record("recall") }
+func (f *fakeConsoleServices) ReturnAllToPresenter(string) error { return f.record("recall") }
 
 const longTitle = "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030"
 
@@ -125,26 +125,26 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 	v.Items[1].Reporter, v.Items[1].Unit = "Lê Thu Hà", "Sở Tài chính"
 	v.Items[3].Reason = "chờ bổ sung hồ sơ"
 	v.Items[4].TitleKey, v.Items[4].Restricted, v.Items[4].Readable, v.Items[4].Documents = "state.restricted", true, false, nil
-	v.Presenting = agenda.PresentingView{DocumentTitle: "Tờ trình 12/TTr-STC", Pages: 27, PresenterName: "Lê Thu Hà",
+	v.Presenting = agenda.PresentationView{DocumentTitle: "Tờ trình 12/TTr-STC", PageCount: 27, PresenterName: "Lê Thu Hà",
 		Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}}
-	v.NextStep = chair.Step{Kind: chair.StepNext, LabelKey: "chair.next_item", LabelArgs: []string{"3"}, Item: "i3", Enabled: true}
-	v.Followers = session.Followers{Following: 15, NotFollowing: 2}
+	v.NextStep = chair.Step{Kind: chair.StepNextItem, LabelKey: "chair.next_item", LabelArgs: []string{"3"}, Item: "i3", Enabled: true}
+	v.Followers = session.FollowerCounts{Following: 15, NotFollowing: 2}
 	v.PresenterRequests = []chair.PresenterRequest{{Person: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"},
 		{Person: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc Sở Y tế"}}
 	v.Chairs = []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}}
 	v.Presenters = []device.PersonRow{{ID: "minh", Name: "Nguyễn Văn Minh", Position: "Chủ tịch"}, {ID: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"}}
 	v.Secretaries = []device.PersonRow{{ID: "lan", Name: "Đỗ Thị Lan", Position: "Chuyên viên Văn phòng"}}
-	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecallFollowers, v.CanPassChair, v.CanSetProjectorMode = true, true, true, true, true, true
-	v.PlannedTotal, v.UsedTotal = 140*time.Minute, 60*time.Minute
+	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanReturnAllToPresenter, v.CanHandOverChair, v.CanSetProjectorMode = true, true, true, true, true, true
+	v.TotalPlannedTime, v.TotalUsedTime = 140*time.Minute, 60*time.Minute
 	return v
 }
 
 // viewDuringBreak returns a meeting in a break that ends in five minutes.
 func viewDuringBreak() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
-	v.Phase, v.PhaseKey, v.ResumesAt = meeting.Paused, "meetings.paused", v.Now.Add(5*time.Minute)
-	v.CanPause, v.CanExtendBreak, v.CanResume, v.CanSetProjectorMode = false, true, true, false
-	v.NextStep = chair.Step{Kind: chair.StepResume, LabelKey: "chair.resume", Enabled: true}
+	v.Phase, v.PhaseKey, v.BreakEndsAt = meeting.Paused, "meetings.paused", v.Now.Add(5*time.Minute)
+	v.CanStartBreak, v.CanExtendBreak, v.CanEndBreak, v.CanSetProjectorMode = false, true, true, false
+	v.NextStep = chair.Step{Kind: chair.StepEndBreak, LabelKey: "chair.resume", Enabled: true}
 	return v
 }
 
@@ -154,12 +154,12 @@ func viewOfPublishedMeeting() chair.ConsoleView {
 	v.Phase, v.PhaseKey, v.CurrentItem, v.OpenedAt = meeting.Published, "meetings.published", "", time.Time{}
 	v.Starts = time.Date(2026, 11, 23, 8, 0, 0, 0, time.Local)
 	v.Place = "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố"
-	v.Presenting, v.PresenterRequests, v.Presenters, v.UsedTotal = agenda.PresentingView{}, nil, nil, 0
+	v.Presenting, v.PresenterRequests, v.Presenters, v.TotalUsedTime = agenda.PresentationView{}, nil, nil, 0
 	for i := range v.Items {
 		v.Items[i].UsedTime, v.Items[i].IsCurrent, v.Items[i].State, v.Items[i].StateKey, v.Items[i].Reason = 0, false, meeting.Waiting, "agenda.planned", ""
 	}
-	v.NextStep = chair.Step{Kind: chair.StepOpen, LabelKey: "chair.open_meeting", Enabled: true}
-	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecallFollowers, v.CanPassChair = false, false, false, false, false
+	v.NextStep = chair.Step{Kind: chair.StepOpenSitting, LabelKey: "chair.open_meeting", Enabled: true}
+	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanReturnAllToPresenter, v.CanHandOverChair = false, false, false, false, false
 	return v
 }
 
@@ -190,8 +190,8 @@ func longAgendaView() chair.ConsoleView {
 func viewOfDeputyChair() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
 	v.Me = meeting.Participant{Person: "tuan", Name: "Trần Anh Tuấn", Roles: []meeting.Role{meeting.Chair}}
-	v.CanTakeChair, v.CanPassChair = true, false
-	v.CanPause, v.CanEndSitting, v.CanClose, v.CanRecallFollowers, v.CanSetProjectorMode, v.NextStep.Enabled, v.Presenters = false, false, false, false, false, false, nil
+	v.CanTakeChair, v.CanHandOverChair = true, false
+	v.CanStartBreak, v.CanEndSitting, v.CanCloseMeeting, v.CanReturnAllToPresenter, v.CanSetProjectorMode, v.NextStep.Enabled, v.Presenters = false, false, false, false, false, false, nil
 	return v
 }
 
@@ -205,7 +205,7 @@ func viewAfterMovingToNextItem() chair.ConsoleView {
 // viewAfterOpeningMeeting returns the view just after the sitting was opened.
 func viewAfterOpeningMeeting() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
-	v.CanUndoOpening = true
+	v.CanUndoSittingOpening = true
 	return v
 }
 
@@ -214,7 +214,7 @@ func actingSecretaryView() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
 	v.ActingForName, v.IsChair = "Nguyễn Văn Minh", true
 	v.Me = meeting.Participant{Person: "lan", Name: "Đỗ Thị Lan"}
-	v.Presenting.IsMe, v.Presenting.PresenterName = true, "Nguyễn Văn Minh"
+	v.Presenting.UserIsPresenter, v.Presenting.PresenterName = true, "Nguyễn Văn Minh"
 	return v
 }
 

@@ -53,7 +53,7 @@ func (f *footer) update(v chair.ConsoleView) {
 	f.breakButton.SetIcon(icon)
 	f.breakButton.SetLabel(label)
 	f.moreButton.SetLabel(i18n.T("common.more"))
-	f.breakButton.Hidden = !v.CanPause && !v.CanExtendBreak
+	f.breakButton.Hidden = !v.CanStartBreak && !v.CanExtendBreak
 	f.moreButton.Hidden = !hasMoreActions(v)
 	f.hint.SetText(nextStepHintText(v))
 	f.Refresh()
@@ -94,7 +94,7 @@ func nextStepHintText(v chair.ConsoleView) string {
 func (f *footer) runNextStep() {
 	s, st := f.screen, f.nextStep
 	do := func() { s.showCommandResult(s.services.Chair.PerformStep(s.meetingID, st)) }
-	if st.Kind == chair.StepOpen && !s.view.OpeningQuorum.IsMet() {
+	if st.Kind == chair.StepOpenSitting && !s.view.OpeningQuorum.IsMet() {
 		s.confirm(noQuorumConfirmation(s.view.OpeningQuorum), do)
 		return
 	}
@@ -125,9 +125,9 @@ func noQuorumConfirmation(q rollcall.Quorum) widget.Confirmation {
 func stepConfirmation(step chair.Step, items []agenda.ItemRow) widget.Confirmation {
 	q := widget.Confirmation{Title: nextStepButtonLabel(step) + "?", YesLabel: nextStepButtonLabel(step), NoLabel: i18n.T("common.cancel")}
 	switch step.Kind {
-	case chair.StepClose:
+	case chair.StepCloseMeeting:
 		return closeMeetingConfirmation(items)
-	case chair.StepPublish:
+	case chair.StepPublishMeeting:
 		q.Title = i18n.T("desk.publish_ask")
 	}
 	return q

@@ -64,7 +64,7 @@ func (s *Screen) openItem(id meeting.ItemID) {
 // canRunMeeting reports whether the user may currently run the meeting.
 func (s *Screen) canRunMeeting() bool {
 	v := s.view
-	return v.CanPause || v.CanResume || v.CanEndSitting || v.CanClose
+	return v.CanStartBreak || v.CanEndBreak || v.CanEndSitting || v.CanCloseMeeting
 }
 
 // itemButtons returns the buttons for the actions that the item's state allows.
@@ -134,7 +134,7 @@ func (s *Screen) askReason(i agenda.ItemRow, labelKey string, sendCommand func(s
 }
 
 func hasMoreActions(v chair.ConsoleView) bool {
-	return v.Exists && (v.CanPassChair || v.CanEndSitting || v.CanClose || canChooseActingSecretaries(v))
+	return v.Exists && (v.CanHandOverChair || v.CanEndSitting || v.CanCloseMeeting || canChooseActingSecretaries(v))
 }
 
 // canChooseActingSecretaries reports whether the user may choose which secretaries act for the chair.
@@ -146,14 +146,14 @@ func canChooseActingSecretaries(v chair.ConsoleView) bool {
 func (s *Screen) openMoreActions() {
 	s.pushPage(func() (any, bool) {
 		v := s.view
-		return []any{v.CanPassChair, v.CanSetProjectorMode, v.CanEndSitting, v.CanClose, v.Secretaries, v.ActingSecretaries, v.ActingForName, v.Phase, v.PresidingName}, hasMoreActions(v)
+		return []any{v.CanHandOverChair, v.CanSetProjectorMode, v.CanEndSitting, v.CanCloseMeeting, v.Secretaries, v.ActingSecretaries, v.ActingForName, v.Phase, v.PresidingName}, hasMoreActions(v)
 	}, func() fyne.CanvasObject {
 		v := s.view
 		var objects []fyne.CanvasObject
 		if v.PresidingName != "" {
 			objects = append(objects, widget.NewText(i18n.T("meetings.chair", v.PresidingName), widget.StyleHeading))
 		}
-		if v.CanPassChair {
+		if v.CanHandOverChair {
 			objects = append(objects, widget.NewButton(i18n.T("chair.hand_over"), widget.Outlined, s.pickNewChair).WithIcon(icons.UserCheck))
 		}
 		if v.CanSetProjectorMode {
@@ -165,10 +165,10 @@ func (s *Screen) openMoreActions() {
 		if v.CanEndSitting {
 			objects = append(objects, widget.NewButton(i18n.T("chair.end_sitting"), widget.Outlined, s.confirmEndSitting).WithIcon(icons.Clock))
 		}
-		if v.CanClose {
+		if v.CanCloseMeeting {
 			objects = append(objects, widget.NewButton(i18n.T("chair.close_meeting"), widget.Danger, s.confirmCloseMeeting).WithIcon(icons.Square))
 		}
-		if v.CanEndSitting && v.CanClose {
+		if v.CanEndSitting && v.CanCloseMeeting {
 			objects = append(objects, widget.NewText(i18n.T("chair.end_or_close"), widget.StyleSecondary))
 		}
 		return pane.FormLayout(i18n.T("chair.title"), s.closeTopPage, nil, objects...)
@@ -182,7 +182,7 @@ func (s *Screen) buildActingSecretaryList() fyne.CanvasObject {
 	for _, p := range s.view.Secretaries {
 		on := slices.Contains(s.view.ActingSecretaries, p.ID)
 		choice := input.NewChoice([]string{i18n.T("chair.acting_off"), i18n.T("chair.acting_on")}, map[bool]int{true: 1}[on], func(i int) {
-			s.showCommandResult(s.services.Chair.AllowActing(s.meetingID, p.ID, i == 1))
+			s.showCommandResult(s.services.Chair.AllowActingForChair(s.meetingID, p.ID, i == 1))
 		})
 		objects = append(objects, widget.Divider(), widget.Flow(theme.Gap,
 			widget.NewText(i18n.JoinWithDots(p.Name, p.Position), widget.StyleBody), choice))
@@ -205,7 +205,9 @@ func (s *Screen) pickPresenter() {
 		reporter = i.ReporterID
 	}
 	s.pickPerson(i18n.T("presenter.give"), reporter, func() []device.PersonRow { return s.view.Presenters },
-		func(id meeting.PersonID) { s.closePagesAndShowResult(s.services.Chair.GivePresenter(s.meetingID, id)) })
+		func(id meeting.PersonID) {
+			s.closePagesAndShowResult(s.services.Chair.AssignPresenterRole(s.meetingID, id))
+		})
 }
 
 func (s *Screen) pickNewChair() {
@@ -215,7 +217,7 @@ func (s *Screen) pickNewChair() {
 			return
 		}
 		s.confirm(widget.Confirmation{Title: i18n.T("chair.hand_over_ask", s.view.Chairs[at].Name), YesLabel: i18n.T("chair.hand_over"), NoLabel: i18n.T("common.cancel")},
-			func() { s.closePagesAndShowResult(s.services.Chair.PassChair(s.meetingID, id)) })
+			func() { s.closePagesAndShowResult(s.services.Chair.HandOverChair(s.meetingID, id)) })
 	})
 }
 

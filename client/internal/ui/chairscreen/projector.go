@@ -67,11 +67,11 @@ func (s *Screen) pickBreakLength() {
 		title = i18n.T("chair.prolong")
 	}
 	s.pushPage(func() (any, bool) {
-		return s.view.Now.Truncate(time.Minute), s.view.CanExtendBreak == prolong && (prolong || s.view.CanPause)
+		return s.view.Now.Truncate(time.Minute), s.view.CanExtendBreak == prolong && (prolong || s.view.CanStartBreak)
 	}, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("chair.pause_help"), widget.StyleSecondary)}
 		offer := func(icon icons.Name, title string, until time.Time) {
-			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() { s.closePagesAndShowResult(s.services.Chair.Pause(s.meetingID, until)) }))
+			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title}, func() { s.closePagesAndShowResult(s.services.Chair.StartBreak(s.meetingID, until)) }))
 		}
 		for _, n := range breakLengthsInMinutes {
 			until := roundedBreakEndTime(s.view.Now, n)

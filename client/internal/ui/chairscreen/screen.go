@@ -135,10 +135,10 @@ func (s *Screen) Back() bool { return s.stack.HandleEscape() }
 // Refresh updates the console from the controller and rebuilds only what has changed. Call it after every change of
 // the models, language or theme, and every few seconds to advance the times.
 func (s *Screen) Refresh() {
-	s.view = s.services.Chair.Console(s.meetingID)
+	s.view = s.services.Chair.ConsoleView(s.meetingID)
 	v := s.view
 	changed := s.header.RebuildIfChanged(s.headerModel(), s.buildHeader)
-	changed = s.noticeBanners.RebuildIfChanged([]any{v.Status.ConnState, device.ErrorCode(s.lastErr), v.Undo, v.CanUndoOpening}, s.buildNotices) || changed
+	changed = s.noticeBanners.RebuildIfChanged([]any{v.Status.ConnState, device.ErrorCode(s.lastErr), v.Undo, v.CanUndoSittingOpening}, s.buildNotices) || changed
 	changed = s.currentItemPanel.RebuildIfChanged(s.currentItemModel(), s.buildCurrentItem) || changed
 	changed = s.attendancePanel.RebuildIfChanged([]any{v.Exists, v.Phase, v.Quorum}, s.buildAttendance) || changed
 	changed = s.guestsPanel.RebuildIfChanged(v.Guests, s.buildGuests) || changed
@@ -192,11 +192,11 @@ func (s *Screen) buildHeader() fyne.CanvasObject {
 	}
 	if by := v.CoveringSecretary; by.ID != "" {
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("chair.covered_by", by.Name), i18n.T("chair.stop_cover"),
-			func() { s.showCommandResult(s.services.Chair.AllowActing(s.meetingID, by.ID, false)) })))
+			func() { s.showCommandResult(s.services.Chair.AllowActingForChair(s.meetingID, by.ID, false)) })))
 	}
 	if v.CanTakeChair {
 		objects = append(objects, widget.Inset(16, 6, widget.NewBanner(widget.BannerNotice, i18n.T("meetings.chair", v.PresidingName), i18n.T("alone.preside"),
-			func() { s.showCommandResult(s.services.Chair.PassChair(s.meetingID, s.view.Me.Person)) })))
+			func() { s.showCommandResult(s.services.Chair.HandOverChair(s.meetingID, s.view.Me.Person)) })))
 	}
 	return widget.Column(0, objects...)
 }
@@ -213,7 +213,7 @@ func (s *Screen) buildNotices() fyne.CanvasObject {
 	if back := s.view.Undo; back.ID != "" {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.left_item", back.Number), i18n.T("chair.undo"), func() { s.showCommandResult(s.services.Chair.ReturnToItem(s.meetingID)) }))
 	}
-	if s.view.CanUndoOpening {
+	if s.view.CanUndoSittingOpening {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("chair.opened"), i18n.T("chair.undo"), func() { s.showCommandResult(s.services.Chair.UndoOpening(s.meetingID)) }))
 	}
 	if len(objects) == 0 {
@@ -235,7 +235,7 @@ func (s *Screen) openDocuments(item meeting.ItemID) {
 }
 
 func (s *Screen) stopActingForChair() {
-	s.showCommandResult(s.services.Chair.AllowActing(s.meetingID, s.view.Me.Person, false))
+	s.showCommandResult(s.services.Chair.AllowActingForChair(s.meetingID, s.view.Me.Person, false))
 }
 
 func buildMeetingPhaseChip(v chair.ConsoleView) *widget.Chip {
@@ -244,8 +244,8 @@ func buildMeetingPhaseChip(v chair.ConsoleView) *widget.Chip {
 		return widget.NewChip(i18n.T("state.live_for", formatHoursMinutes(timeSinceOpened(v))), widget.ChipLive)
 	case meeting.Paused:
 		word := i18n.T(v.PhaseKey)
-		if !v.ResumesAt.IsZero() {
-			word = i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(v.ResumesAt.Local()))
+		if !v.BreakEndsAt.IsZero() {
+			word = i18n.T("meetings.paused_until", i18n.FormatTimeOfDay(v.BreakEndsAt.Local()))
 		}
 		return widget.NewChip(word, widget.ChipNotice).WithIcon(icons.Pause)
 	}

@@ -21,17 +21,17 @@ type Services struct {
 
 // ChairService runs the sitting and its agenda.
 type ChairService interface {
-	Console(meetingID string) chair.ConsoleView
+	ConsoleView(meetingID string) chair.ConsoleView
 	PerformStep(meetingID string, step chair.Step) error
-	// Pause starts a break that lasts until the given server time. A zero time means that the end is unknown.
-	Pause(meetingID string, until time.Time) error
+	// StartBreak starts a break that lasts until the given server time. A zero time means that the end is unknown.
+	StartBreak(meetingID string, until time.Time) error
 	SetProjectorMode(meetingID string, mode meeting.ProjectorView) error
 	EndSitting(meetingID string) error
 	// UndoOpening reverts the opening of the sitting.
 	UndoOpening(meetingID string) error
 	CloseMeeting(meetingID string) error
-	PassChair(meetingID string, newChair meeting.PersonID) error
-	AllowActing(meetingID string, person meeting.PersonID, enabled bool) error
+	HandOverChair(meetingID string, newChair meeting.PersonID) error
+	AllowActingForChair(meetingID string, person meeting.PersonID, enabled bool) error
 	StartItem(meetingID string, item meeting.ItemID) error
 	EndItem(meetingID string, item meeting.ItemID) error
 	SuspendItem(meetingID string, item meeting.ItemID) error
@@ -40,10 +40,10 @@ type ChairService interface {
 	// ReturnToItem goes back to the previous agenda item, after this device has moved the meeting to the next one.
 	ReturnToItem(meetingID string) error
 	WithdrawItem(meetingID string, item meeting.ItemID, reason string) error
-	GivePresenter(meetingID string, presenter meeting.PersonID) error
+	AssignPresenterRole(meetingID string, presenter meeting.PersonID) error
 	DeclinePresenterRequest(meetingID string, person meeting.PersonID) error
-	RecallFollowers(meetingID string) error
-	HoldFollowers(meetingID string, enabled bool) error
+	ReturnAllToPresenter(meetingID string) error
+	ForbidReadingAhead(meetingID string, enabled bool) error
 }
 
 // ReaderService controls the presented page.

@@ -78,7 +78,7 @@ func TestEndSittingAndCloseAreExplained(t *testing.T) {
 // A user who presents from the console can scroll the projector to the end of the page.
 func TestConsoleScrollsProjector(t *testing.T) {
 	v := viewOfMeetingInProgress()
-	v.Presenting.IsMe = true
+	v.Presenting.UserIsPresenter = true
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		r.pageIsPortrait = true
 		s.Refresh()

@@ -24,12 +24,12 @@ func hasExactText(c fyne.Canvas, text string) bool {
 func TestAfterLastItemOnlyCloseIsOffered(t *testing.T) {
 	v := viewOfMeetingInProgress()
 	v.CurrentItem = ""
-	v.NextStep = chair.Step{Kind: chair.StepClose, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
+	v.NextStep = chair.Step{Kind: chair.StepCloseMeeting, LabelKey: "chair.close_meeting", NeedsConfirmation: true, Enabled: true}
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		if !hasExactText(c, i18n.T("chair.all_done")) || hasExactText(c, i18n.T("chair.between_items")) {
 			t.Error("the console asks for another item")
 		}
-		r.view.NextStep = chair.Step{Kind: chair.StepStart, LabelKey: "chair.start_item", LabelArgs: []string{"3"}, Enabled: true}
+		r.view.NextStep = chair.Step{Kind: chair.StepStartItem, LabelKey: "chair.start_item", LabelArgs: []string{"3"}, Enabled: true}
 		s.Refresh()
 		if !hasExactText(c, i18n.T("chair.between_items")) {
 			t.Error("the console calls the meeting done")
@@ -55,7 +55,7 @@ func TestVoteStepConfirmationShowsCounts(t *testing.T) {
 		r := &fakeConsoleServices{view: v}
 		s, c := showConsole(t, r, Options{Votes: fakeVotesSection{container.NewStack()}}, theme.Options{Mode: theme.Light}, fyne.NewSize(1280, 800))
 		page := s.view.Presenting
-		if at := i18n.T("agenda.presenting_what", page.DocumentTitle, page.Position.Place.Page, page.Pages); page.DocumentTitle == "" || hasExactText(c, at) || !hasExactText(c, i18n.T("vote.chair.votes")) {
+		if at := i18n.T("agenda.presenting_what", page.DocumentTitle, page.Position.Place.Page, page.PageCount); page.DocumentTitle == "" || hasExactText(c, at) || !hasExactText(c, i18n.T("vote.chair.votes")) {
 			t.Errorf("the big screen shows the vote, and the console says %q", at)
 		}
 		pressButton(t, c, i18n.T("vote.chair.close"))

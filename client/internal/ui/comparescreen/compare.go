@@ -220,7 +220,7 @@ func (c *comparePage) showPage(s *comparedVersion, page int) {
 
 // buildVersionView builds the view of one version under its caption.
 func (c *comparePage) buildVersionView(s *comparedVersion, page int) fyne.CanvasObject {
-	caption := i18n.T("compare.version", s.version.Number, i18n.FormatShortDate(s.version.UploadedAt.Local()), page, s.version.Pages)
+	caption := i18n.T("compare.version", s.version.Number, i18n.FormatShortDate(s.version.UploadedAt.Local()), page, s.version.PageCount)
 	head := widget.Inset(16, 6, widget.NewText(caption, widget.StyleStrong))
 	switch {
 	case s.doc == nil:
@@ -260,7 +260,7 @@ func (c *comparePage) alignmentActions() []alignmentAction {
 	old := c.currentPairWithNearestPages().olderPage
 	out := []alignmentAction{
 		{icons.Minus, "compare.shift_back", old > 1, func() { c.shiftOlderVersionPages(-1) }},
-		{icons.Plus, "compare.shift_on", old < c.older.version.Pages, func() { c.shiftOlderVersionPages(1) }},
+		{icons.Plus, "compare.shift_on", old < c.older.version.PageCount, func() { c.shiftOlderVersionPages(1) }},
 	}
 	i := c.versionIndex(c.older.version.Number)
 	if i > 0 {

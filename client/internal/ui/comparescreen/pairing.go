@@ -71,10 +71,10 @@ func pairByOffset(olderPageCount, newerPageCount, shift int) []pagePair {
 // alignPages recomputes the page pairs and stays on the current pages. A manual shift overrides pairing by text.
 func (c *comparePage) alignPages() {
 	was := c.currentPair()
-	rows := pairByOffset(c.older.version.Pages, c.newer.version.Pages, c.pageOffset)
+	rows := pairByOffset(c.older.version.PageCount, c.newer.version.PageCount, c.pageOffset)
 	if !c.manualPairing {
-		if pages, known := c.Reader.PageMapping(c.meetingID, c.item, c.doc, c.older.version.Number, c.newer.version.Number); known && len(pages) == c.older.version.Pages {
-			rows = pairByContent(pages, c.newer.version.Pages)
+		if pages, known := c.Reader.PageMapping(c.meetingID, c.item, c.doc, c.older.version.Number, c.newer.version.Number); known && len(pages) == c.older.version.PageCount {
+			rows = pairByContent(pages, c.newer.version.PageCount)
 		}
 	}
 	if !slices.Equal(rows, c.pagePairs) {
@@ -128,7 +128,7 @@ func (c *comparePage) showPairAtIndex(rowIndex int) {
 // shiftOlderVersionPages shifts all pages of the older version against the newer one and switches to manual pairing.
 func (c *comparePage) shiftOlderVersionPages(delta int) {
 	p := c.currentPairWithNearestPages()
-	if to := p.olderPage + delta; to >= 1 && to <= c.older.version.Pages {
+	if to := p.olderPage + delta; to >= 1 && to <= c.older.version.PageCount {
 		c.manualPairing, c.pageOffset = true, to-p.newerPage
 		c.alignPages()
 		c.currentPairIndex = c.indexOfPair(pagePair{to, p.newerPage})

@@ -53,7 +53,7 @@ func shortVersionLabel(s *comparedVersion, page int) string {
 	if page == 0 {
 		return i18n.T("compare.version_short", s.version.Number, i18n.FormatShortDate(s.version.UploadedAt.Local()))
 	}
-	return i18n.T("compare.version_tiny", s.version.Number, page, s.version.Pages)
+	return i18n.T("compare.version_tiny", s.version.Number, page, s.version.PageCount)
 }
 
 func (c *comparePage) setAlignControlsVisible(enabled bool) {

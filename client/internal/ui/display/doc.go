@@ -50,8 +50,8 @@ type Document interface {
 	pageview.Source
 	Hash() string
 	Outline() []protocol.OutlineEntry
-	// MayCopy reports whether the author of the document allows copying its text.
-	MayCopy() bool
+	// AllowsCopyingText reports whether the author of the document allows copying its text.
+	AllowsCopyingText() bool
 	// Signatures returns the digital signatures, earliest first.
 	Signatures() []protocol.Signature
 	// Text returns the words of a page with their positions. It may block on the network.

@@ -213,13 +213,13 @@ func (f *Finder) statusMessages() []fyne.CanvasObject {
 	}
 	if v.Offline {
 		text := i18n.T("search.kept")
-		if v.UncachedPages > 0 {
-			text += " " + i18n.N("search.missing", v.UncachedPages)
+		if v.UncachedPageCount > 0 {
+			text += " " + i18n.N("search.missing", v.UncachedPageCount)
 		}
 		out = append(out, widget.NewBanner(widget.BannerOffline, text, "", nil))
 	}
-	if v.UnindexedPages > 0 {
-		say(i18n.N("search.unread", v.UnindexedPages))
+	if v.UnindexedPageCount > 0 {
+		say(i18n.N("search.unread", v.UnindexedPageCount))
 	}
 	for i, s := range v.Unsearchable {
 		if i == maxListedScannedDocuments {
@@ -227,8 +227,8 @@ func (f *Finder) statusMessages() []fyne.CanvasObject {
 			break
 		}
 		text := i18n.T("search.scan", s.Title)
-		if !s.FullyScanned {
-			text = i18n.N("search.scanned_pages", s.ScannedPages, s.Title)
+		if !s.AllPagesAreScans {
+			text = i18n.N("search.scanned_pages", s.ScannedPageCount, s.Title)
 		}
 		out = append(out, widget.Row(8, 1, widget.NewIcon(icons.ScanText, theme.NoticeColor, 24), widget.NewText(text, widget.StyleSecondary)))
 	}

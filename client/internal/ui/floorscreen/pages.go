@@ -48,7 +48,7 @@ func (c *Section) openQueueEntry(person meeting.PersonID) {
 				objects = append(objects, widget.NewButton(i18n.T("floor.first"), widget.Outlined, func() { c.closePagesAndShowResult(c.actions.MoveInQueue(c.meetingID, person, first)) }).WithIcon(icons.ArrowUp))
 			}
 		}
-		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesAndShowResult(c.actions.WithdrawFloorRequest(c.meetingID, person)) }).WithIcon(icons.X))
+		objects = append(objects, widget.NewButton(i18n.T("floor.drop"), widget.Outlined, func() { c.closePagesAndShowResult(c.actions.WithdrawRequestToSpeak(c.meetingID, person)) }).WithIcon(icons.X))
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil, objects...)
 	})
 }
@@ -56,11 +56,11 @@ func (c *Section) openQueueEntry(person meeting.PersonID) {
 // openAddSpeaker opens a page on which the chair adds a person to the speaker queue, for example someone who raised a
 // hand.
 func (c *Section) openAddSpeaker() {
-	c.pushPage(func() (any, bool) { return c.actions.FloorCandidates(c.meetingID), c.view.Item != "" }, func() fyne.CanvasObject {
+	c.pushPage(func() (any, bool) { return c.actions.SpeakerCandidates(c.meetingID), c.view.Item != "" }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("floor.enter_help"), widget.StyleSecondary)}
-		for _, p := range c.actions.FloorCandidates(c.meetingID) {
+		for _, p := range c.actions.SpeakerCandidates(c.meetingID) {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: p.Name, Subtitle: p.Position, Compact: true},
-				func() { c.closePagesAndShowResult(c.actions.RequestFloor(c.meetingID, p.ID, floor.NewPoint)) }))
+				func() { c.closePagesAndShowResult(c.actions.RequestToSpeak(c.meetingID, p.ID, floor.NewPoint)) }))
 		}
 		return pane.FormLayout(i18n.T("floor.enter"), c.closeTopPage, nil, objects...)
 	})
@@ -86,7 +86,7 @@ func (c *Section) openQueueOptions() {
 		}
 		each[0] = i18n.T("floor.no_limit")
 		list := input.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[v.QueueClosed],
-			func(i int) { c.showCommandResult(c.actions.CloseFloor(c.meetingID, i == 1)) })
+			func(i int) { c.showCommandResult(c.actions.SetSpeakerQueueClosed(c.meetingID, i == 1)) })
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil,
 			widget.NewText(i18n.T("floor.each"), widget.StyleStrong),
 			input.NewChoice(each, slices.Index(speechTimeLimits, v.TimeLimit), func(i int) { c.actions.SetSpeechTimeLimit(c.meetingID, speechTimeLimits[i]); c.showCommandResult(nil) }),

@@ -18,7 +18,7 @@ import (
 type QuestionActions interface {
 	Questions(meetingID string) speakers.QuestionsView
 	WithdrawQuestion(meetingID string, q floor.QuestionID) error
-	CallQuestion(meetingID string, q floor.QuestionID) error
+	StartAnsweringQuestion(meetingID string, q floor.QuestionID) error
 	MarkQuestionAnswered(meetingID string, q floor.QuestionID) error
 	SetQuestionsEnabled(meetingID string, enabled bool) error
 }
@@ -64,8 +64,8 @@ func (c *Section) openQuestion(id floor.QuestionID) {
 		settle := widget.Outlined
 		if q.BeingAnswered {
 			settle = widget.Filled
-		} else if q.CanCall {
-			objects = append(objects, widget.NewButton(i18n.T("question.call", q.Addressee.Name), widget.Filled, func() { c.closePagesAndShowResult(c.actions.CallQuestion(c.meetingID, id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand))
+		} else if q.CanStartAnswer {
+			objects = append(objects, widget.NewButton(i18n.T("question.call", q.Addressee.Name), widget.Filled, func() { c.closePagesAndShowResult(c.actions.StartAnsweringQuestion(c.meetingID, id)) }).WithHeight(widget.HeightLarge).WithIcon(icons.Hand))
 		}
 		objects = append(objects,
 			widget.NewButton(i18n.T("question.settle"), settle, func() { c.closePagesAndShowResult(c.actions.MarkQuestionAnswered(c.meetingID, id)) }).WithIcon(icons.Check),

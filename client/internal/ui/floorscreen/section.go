@@ -21,15 +21,15 @@ import (
 // Actions is the part of the speaker service that the speaker queue uses.
 type Actions interface {
 	Floor(meetingID string) speakers.FloorView
-	FloorCandidates(meetingID string) []device.PersonRow
-	RequestFloor(meetingID string, person meeting.PersonID, kind floor.Kind) error
-	WithdrawFloorRequest(meetingID string, person meeting.PersonID) error
+	SpeakerCandidates(meetingID string) []device.PersonRow
+	RequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
+	WithdrawRequestToSpeak(meetingID string, person meeting.PersonID) error
 	GiveFloor(meetingID string, person meeting.PersonID, asPresenter bool) error
-	ExtendFloor(meetingID string, extra time.Duration) error
-	EndFloor(meetingID string, person meeting.PersonID) error
+	ExtendSpeakingTime(meetingID string, extra time.Duration) error
+	EndSpeech(meetingID string, person meeting.PersonID) error
 	MoveInQueue(meetingID string, person, before meeting.PersonID) error
 	SortQueue(meetingID string, order floor.Sorting) error
-	CloseFloor(meetingID string, enabled bool) error
+	SetSpeakerQueueClosed(meetingID string, enabled bool) error
 	SetSpeechTimeLimit(meetingID string, limit time.Duration)
 	QuestionActions
 }
@@ -136,9 +136,9 @@ func (c *Section) buildSpeaker() []fyne.CanvasObject {
 		widget.Row(8, 0, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.Accent)), c.speakerTimerChip),
 		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.Position, widget.StyleSecondary))}
 	if c.view.CanGiveFloor {
-		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.Outlined, func() { c.showCommandResult(c.actions.EndFloor(c.meetingID, s.ID)) })}
+		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("floor.end"), widget.Outlined, func() { c.showCommandResult(c.actions.EndSpeech(c.meetingID, s.ID)) })}
 		if s.HasTimeLimit {
-			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechTimeExtension/time.Minute)), widget.Outlined, func() { c.showCommandResult(c.actions.ExtendFloor(c.meetingID, speechTimeExtension)) }))
+			buttons = append(buttons, widget.NewButton(i18n.T("floor.extend", int(speechTimeExtension/time.Minute)), widget.Outlined, func() { c.showCommandResult(c.actions.ExtendSpeakingTime(c.meetingID, speechTimeExtension)) }))
 		}
 		out = append(out, widget.Flow(8, buttons...))
 	}

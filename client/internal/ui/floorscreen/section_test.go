@@ -37,22 +37,22 @@ func (f *fakeSpeakerActions) record(format string, args ...any) error {
 }
 
 func (f *fakeSpeakerActions) Floor(string) speakers.FloorView { return f.view }
-func (f *fakeSpeakerActions) FloorCandidates(string) []device.PersonRow {
+func (f *fakeSpeakerActions) SpeakerCandidates(string) []device.PersonRow {
 	return []device.PersonRow{{ID: "tuan", Name: "Trần Anh Tuấn", Position: "Phó Chủ tịch Ủy ban nhân dân"}, {ID: "huong", Name: "Vũ Thị Hương", Position: "Giám đốc Sở Nội vụ"}}
 }
-func (f *fakeSpeakerActions) RequestFloor(_ string, person meeting.PersonID, kind floor.Kind) error {
+func (f *fakeSpeakerActions) RequestToSpeak(_ string, person meeting.PersonID, kind floor.Kind) error {
 	return f.record("ask %s %s", person, kind)
 }
-func (f *fakeSpeakerActions) WithdrawFloorRequest(_ string, person meeting.PersonID) error {
+func (f *fakeSpeakerActions) WithdrawRequestToSpeak(_ string, person meeting.PersonID) error {
 	return f.record("drop %s", person)
 }
 func (f *fakeSpeakerActions) GiveFloor(_ string, person meeting.PersonID, asPresenter bool) error {
 	return f.record("give %s %t", person, asPresenter)
 }
-func (f *fakeSpeakerActions) ExtendFloor(_ string, extra time.Duration) error {
+func (f *fakeSpeakerActions) ExtendSpeakingTime(_ string, extra time.Duration) error {
 	return f.record("extend %s", extra)
 }
-func (f *fakeSpeakerActions) EndFloor(_ string, person meeting.PersonID) error {
+func (f *fakeSpeakerActions) EndSpeech(_ string, person meeting.PersonID) error {
 	return f.record("end %s", person)
 }
 func (f *fakeSpeakerActions) MoveInQueue(_ string, person, before meeting.PersonID) error {
@@ -61,7 +61,7 @@ func (f *fakeSpeakerActions) MoveInQueue(_ string, person, before meeting.Person
 func (f *fakeSpeakerActions) SortQueue(_ string, order floor.Sorting) error {
 	return f.record("sort %s", order)
 }
-func (f *fakeSpeakerActions) CloseFloor(_ string, enabled bool) error {
+func (f *fakeSpeakerActions) SetSpeakerQueueClosed(_ string, enabled bool) error {
 	return f.record("close %t", enabled)
 }
 func (f *fakeSpeakerActions) SetSpeechTimeLimit(_ string, limit time.Duration) {
@@ -72,7 +72,7 @@ func (f *fakeSpeakerActions) Questions(string) speakers.QuestionsView { return f
 func (f *fakeSpeakerActions) WithdrawQuestion(_ string, q floor.QuestionID) error {
 	return f.record("withdraw %s", q)
 }
-func (f *fakeSpeakerActions) CallQuestion(_ string, q floor.QuestionID) error {
+func (f *fakeSpeakerActions) StartAnsweringQuestion(_ string, q floor.QuestionID) error {
 	return f.record("call %s", q)
 }
 func (f *fakeSpeakerActions) MarkQuestionAnswered(_ string, q floor.QuestionID) error {
@@ -84,7 +84,7 @@ func (f *fakeSpeakerActions) SetQuestionsEnabled(_ string, enabled bool) error {
 
 // pendingQuestionView returns a view with one unanswered question.
 func pendingQuestionView() speakers.QuestionsView {
-	return speakers.QuestionsView{Enabled: true, Rows: []speakers.QuestionRow{{ID: "q1", CanCall: true,
+	return speakers.QuestionsView{Enabled: true, Rows: []speakers.QuestionRow{{ID: "q1", CanStartAnswer: true,
 		Asker: device.PersonRow{ID: "anh", Name: "Phạm Thị Ngọc Ánh"}, Addressee: device.PersonRow{ID: "ha", Name: "Lê Thu Hà"},
 		Text: "Đề nghị cho biết vì sao tiến độ giải ngân vốn đầu tư công của thành phố đến nay mới đạt 52% kế hoạch, và giải pháp để hoàn thành trong quý IV?"}}}
 }

@@ -62,7 +62,7 @@ type AgendaService interface {
 
 // SearchService is the part of reader.Service that searches text.
 type SearchService interface {
-	Units() []string
+	OrganizationUnits() []string
 	FindMeetings(filter reader.MeetingFilter, query string) error
 	FindMoreMeetings()
 	MeetingSearchResults() reader.MeetingSearchView

@@ -36,7 +36,7 @@ type Page struct {
 // Model implements shell.View.
 func (v *Page) Model() any {
 	v.meetingsView, v.readingList, v.submissions = v.Agenda.Meetings(), v.Agenda.ReadingList(), v.requestedSubmissions()
-	v.readingList.Updates, v.readingList.Priority = roundReadingListProgress(v.readingList.Updates), roundReadingListProgress(v.readingList.Priority)
+	v.readingList.Updates, v.readingList.PriorityDocuments = roundReadingListProgress(v.readingList.Updates), roundReadingListProgress(v.readingList.PriorityDocuments)
 	v.tasks, v.takeoverCandidateCount = v.TaskSection(), len(v.Admin.TakeoverCandidates())
 	return meetingsModel{v.meetingsView, v.readingList, v.submissions, v.tasks.Model, v.takeoverCandidateCount, v.meetingSearch.snapshot()}
 }
@@ -113,7 +113,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 	}
 	objects = append(objects, v.buildMeetingSection("meetings.today", today)...)
 	objects = append(objects, v.buildReadingListSection("toread.news", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Updates }, v.readingList)...)
-	objects = append(objects, v.buildReadingListSection("toread.first", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.Priority }, v.readingList)...)
+	objects = append(objects, v.buildReadingListSection("toread.first", func(r agenda.ReadingListView) []agenda.ReadingListEntry { return r.PriorityDocuments }, v.readingList)...)
 	objects = append(objects, v.buildMeetingSection("meetings.coming", later)...)
 	if v.meetingsView.CanCreate && v.OpenSecretaryConsole != nil {
 		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("desk.title"), widget.Outlined, func() {

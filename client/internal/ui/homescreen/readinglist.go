@@ -46,24 +46,24 @@ func (a *Area) buildReadingListCard(e agenda.ReadingListEntry) fyne.CanvasObject
 	}
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: e.Document.Title, Subtitle: display.JoinWithDots(at, e.MeetingTitle, display.FormatSchedule(e.Starts, time.Time{})), ShowChevron: true}
 	switch e.Kind {
-	case agenda.UpdateSchedule:
+	case agenda.UpdateKindSchedule:
 		data.Badge.Icon, data.Title = icons.Clock, e.MeetingTitle
 		data.Subtitle = display.JoinWithDots(display.FormatSchedule(e.Starts, time.Time{}), a.meetingVenue(e.MeetingID))
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.time"), widget.ChipNotice))
-	case agenda.UpdateItem:
+	case agenda.UpdateKindItem:
 		data.Badge = widget.Badge{Text: e.ItemNumber}
 		if data.Title = e.ItemTitle; e.ItemTitle == "" {
 			data.Title = i18n.T("state.restricted")
 		}
 		data.Subtitle = display.JoinWithDots(e.MeetingTitle, display.FormatSchedule(e.Starts, time.Time{}))
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.item"), widget.ChipNotice))
-	case agenda.UpdateDocument:
+	case agenda.UpdateKindDocument:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread.document"), widget.ChipNotice))
 	}
 	if e.Duty != "" {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("toread."+string(e.Duty)), widget.ChipAccent))
 	}
-	if e.Kind == "" || e.Kind == agenda.UpdateVersion {
+	if e.Kind == "" || e.Kind == agenda.UpdateKindVersion {
 		data.Chips = append(data.Chips, display.ReadingStatusChips(e.Document, true)...)
 	}
 	return widget.NewCard(data, func() { a.OpenReadingListEntry(e) })

@@ -15,7 +15,7 @@ import (
 func TestReadingListEntriesOpenTheirTargets(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReadingListView = screentest.SampleReadingList()
-	f.ReadingListView.Priority = nil
+	f.ReadingListView.PriorityDocuments = nil
 	f.MeetingsView.Running, f.MeetingsView.AutoOpenID = nil, ""
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap(f.ReadingListView.Updates[0].Document.Title)

@@ -148,7 +148,7 @@ func (f *meetingSearch) filterControls(past []agenda.MeetingRow) (out []fyne.Can
 			f.setFilter(in)
 		}))
 	}
-	if len(f.Search.Units()) > 1 {
+	if len(f.Search.OrganizationUnits()) > 1 {
 		out = append(out, f.buildUnitFilterButton())
 	}
 	return out
@@ -244,7 +244,7 @@ type unitPicker struct {
 }
 
 func (v *unitPicker) Model() any {
-	v.units = v.finder.Search.Units()
+	v.units = v.finder.Search.OrganizationUnits()
 	return v.units
 }
 

@@ -25,7 +25,7 @@ func fakeWithColleagueMeetings() *screentest.Fake {
 
 func TestTakeoverIsShownToFormerSecretary(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.MeetingsView.Upcoming[0].TakenOver = agenda.Takeover{Name: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
+	f.MeetingsView.Upcoming[0].TakenOver = agenda.SecretaryTakeover{Name: "Vũ Thu Hà", At: screentest.SampleMeetingTime}
 	if s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize); !s.ShowsText(i18n.T("takeover.told", "Vũ Thu Hà", i18n.FormatShortDate(screentest.SampleMeetingTime))) {
 		t.Error("the takeover is not shown")
 	}

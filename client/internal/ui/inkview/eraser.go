@@ -30,7 +30,7 @@ func (v *View) editableStrokes(target annotations.InkTarget, wholeStrokes bool) 
 		return v.state.Private.StrokesOnPage(target.Page)
 	}
 	all := v.state.Shared.StrokesOnPage(target.Page)
-	if wholeStrokes && v.state.CanEraseAny {
+	if wholeStrokes && v.state.CanEraseOthersStrokes {
 		return all
 	}
 	kept := all[:0]

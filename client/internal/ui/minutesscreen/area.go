@@ -31,15 +31,15 @@ type Services struct {
 
 // MinutesService is the part of minutes.Service that this package uses.
 type MinutesService interface {
-	// NotesTaken returns the newest notes. Here and in the other methods, item is the selected item; "" means the
+	// NotesView returns the newest notes. Here and in the other methods, item is the selected item; "" means the
 	// running item for writing and all notes for reading.
-	NotesTaken(meetingID string, item meeting.ItemID, limit int) minutes.View
+	NotesView(meetingID string, item meeting.ItemID, limit int) minutes.View
 	NoteTargets(meetingID string) []minutes.NoteTarget
 	UpdateNoteDraft(meetingID string, item meeting.ItemID, text string)
 	TakeNote(meetingID string, item meeting.ItemID, text string) error
-	EditNote(meetingID string, r minutes.Row, text string) error
-	RemoveNote(meetingID string, r minutes.Row) error
-	RestoreNote(meetingID string, r minutes.Row) error
+	EditNote(meetingID string, r minutes.NoteRow, text string) error
+	RemoveNote(meetingID string, r minutes.NoteRow) error
+	RestoreNote(meetingID string, r minutes.NoteRow) error
 }
 
 // ConclusionService is the part of conclusions.Service that this package uses.

@@ -61,7 +61,7 @@ type conclusionModel struct {
 func (v *conclusionPage) Model() any {
 	v.conclusionView = v.Conclusions.Conclusion(v.meetingID, v.item)
 	m := v.conclusionView
-	m.Item.UsedTime, m.Item.Overtime, m.Item.Documents = 0, false, nil
+	m.Item.UsedTime, m.Item.ExceedsPlannedTime, m.Item.Documents = 0, false, nil
 	v.tasks = v.TaskSection(v.meetingID, v.item, m.Item.Conclusion.Revision)
 	return conclusionModel{m, v.tasks.Model, v.hasDraft(), i18n.CurrentLanguage()}
 }
@@ -77,7 +77,7 @@ func conclusionDraftKey(meetingID string, item meeting.ItemID) string {
 
 func (v *conclusionPage) Draw() fyne.CanvasObject {
 	top := widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title())
-	if !v.conclusionView.Visible {
+	if !v.conclusionView.ItemVisible {
 		return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.T("agenda.gone"), i18n.Refusal("not_found"), nil)), nil)
 	}
 	conclusion := v.conclusionView.Item.Conclusion
@@ -149,11 +149,11 @@ func (v *conclusionPage) buttons() fyne.CanvasObject {
 	}
 	if v.conclusionView.CanShowOnProjector {
 		key := "conclusion.show"
-		if v.conclusionView.OnProjector {
+		if v.conclusionView.ShownOnProjector {
 			key = "conclusion.hide"
 		}
 		add(key, icons.Presentation, func() {
-			v.Shell.ShowCommandResult(v.Conclusions.ShowConclusion(v.meetingID, !v.conclusionView.OnProjector))
+			v.Shell.ShowCommandResult(v.Conclusions.ShowConclusion(v.meetingID, !v.conclusionView.ShownOnProjector))
 		})
 	}
 	if len(out) == 0 {

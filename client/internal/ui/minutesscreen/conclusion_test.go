@@ -70,7 +70,7 @@ func TestChairProjectsAndApprovesConclusion(t *testing.T) {
 	s.ExpectCommands("show conclusion true")
 	s.Tap(i18n.T("conclusion.approve"))
 	s.ExpectCommands("approve 2 of i2")
-	f.ConclusionView.OnProjector = true
+	f.ConclusionView.ShownOnProjector = true
 	s.Update()
 	s.Tap(i18n.T("conclusion.hide"))
 	s.ExpectCommands("show conclusion false")

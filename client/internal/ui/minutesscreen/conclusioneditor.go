@@ -56,7 +56,7 @@ func (v *conclusionEditor) refreshParts() {
 		}
 		return widget.NewBanner(widget.BannerNotice, i18n.T("conclusion.newer", conclusion.AuthorName, i18n.FormatTimeOfDay(conclusion.At.Local())), "", nil)
 	})
-	notes := v.Minutes.NotesTaken(v.page.meetingID, v.page.item, maxInsertableNotes).Rows
+	notes := v.Minutes.NotesView(v.page.meetingID, v.page.item, maxInsertableNotes).Rows
 	if v.insertableTexts.RebuildIfChanged([]any{v.conclusionView.Item.Votes, v.conclusionView.Speakers, notes}, func() fyne.CanvasObject { return v.buildInsertableTexts(notes) }) || changed {
 		v.scroll.Refresh()
 	}
@@ -94,7 +94,7 @@ func (v *conclusionEditor) Draw() fyne.CanvasObject {
 }
 
 // buildInsertableTexts lists the vote results, the speakers and the secretary's notes of the item for insertion.
-func (v *conclusionEditor) buildInsertableTexts(notes []minutes.Row) fyne.CanvasObject {
+func (v *conclusionEditor) buildInsertableTexts(notes []minutes.NoteRow) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	group := func(key string, all []fyne.CanvasObject) {
 		if len(all) > 0 {

@@ -37,7 +37,7 @@ type minutesPage struct {
 	meetingID       string
 	selectedItem    meeting.ItemID // "" means the running item, and lists all notes
 	maxListedNotes  int
-	lastRemovedNote *minutes.Row // the last deleted note, for undo
+	lastRemovedNote *minutes.NoteRow // the last deleted note, for undo
 	notesView       minutes.View
 	scroll          *widget.Scroll
 	newNoteField    *input.TextField
@@ -51,7 +51,7 @@ func (v *minutesPage) Title() string { return i18n.T("noting.title") }
 
 // Model omits the data that changes during typing. The components that show that data update themselves.
 func (v *minutesPage) Model() any {
-	v.notesView = v.Minutes.NotesTaken(v.meetingID, v.selectedItem, v.maxListedNotes)
+	v.notesView = v.Minutes.NotesView(v.meetingID, v.selectedItem, v.maxListedNotes)
 	if v.header != nil && v.language == i18n.CurrentLanguage() {
 		v.refreshParts()
 	}
@@ -84,7 +84,7 @@ func (v *minutesPage) Draw() fyne.CanvasObject {
 	v.header, v.notes = pane.NewComponent(), pane.NewComponent()
 	b := pane.ScrollBody(v.scroll, minutesColumnWidth, v.header.Object(), widget.Row(theme.Gap, 0, v.newNoteField,
 		widget.NewButton(i18n.T("noting.take"), widget.Filled, v.addNote)), v.notes.Object())
-	v.notesView = v.Minutes.NotesTaken(v.meetingID, v.selectedItem, v.maxListedNotes)
+	v.notesView = v.Minutes.NotesView(v.meetingID, v.selectedItem, v.maxListedNotes)
 	v.refreshParts()
 	return widget.Frame(top, b, nil)
 }
@@ -170,7 +170,7 @@ func (v *minutesPage) buildNoteList() fyne.CanvasObject {
 	return widget.Column(4, objects...)
 }
 
-func (v *minutesPage) noteRow(r minutes.Row) fyne.CanvasObject {
+func (v *minutesPage) noteRow(r minutes.NoteRow) fyne.CanvasObject {
 	number, by, edited := "", "", ""
 	if r.ItemNumber != "" && v.selectedItem == "" {
 		number = i18n.T("agenda.item", r.ItemNumber)
@@ -236,7 +236,7 @@ type noteEditor struct {
 	shell.DraftField
 	*Area
 	page   *minutesPage
-	row    minutes.Row
+	row    minutes.NoteRow
 	scroll *widget.Scroll
 }
 

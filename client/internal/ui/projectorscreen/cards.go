@@ -54,15 +54,15 @@ func (p *Page) messageCard(title, headline, help string) fyne.CanvasObject {
 func (p *Page) buildBreakCard() fyne.CanvasObject {
 	v := p.projectorView
 	switch {
-	case v.ResumesAt.IsZero():
+	case v.BreakEndsAt.IsZero():
 		return p.messageCard(v.Title, i18n.T("projector.paused"), "")
-	case !v.Now.Before(v.ResumesAt):
+	case !v.Now.Before(v.BreakEndsAt):
 		return p.messageCard(v.Title, i18n.T("projector.come_in"), "")
 	}
 	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
 		return widget.Column(4, widget.NewText(i18n.T("projector.break"), widget.StyleTitle.Centered().Colored(theme.Accent)),
 			widget.NewText(i18n.T("projector.resumes"), widget.StyleTitle.Centered()),
-			widget.NewText(i18n.FormatTimeOfDay(v.ResumesAt.Local()), widget.StyleLargeNumber.Scaled(4-0.7*float32(size)).Centered()))
+			widget.NewText(i18n.FormatTimeOfDay(v.BreakEndsAt.Local()), widget.StyleLargeNumber.Scaled(4-0.7*float32(size)).Centered()))
 	})
 }
 
@@ -203,7 +203,7 @@ func (p *Page) qrCode() fyne.CanvasObject {
 func stripItemDetails(items []agenda.ItemRow) []agenda.ItemRow {
 	out := slices.Clone(items)
 	for i := range out {
-		out[i].UsedTime, out[i].Overtime, out[i].Documents, out[i].Votes = 0, false, nil, nil
+		out[i].UsedTime, out[i].ExceedsPlannedTime, out[i].Documents, out[i].Votes = 0, false, nil, nil
 	}
 	return out
 }

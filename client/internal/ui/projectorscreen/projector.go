@@ -99,10 +99,10 @@ func (p *Page) Model() any {
 	m.Viewport = nil
 	if v := m.Vote; v != nil {
 		shown := *v
-		shown.Remaining = shown.Remaining.Truncate(time.Second)
+		shown.RemainingTime = shown.RemainingTime.Truncate(time.Second)
 		m.Vote = &shown
 	}
-	m.Item.UsedTime, m.Item.Overtime, m.Item.Documents = 0, false, nil
+	m.Item.UsedTime, m.Item.ExceedsPlannedTime, m.Item.Documents = 0, false, nil
 	m.Items = stripItemDetails(m.Items)
 	m.Document.Progress = session.DownloadProgress{}
 	m.Status = agenda.Status{ConnState: m.Status.ConnState}
@@ -113,7 +113,7 @@ func (p *Page) Model() any {
 // new one is ready.
 func (p *Page) loadDocument() {
 	const again = 3 * time.Second
-	want := p.projectorView.Hash
+	want := p.projectorView.DocumentHash
 	if want == "" {
 		p.doc, p.documentHash = nil, ""
 		return
@@ -152,7 +152,7 @@ func (p *Page) followPresenterViewport() {
 // showAnnotations shows the shared annotation layer of the page and the presenter's laser pointer.
 func (p *Page) showAnnotations() {
 	v := annotations.InkView{}
-	if p.doc != nil && p.documentHash == p.projectorView.Hash {
+	if p.doc != nil && p.documentHash == p.projectorView.DocumentHash {
 		v = p.Chair.ProjectorInk()
 	}
 	if at := v.Laser; at != nil { // keep the pointer in view
@@ -289,7 +289,7 @@ func (p *Page) header() fyne.CanvasObject {
 	if utf8.RuneCountInString(item) <= maxOneLineTitleRunes || v.PresenterIsReporter || v.Speaker != "" { // a long title displaces the name of someone who only turns pages
 		objects = append(objects, p.speakerLabel()...)
 	}
-	objects = append(objects, widget.NewText(i18n.T("projector.page", v.Page, v.Pages), widget.StyleStrong.Colored(theme.Secondary)))
+	objects = append(objects, widget.NewText(i18n.T("projector.page", v.Page, v.PageCount), widget.StyleStrong.Colored(theme.Secondary)))
 	// While offline, the last page stays visible with a small indicator.
 	if mark := display.ConnectionChip(v.Status); mark != nil {
 		objects = append(objects, mark)

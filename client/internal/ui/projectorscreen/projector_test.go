@@ -84,9 +84,9 @@ func projectorStates() []struct {
 	}
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedLive, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
-	vote := func(v *chair.ProjectorView) *votes.ProjectedVote {
-		out := &votes.ProjectedVote{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v"}, Question: "Thông qua nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027",
-			Mode: poll.NamedLive, State: meeting.Polling, Turnout: 14, Voters: 19}
+	vote := func(v *chair.ProjectorView) *votes.VoteOnProjector {
+		out := &votes.VoteOnProjector{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v"}, Question: "Thông qua nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027",
+			Mode: poll.NamedLive, State: meeting.Polling, VotedCount: 14, VoterCount: 19}
 		for _, o := range p.Options {
 			out.Choices = append(out.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side})
 		}
@@ -119,9 +119,9 @@ func projectorStates() []struct {
 			}
 			t := poll.Tally(p, roll, voteCards)
 			shown.Result = &votes.VoteResult{Verdict: t.Verdict, Headline: t.VerdictHeadline(p), Sentence: t.VerdictSentence(p), RuleCitation: t.Rule.SourcePhrase(),
-				Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast}
+				MemberCount: t.Members, PresentCount: t.Present, VoterCount: t.Voters, BallotCount: t.Cast}
 			for i, o := range t.Options {
-				shown.Result.Outcomes = append(shown.Result.Outcomes, votes.Outcome{Choice: shown.Choices[i], Count: o.Count})
+				shown.Result.OptionResults = append(shown.Result.OptionResults, votes.OptionResult{Choice: shown.Choices[i], VoteCount: o.Count})
 			}
 		}},
 		{"conclusion", func(v *chair.ProjectorView) {
@@ -131,9 +131,9 @@ func projectorStates() []struct {
 			v.CurrentItemHidden, v.Item, v.Page, v.Document, v.Presenter = true, agenda.ItemRow{}, 0, agenda.DocumentRow{}, ""
 		}},
 		{"break", func(v *chair.ProjectorView) {
-			v.Phase, v.ResumesAt = meeting.Paused, screentest.SampleMeetingTime.Add(15*time.Minute)
+			v.Phase, v.BreakEndsAt = meeting.Paused, screentest.SampleMeetingTime.Add(15*time.Minute)
 		}},
-		{"come-in", func(v *chair.ProjectorView) { v.Phase, v.ResumesAt = meeting.Paused, screentest.SampleMeetingTime }},
+		{"come-in", func(v *chair.ProjectorView) { v.Phase, v.BreakEndsAt = meeting.Paused, screentest.SampleMeetingTime }},
 		{"thanks", func(v *chair.ProjectorView) { v.Phase = meeting.Closed }},
 	}
 }

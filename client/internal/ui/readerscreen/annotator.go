@@ -97,7 +97,7 @@ type annotatorState struct {
 func (p *annotator) model() annotatorState {
 	r := p.reader
 	p.inkState = annotations.InkView{}
-	if r.doc != nil && r.documentHash == r.readerView.Hash {
+	if r.doc != nil && r.documentHash == r.readerView.DocumentHash {
 		p.inkState = r.Ink.Ink(r.meetingID)
 	}
 	p.view.Show(p.inkState)
@@ -111,7 +111,7 @@ func (p *annotator) model() annotatorState {
 	for _, w := range v.Authors {
 		people = append(people, i18n.T("ink.writer", w.Name, w.StrokeCount))
 	}
-	return annotatorState{p.view.IsDrawingEnabled(), v.Pen, v.Target.IsShared, v.MayShare, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanUseLaser, v.OpenToAll, v.Locked, v.Hidden,
+	return annotatorState{p.view.IsDrawingEnabled(), v.Pen, v.Target.IsShared, v.CanWriteSharedLayer, v.ShareDeniedKey, v.CanUndo, v.CanRedo, v.CanUseLaser, v.OpenToAll, v.Locked, v.Hidden,
 		v.CanOpenToAll, v.CanLock, v.CanHide, v.CanClear, v.OldestSourceVersion, p.view.SelectedCount(), strings.Join(pages, ", "), strings.Join(people, "\n"), p.view.HasDetectedStylus(), p.positionOfOldVersionNotes()}
 }
 
@@ -129,7 +129,7 @@ func (p *annotator) setEnabled(enabled bool) {
 		r.panel = noPanel
 		r.Shell.Window.Canvas().Unfocus()
 	} else if p.inkState.Target.IsShared {
-		_ = r.Ink.ShareInk(r.meetingID, false) // only turning it on can fail
+		_ = r.Ink.SelectSharedLayer(r.meetingID, false) // only turning it on can fail
 	}
 	r.Shell.Redraw()
 }
@@ -137,12 +137,12 @@ func (p *annotator) setEnabled(enabled bool) {
 // selectSharedLayer selects the shared or the private layer.
 func (p *annotator) selectSharedLayer(enabled bool) {
 	r := p.reader
-	if enabled && !p.inkState.MayShare {
+	if enabled && !p.inkState.CanWriteSharedLayer {
 		r.Shell.ShowToast(i18n.T(p.inkState.ShareDeniedKey))
 		r.Shell.Redraw()
 		return
 	}
-	p.showCommandResult(r.Ink.ShareInk(r.meetingID, enabled))
+	p.showCommandResult(r.Ink.SelectSharedLayer(r.meetingID, enabled))
 	r.Shell.Redraw()
 }
 
@@ -262,7 +262,7 @@ func (p *annotator) exportPDF(variant session.DownloadVariant) {
 
 func exportFileName(title string, variant session.DownloadVariant) string {
 	name := annotations.SanitizeFileName(title)
-	if variant != session.Original {
+	if variant != session.OriginalDocument {
 		name = i18n.T("ink.copy_name", name)
 	}
 	return name + ".pdf"
@@ -271,10 +271,10 @@ func exportFileName(title string, variant session.DownloadVariant) string {
 // positionOfOldVersionNotes returns the matching page of an earlier version that has annotations which could not be
 // moved to this version, or the zero value.
 func (p *annotator) positionOfOldVersionNotes() agenda.Position {
-	if len(p.inkState.Unanchored) == 0 {
+	if len(p.inkState.UnmatchedPages) == 0 {
 		return agenda.Position{}
 	}
-	return p.inkState.Unanchored[0].Position
+	return p.inkState.UnmatchedPages[0].Position
 }
 
 // buildOldVersionNotesButton returns the button that opens annotations left on an earlier version, or nil if there are

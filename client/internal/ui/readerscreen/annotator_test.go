@@ -36,7 +36,7 @@ func fakeWithAnnotations(t *testing.T) *screentest.Fake {
 	f := screentest.SignedInFake()
 	f.ReaderView = presenterView()
 	f.InkView = annotations.InkView{Me: "hoa", Target: annotations.InkTarget{Layer: meeting.LayerID{Item: "i2", Document: "d1"}, Page: 6, Version: 1},
-		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 1, Width: 1, HighlighterWidth: 1}, MayShare: true, CanUseLaser: true, CanUndo: true,
+		Pen: annotations.PenSettings{Tool: annotations.ToolPen, Colour: 1, Width: 1, HighlighterWidth: 1}, CanWriteSharedLayer: true, CanUseLaser: true, CanUndo: true,
 		CanOpenToAll: true, CanLock: true, CanHide: true, CanClear: true, AnnotatedPages: []int{6}, Authors: []annotations.Author{{Name: "Lê Thu Hà", StrokeCount: 1}}}
 	var loop []ink.Point
 	for i := range 40 {
@@ -56,7 +56,7 @@ func fakeWithAnnotations(t *testing.T) *screentest.Fake {
 
 // withOldVersionNotes adds annotations of the previous version that could not be moved to the current one.
 func withOldVersionNotes(f *screentest.Fake) *screentest.Fake {
-	f.InkView.Unanchored = []annotations.UnanchoredPage{{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, StrokeCount: 2}}
+	f.InkView.UnmatchedPages = []annotations.UnmatchedPage{{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 5}}, StrokeCount: 2}}
 	return f
 }
 
@@ -68,7 +68,7 @@ func TestNotesOfAnEarlierVersion(t *testing.T) {
 	if !s.TapIcon(i18n.T("ink.left_on", 1)) || !s.HasRecordedCommand("document i2 d1 1 5") {
 		t.Errorf("commands: %q", s.Fake.RecordedCommands)
 	}
-	s.Fake.ReaderView.HasNewerVersion, s.Fake.ReaderView.CanTurnForAll = true, false
+	s.Fake.ReaderView.HasNewerVersion, s.Fake.ReaderView.CanTurnPageForAll = true, false
 	s.Redraw()
 	s.Tap(i18n.T("reader.open_new"))
 	if !s.HasRecordedCommand("newest") {
@@ -166,23 +166,23 @@ func TestPenDrawsAndLayerSelectorStays(t *testing.T) {
 		touch(pointer.Up, 200, 300, 20)
 	}
 	line()
-	if f.InkView.PrivateCount() != 1 {
+	if f.InkView.PrivateStrokeCount() != 1 {
 		t.Fatal("a stroke was added in reading mode")
 	}
 	r.TypedRune('p')
 	line()
-	if f.InkView.PrivateCount() != 2 {
-		t.Fatalf("%d private strokes", f.InkView.PrivateCount())
+	if f.InkView.PrivateStrokeCount() != 2 {
+		t.Fatalf("%d private strokes", f.InkView.PrivateStrokeCount())
 	}
 	r.annotator.selectSharedLayer(true)
 	line()
-	if f.InkView.PrivateCount() != 2 || f.InkView.SharedCount() != 2 {
-		t.Errorf("%d private and %d shared strokes", f.InkView.PrivateCount(), f.InkView.SharedCount())
+	if f.InkView.PrivateStrokeCount() != 2 || f.InkView.SharedStrokeCount() != 2 {
+		t.Errorf("%d private and %d shared strokes", f.InkView.PrivateStrokeCount(), f.InkView.SharedStrokeCount())
 	}
 	if !r.Back() || r.annotator.view.IsDrawingEnabled() || f.InkView.Target.IsShared {
 		t.Error("Back does not return to reading mode and the private layer")
 	}
-	f.InkView.MayShare, f.InkView.ShareDeniedKey = false, "ink.why_locked"
+	f.InkView.CanWriteSharedLayer, f.InkView.ShareDeniedKey = false, "ink.why_locked"
 	s.Update()
 	r.annotator.selectSharedLayer(true)
 	if f.InkView.Target.IsShared {
@@ -209,7 +209,7 @@ func TestEnterAddsLineToNote(t *testing.T) {
 	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	r.annotator.setEnabled(true)
-	before := f.InkView.PrivateCount()
+	before := f.InkView.PrivateStrokeCount()
 	r.annotator.startNote(f.InkView.Target, 100, 300)
 	field := s.Window.Canvas().Focused()
 	if field == nil {
@@ -223,7 +223,7 @@ func TestEnterAddsLineToNote(t *testing.T) {
 	typed("Số liệu")
 	field.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	typed("Thời hạn")
-	if f.InkView.PrivateCount() != before {
+	if f.InkView.PrivateStrokeCount() != before {
 		t.Fatal("the Enter key has ended the note")
 	}
 	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
@@ -233,8 +233,8 @@ func TestEnterAddsLineToNote(t *testing.T) {
 		}
 	}
 	page := f.InkView.Private.StrokesOnPage(6)
-	if f.InkView.PrivateCount() != before+1 || page[len(page)-1].Text != "Số liệu\nThời hạn" {
-		t.Errorf("%d notes, the last is %q", f.InkView.PrivateCount()-before, page[len(page)-1].Text)
+	if f.InkView.PrivateStrokeCount() != before+1 || page[len(page)-1].Text != "Số liệu\nThời hạn" {
+		t.Errorf("%d notes, the last is %q", f.InkView.PrivateStrokeCount()-before, page[len(page)-1].Text)
 	}
 }
 
@@ -242,7 +242,7 @@ func TestEnterAddsLineToNote(t *testing.T) {
 func TestExportFileName(t *testing.T) {
 	i18n.SetLanguage(i18n.Vietnamese)
 	for which, want := range map[session.DownloadVariant]string{
-		session.Original:         "Tờ trình 112-TTr-UBND.pdf",
+		session.OriginalDocument: "Tờ trình 112-TTr-UBND.pdf",
 		session.WithPrivateNotes: "Tờ trình 112-TTr-UBND (bản sao kèm ghi chú).pdf",
 	} {
 		if got := exportFileName("Tờ trình 112/TTr-UBND", which); got != want {

@@ -75,14 +75,14 @@ type ReaderService interface {
 	OpenDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, version, page int) error
 	BackToPresenter(meetingID string)
 	PresentCurrentPage(meetingID string) error
-	PresentNewest(meetingID string) error
+	PresentLatestVersion(meetingID string) error
 	ShareViewport(meetingID string, top, height float64)
 	Versions(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (title string, versions []reader.VersionRow)
 	DocumentRotation(hash string) int
 	RotateDocument(hash string)
 	LeaveReader(meetingID string)
-	LastPage(meetingID string, item meeting.ItemID, doc meeting.DocumentID) int
-	OpenNewest(meetingID string) error
+	LastReadPage(meetingID string, item meeting.ItemID, doc meeting.DocumentID) int
+	OpenLatestVersion(meetingID string) error
 	GoBack(meetingID string) error
 	GoForward(meetingID string) error
 	ToggleBookmark(meetingID string) error
@@ -91,18 +91,18 @@ type ReaderService interface {
 
 // ChairService is the part of chair.Service that this package uses.
 type ChairService interface {
-	RequestPresenter(meetingID string) error
+	RequestPresenterRole(meetingID string) error
 	WithdrawPresenterRequest(meetingID string) error
-	TakePresenter(meetingID string) error
-	RecallFollowers(meetingID string) error
-	HoldFollowers(meetingID string, enabled bool) error
+	TakePresenterRole(meetingID string) error
+	ReturnAllToPresenter(meetingID string) error
+	ForbidReadingAhead(meetingID string, enabled bool) error
 }
 
 // InkService is the part of annotations.Service that this package uses.
 type InkService interface {
 	Ink(meetingID string) annotations.InkView
 	SetPenSettings(settings annotations.PenSettings)
-	ShareInk(meetingID string, enabled bool) error
+	SelectSharedLayer(meetingID string, enabled bool) error
 	SendLiveStroke(meetingID string, target annotations.InkTarget, s ink.Stroke, startIndex int, points []ink.Point)
 	MoveLaser(meetingID string, x, y float64, hidden bool)
 	SetInkOpenToAll(meetingID string, enabled bool) error

@@ -26,8 +26,8 @@ type pageTurnButtons struct {
 }
 
 func (t pageTurnButtons) update(r *Page) {
-	t.previous.SetEnabled(r.readerView.CanPrevious)
-	t.next.SetEnabled(r.readerView.CanNext)
+	t.previous.SetEnabled(r.readerView.HasPreviousPage)
+	t.next.SetEnabled(r.readerView.HasNextPage)
 	if t.pageNumberButton != nil {
 		t.pageNumberButton.SetLabel(r.pageNumberLabel())
 	}
@@ -60,7 +60,7 @@ func (r *Page) drawBars() (top, bottom fyne.CanvasObject) {
 func barModel(m readerModel) readerModel {
 	v := &m.View
 	v.Page, v.Position.Place.Page = 0, min(v.Position.Place.Page, 1)
-	v.CanPrevious, v.CanNext, v.Bookmarked, v.CanGoBack, v.CanGoForward = false, false, false, false, false
+	v.HasPreviousPage, v.HasNextPage, v.Bookmarked, v.CanGoBack, v.CanGoForward = false, false, false, false, false
 	if !v.OffPresentedPage { // the back-to-presenter button is hidden
 		v.Presenting.Position.Place.Page = min(v.Presenting.Position.Place.Page, 1)
 	}

@@ -17,13 +17,13 @@ import (
 func TestBarsAreReusedOnPageTurn(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = screentest.ViewFollowingPresenter()
-	f.ReaderView.Hash, f.ReaderView.Pages = "", 27 // the page content is irrelevant
+	f.ReaderView.DocumentHash, f.ReaderView.PageCount = "", 27 // the page content is irrelevant
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)
 	leaf := func(page int) {
 		f.ReaderView.Page, f.ReaderView.Position.Place.Page = page, page
-		f.ReaderView.CanPrevious, f.ReaderView.CanNext = page > 1, page < 27
+		f.ReaderView.HasPreviousPage, f.ReaderView.HasNextPage = page > 1, page < 27
 		if !f.ReaderView.OffPresentedPage {
 			f.ReaderView.Presenting.Position.Place.Page = page
 		}
@@ -50,7 +50,7 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 	}
 	changes := map[string]func(){
 		"a longer number": func() { leaf(10) },
-		"apart":           func() { f.ReaderView.Following, f.ReaderView.OffPresentedPage = false, true },
+		"apart":           func() { f.ReaderView.IsFollowingPresenter, f.ReaderView.OffPresentedPage = false, true },
 		"presenter's page while apart": func() {
 			f.ReaderView.Presenting.Position.Place.Page = 3
 		},
@@ -79,7 +79,7 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 func TestTitleAdaptsToWidth(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = screentest.ViewFollowingPresenter()
-	f.ReaderView.Hash = ""
+	f.ReaderView.DocumentHash = ""
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), fyne.NewSize(360, 740))
 	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)

@@ -73,10 +73,10 @@ func (r *Page) statusChips() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	v := r.readerView
 	switch {
-	case v.CanTurnForAll:
+	case v.CanTurnPageForAll:
 		out = append(out, r.presentingChip().WithIcon(icons.Presentation))
 	case v.Presenting.Position.IsZero():
-	case v.Following:
+	case v.IsFollowingPresenter:
 		out = append(out, widget.NewChip(i18n.T("state.following_short"), widget.ChipAccent).WithIcon(icons.Eye))
 	default:
 		out = append(out, widget.NewChip(i18n.T("state.reading_alone"), widget.ChipNeutral).WithIcon(icons.BookOpen))
@@ -121,8 +121,8 @@ func (r *Page) presentingChip() *widget.Chip {
 
 // newVersionBanner announces a newer version of the document. The presenter decides when everybody switches to it.
 func (r *Page) newVersionBanner() fyne.CanvasObject {
-	if r.readerView.CanTurnForAll {
-		return widget.NewBanner(widget.BannerNotice, i18n.T("presenter.replaced"), i18n.T("presenter.present_new"), func() { r.Shell.ShowCommandResult(r.Reader.PresentNewest(r.meetingID)) })
+	if r.readerView.CanTurnPageForAll {
+		return widget.NewBanner(widget.BannerNotice, i18n.T("presenter.replaced"), i18n.T("presenter.present_new"), func() { r.Shell.ShowCommandResult(r.Reader.PresentLatestVersion(r.meetingID)) })
 	}
 	return widget.NewBanner(widget.BannerNotice, i18n.T("reader.replaced"), i18n.T("reader.open_new"), r.openNewestVersion)
 }
@@ -175,7 +175,7 @@ func (r *Page) buildFooterMessage() fyne.CanvasObject {
 	case over:
 	case r.readerView.HasNewerVersion && !r.barsHidden:
 		return widget.Inset(12, 4, r.newVersionBanner())
-	case r.readerView.FollowersHeld && r.readerView.MaxPage > 0 && r.canShowLockBanner():
+	case r.readerView.ReadingAheadForbidden && r.readerView.LastAllowedPage > 0 && r.canShowLockBanner():
 		return notice(i18n.T("presenter.together"), "", nil)
 	}
 	return r.signatureFooter(low || over)
@@ -194,14 +194,14 @@ func (r *Page) backToPresenterLabel() string {
 	if r.isTinyWindow {
 		return i18n.T("reader.back_short", at.Position.Place.Page)
 	}
-	if r.readerView.SameDocument {
+	if r.readerView.IsInPresentedDocument {
 		return i18n.T("reader.back_to_presenter", at.Position.Place.Page)
 	}
 	return i18n.T("reader.back_to_document", presentedTitle(at), at.Position.Place.Page)
 }
 
 // presentedTitle returns the title of the presented document, marked as old if a newer version exists.
-func presentedTitle(presenting agenda.PresentingView) string {
+func presentedTitle(presenting agenda.PresentationView) string {
 	title := display.Truncate(presenting.DocumentTitle, maxBarTitleRunes)
 	if presenting.HasNewerVersion {
 		return i18n.T("presenter.old_version", title)
@@ -217,14 +217,14 @@ func presenterStatusText(v reader.View) string {
 		return i18n.T("projector.no_page")
 	case at.PageTurnUnsent:
 		return i18n.T("presenter.unsent")
-	case v.CanTurnForAll:
+	case v.CanTurnPageForAll:
 		return i18n.T("presenter.you")
 	}
 	return i18n.T("presenter.you_apart", presentedTitle(at), at.Position.Place.Page)
 }
 
 func (r *Page) openNewestVersion() {
-	r.Shell.ShowCommandResult(r.Reader.OpenNewest(r.meetingID))
+	r.Shell.ShowCommandResult(r.Reader.OpenLatestVersion(r.meetingID))
 }
 
 // toolbar builds the bottom toolbar with as many tools as fit.
@@ -332,7 +332,7 @@ func (r *Page) buildPageTurnButtons(withLabels, withNumber bool) fyne.CanvasObje
 	}
 	t := pageTurnButtons{previous: widget.NewIconButton(icons.ChevronLeft, previous, func() { r.turnPages(-1) }), next: widget.NewIconButton(icons.ChevronRight, next, func() { r.turnPages(1) })}
 	row := []fyne.CanvasObject{t.previous, t.next}
-	if withNumber && r.readerView.Pages > 0 {
+	if withNumber && r.readerView.PageCount > 0 {
 		t.pageNumberButton = widget.NewButton("", widget.Outlined, func() { r.togglePanel(pagesPanel) })
 		row = []fyne.CanvasObject{t.previous, t.pageNumberButton, t.next}
 	}
@@ -388,7 +388,7 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 	v, a, id := r.readerView, r.Area, r.meetingID
 	var out []fyne.CanvasObject
 	switch {
-	case v.Presenting.IsMe:
+	case v.Presenting.UserIsPresenter:
 		out = append(out, widget.NewBanner(widget.BannerNotice, presenterStatusText(v), "", nil))
 	case v.Presenting.PresenterName != "":
 		out = append(out, widget.NewText(i18n.T("presenter.is", v.Presenting.PresenterName), widget.StyleStrong))
@@ -398,7 +398,7 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 	if v.HasFollowerCounts {
 		out = append(out, widget.NewText(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.StyleSecondary))
 	}
-	if v.CanTurnForAll {
+	if v.CanTurnPageForAll {
 		out = append(out, widget.NewText(i18n.T("presenter.wall_help"), widget.StyleSecondary), r.shareViewportButton())
 	}
 	take := "presenter.take"
@@ -411,12 +411,12 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 		icon icons.Name
 		do   func(string) error
 	}{
-		{v.CanPresentCurrentPage && !v.CanTurnForAll, "presenter.present_page", icons.Presentation, a.Reader.PresentCurrentPage},
-		{v.CanTakePresenter && !v.Presenting.IsMe, take, icons.UserCheck, a.Chair.TakePresenter},
-		{v.CanRecallFollowers, "presenter.bring_back", icons.CornerUpLeft, a.Chair.RecallFollowers},
-		{v.CanHoldFollowers && !v.FollowersHeld, "presenter.hold", icons.Users, func(id string) error { return a.Chair.HoldFollowers(id, true) }},
-		{v.CanHoldFollowers && v.FollowersHeld, "presenter.let_go", icons.Users, func(id string) error { return a.Chair.HoldFollowers(id, false) }},
-		{v.CanRequestPresenter, "presenter.ask", icons.Hand, a.Chair.RequestPresenter},
+		{v.CanPresentCurrentPage && !v.CanTurnPageForAll, "presenter.present_page", icons.Presentation, a.Reader.PresentCurrentPage},
+		{v.CanTakePresenterRole && !v.Presenting.UserIsPresenter, take, icons.UserCheck, a.Chair.TakePresenterRole},
+		{v.CanReturnAllToPresenter, "presenter.bring_back", icons.CornerUpLeft, a.Chair.ReturnAllToPresenter},
+		{v.CanForbidReadingAhead && !v.ReadingAheadForbidden, "presenter.hold", icons.Users, func(id string) error { return a.Chair.ForbidReadingAhead(id, true) }},
+		{v.CanForbidReadingAhead && v.ReadingAheadForbidden, "presenter.let_go", icons.Users, func(id string) error { return a.Chair.ForbidReadingAhead(id, false) }},
+		{v.CanRequestPresenterRole, "presenter.ask", icons.Hand, a.Chair.RequestPresenterRole},
 		{v.CanWithdrawRequest, "presenter.drop_ask", icons.X, a.Chair.WithdrawPresenterRequest},
 	} {
 		if w.live {
@@ -425,7 +425,7 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 				err := w.do(id)
 				r.Shell.ShowCommandResult(err)
 				if err == nil && w.key == "presenter.ask" {
-					r.Shell.ShowToast(i18n.T(v.Status.ConfirmationKey("presenter.asked")))
+					r.Shell.ShowToast(i18n.T(v.Status.ConfirmationMessageKey("presenter.asked")))
 				}
 				r.Shell.Redraw()
 			}).WithIcon(w.icon))

@@ -22,13 +22,13 @@ func TestToolbarIsNotClipped(t *testing.T) {
 			o := screentest.EnglishOptions(theme.Light)
 			o.Preferences.Language, o.Preferences.Scale = language, scale
 			f := screentest.SignedInFake()
-			f.ReaderView.Hash = "" // the page content is irrelevant
+			f.ReaderView.DocumentHash = "" // the page content is irrelevant
 			s := screentest.New(t, f, o, screentest.TabletSize)
 			r := newPage(areaUnderTest(s), "m")
 			s.Push(r)
 			r.setFit(pageview.FitPage) // this mode has the longest button label
 			for _, at := range [][2]int{{1, 9}, {11, 77}, {100, 1000}} {
-				f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.Pages = at[0], at[0], at[1]
+				f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.PageCount = at[0], at[0], at[1]
 				for width := float32(320); width <= 1400; width += step {
 					s.Window.Resize(fyne.NewSize(width, 900))
 					s.Update()
@@ -47,7 +47,7 @@ func TestToolbarIsNotClipped(t *testing.T) {
 
 func TestToolbarDropsArrowLabelsFirst(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.Pages = 11, 11, 77
+	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.PageCount = 11, 11, 77
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)

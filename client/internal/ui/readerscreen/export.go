@@ -23,7 +23,7 @@ func (p *annotator) exportAllButton() fyne.CanvasObject {
 	}
 	label := i18n.T("ink.take_all")
 	if t := p.exportProgress; t != nil {
-		label = i18n.T("ink.taking_all", min(t.Attempted+1, max(t.Total, 1)), max(t.Total, 1))
+		label = i18n.T("ink.taking_all", min(t.AttemptedCount+1, max(t.Total, 1)), max(t.Total, 1))
 	}
 	b := widget.NewButton(label, widget.Outlined, p.chooseFolder).WithIcon(icons.Download)
 	b.SetEnabled(p.exportProgress == nil)
@@ -66,7 +66,7 @@ func (p *annotator) exportAll(folder annotations.Folder) {
 func exportSummary(progress annotations.DownloadProgress) string {
 	switch {
 	case progress.ErrorCode == "":
-		return i18n.T("ink.taken_all", progress.Attempted)
+		return i18n.T("ink.taken_all", progress.AttemptedCount)
 	case progress.Total == 0:
 		return i18n.Refusal(progress.ErrorCode)
 	}
@@ -75,7 +75,7 @@ func exportSummary(progress annotations.DownloadProgress) string {
 	if len(failed) > limit {
 		failed = append(failed[:limit:limit], "…")
 	}
-	return i18n.T("ink.taken_some", progress.Saved(), progress.Total, strings.Join(failed, "; "), i18n.Refusal(progress.ErrorCode))
+	return i18n.T("ink.taken_some", progress.SavedCount(), progress.Total, strings.Join(failed, "; "), i18n.Refusal(progress.ErrorCode))
 }
 
 // exportFolder is a local folder that receives exported files.

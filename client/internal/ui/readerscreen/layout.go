@@ -29,7 +29,7 @@ func (r *Page) applyLayout() {
 	if l != pageview.Continuous && !r.fitsTwoPages() {
 		l = pageview.OnePage
 	}
-	r.pageView.SetLastPage(r.readerView.MaxPage)
+	r.pageView.SetLastPage(r.readerView.LastAllowedPage)
 	r.pageView.SetRotation(r.Reader.DocumentRotation(r.documentHash))
 	r.pageView.SetLayout(l)
 }
@@ -109,9 +109,9 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 func (r *Page) pageNumberLabel() string {
 	first, last := r.pageView.FacingPages()
 	if first < last && r.doc != nil {
-		return i18n.T("reader.pages_short", first, last, r.readerView.Pages)
+		return i18n.T("reader.pages_short", first, last, r.readerView.PageCount)
 	}
-	return i18n.T("reader.page_short", r.readerView.Page, r.readerView.Pages)
+	return i18n.T("reader.page_short", r.readerView.Page, r.readerView.PageCount)
 }
 
 // turnPages moves by delta pages. Pages shown side by side turn together.
@@ -149,7 +149,7 @@ func (r *Page) isPresenterViewportVisible() bool {
 // a button that jumps to the presenter's position.
 func (r *Page) onUserScrolledOrZoomed() {
 	r.sendViewport()
-	if r.readerView.Presenting.IsMe || !r.readerView.Following {
+	if r.readerView.Presenting.UserIsPresenter || !r.readerView.IsFollowingPresenter {
 		return
 	}
 	was := r.offersJumpToPresenter
@@ -174,7 +174,7 @@ func (r *Page) jumpToPresenterViewport() {
 // presenterViewportButton returns the button that jumps to the presenter's viewport, or nil if it is visible or
 // followed automatically.
 func (r *Page) presenterViewportButton() fyne.CanvasObject {
-	if !r.offersJumpToPresenter || r.readerView.Viewport == nil || !r.readerView.Following {
+	if !r.offersJumpToPresenter || r.readerView.Viewport == nil || !r.readerView.IsFollowingPresenter {
 		return nil
 	}
 	return widget.NewIconButton(icons.Eye, i18n.T("reader.presenter_part"), r.jumpToPresenterViewport).WithLabelBeside()
@@ -200,7 +200,7 @@ func (r *Page) shareViewportButton() fyne.CanvasObject {
 // it shows a button that jumps there instead.
 func (r *Page) followPresenterViewport() {
 	p := r.readerView.Viewport
-	if p == nil || *p == r.viewport || r.doc == nil || r.readerView.Presenting.IsMe {
+	if p == nil || *p == r.viewport || r.doc == nil || r.readerView.Presenting.UserIsPresenter {
 		return
 	}
 	r.viewport = *p

@@ -33,7 +33,7 @@ func TestReaderFitsSmallPhone(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	following, alone, presenter := screentest.ViewFollowingPresenter(), screentest.ViewReadingIndependently(), presenterView()
 	asked := following
-	asked.PresenterRequests, asked.CanWithdrawRequest = 2, true
+	asked.PresenterRequestCount, asked.CanWithdrawRequest = 2, true
 	for name, c := range map[string]struct {
 		view  reader.View
 		panel panel
@@ -52,7 +52,7 @@ func TestReaderFitsSmallPhone(t *testing.T) {
 
 func presenterView() reader.View {
 	v := screentest.ViewFollowingPresenter()
-	v.Presenting.IsMe, v.CanTurnForAll, v.CanRequestPresenter, v.CanRecallFollowers = true, true, false, true
-	v.HasFollowerCounts, v.Followers = true, session.Followers{Following: 15, NotFollowing: 2}
+	v.Presenting.UserIsPresenter, v.CanTurnPageForAll, v.CanRequestPresenterRole, v.CanReturnAllToPresenter = true, true, false, true
+	v.HasFollowerCounts, v.Followers = true, session.FollowerCounts{Following: 15, NotFollowing: 2}
 	return v
 }

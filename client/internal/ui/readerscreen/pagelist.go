@@ -143,7 +143,7 @@ func (l *pageList) goToPage(page int) {
 }
 
 func (l *pageList) pageNumberField() fyne.CanvasObject {
-	pages := l.reader.readerView.Pages
+	pages := l.reader.readerView.PageCount
 	f := input.NewTextField("", i18n.T("reader.go_to_hint", i18n.FormatNumber(pages)))
 	f.OnCancelled = func() { l.reader.togglePanel(pagesPanel) }
 	f.OnSubmitted = func(text string) {
@@ -251,7 +251,7 @@ func (l *pageList) buildDocumentRows() []fyne.CanvasObject {
 	}
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("reader.documents_of", r.readerView.ItemRow.Number), widget.StyleHeading)}
 	for _, d := range docs {
-		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: display.JoinWithDots(d.Kind, i18n.N("agenda.pages", d.Pages)),
+		data := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: d.Title, Subtitle: display.JoinWithDots(d.Kind, i18n.N("agenda.pages", d.PageCount)),
 			Compact: true, Selected: d.ID == r.readerView.Document.ID}
 		out = append(out, widget.NewCard(data, func() { l.openDocument(d.ID) }))
 	}
@@ -273,6 +273,6 @@ func (l *pageList) openDocument(id meeting.DocumentID) {
 			r.Shell.Update()
 			return
 		}
-		r.Shell.ShowCommandResult(r.Reader.OpenDocument(r.meetingID, d.Item, d.ID, 0, r.Reader.LastPage(r.meetingID, d.Item, d.ID)))
+		r.Shell.ShowCommandResult(r.Reader.OpenDocument(r.meetingID, d.Item, d.ID, 0, r.Reader.LastReadPage(r.meetingID, d.Item, d.ID)))
 	}
 }

@@ -182,7 +182,7 @@ func (p *annotator) compactToolbar() fyne.CanvasObject {
 	now.SetSelected(true)
 	back := widget.NewIconButton(icons.Undo2, "", func() { p.showCommandResult(p.reader.Ink.UndoInk(p.reader.meetingID)) })
 	back.SetEnabled(p.inkState.CanUndo)
-	row := []fyne.CanvasObject{p.buildAnnotateToggleButton(), now, widget.Column(0), back, p.pageButton(icons.ChevronLeft, -1, p.reader.readerView.CanPrevious), p.pageButton(icons.ChevronRight, 1, p.reader.readerView.CanNext)}
+	row := []fyne.CanvasObject{p.buildAnnotateToggleButton(), now, widget.Column(0), back, p.pageButton(icons.ChevronLeft, -1, p.reader.readerView.HasPreviousPage), p.pageButton(icons.ChevronRight, 1, p.reader.readerView.HasNextPage)}
 	if p.reader.isTinyWindow {
 		row = row[:3]
 	}
@@ -221,8 +221,8 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 		}
 	}
 	out = append(out, widget.NewButton(i18n.T("ink.my_notes"), widget.Outlined, func() { p.reader.togglePanel(notesPanel) }).WithIcon(icons.List))
-	add(v.MayShare && v.PrivateCount() > 0, "ink.copy_to_shared", icons.Copy, func() error { return a.Ink.CopyInk(id, true) })
-	add(v.SharedCount() > 0, "ink.copy_to_private", icons.Copy, func() error { return a.Ink.CopyInk(id, false) })
+	add(v.CanWriteSharedLayer && v.PrivateStrokeCount() > 0, "ink.copy_to_shared", icons.Copy, func() error { return a.Ink.CopyInk(id, true) })
+	add(v.SharedStrokeCount() > 0, "ink.copy_to_private", icons.Copy, func() error { return a.Ink.CopyInk(id, false) })
 	add(v.CanOpenToAll && !v.OpenToAll, "ink.open_common", icons.Users, func() error { return a.Ink.SetInkOpenToAll(id, true) })
 	add(v.CanOpenToAll && v.OpenToAll, "ink.close_common", icons.Users, func() error { return a.Ink.SetInkOpenToAll(id, false) })
 	add(v.CanLock && !v.Locked, "ink.lock", icons.Lock, func() error { return a.Ink.LockInk(id, true) })
@@ -280,7 +280,7 @@ func (p *annotator) buildAnnotatedPageList() []fyne.CanvasObject {
 	if r.doc != nil {
 		out = append(out, widget.NewButton(i18n.T("ink.take_mine"), widget.Outlined, func() { p.exportPDF(session.WithPrivateNotes) }).WithIcon(icons.Download),
 			widget.NewButton(i18n.T("ink.take_shared"), widget.Outlined, func() { p.exportPDF(session.WithSharedNotes) }).WithIcon(icons.Download),
-			widget.NewButton(i18n.T("ink.take_original"), widget.Outlined, func() { p.exportPDF(session.Original) }).WithIcon(icons.Download))
+			widget.NewButton(i18n.T("ink.take_original"), widget.Outlined, func() { p.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download))
 	}
 	if len(rows) == 0 {
 		return append(out, widget.NewText(i18n.T("ink.no_notes"), widget.StyleSecondary))

@@ -28,7 +28,7 @@ func TestChairSeesPresenterRequestsInReader(t *testing.T) {
 	if s.TapIcon(i18n.T("presenter.wishes", 2)) {
 		t.Fatal("the button is shown without any request")
 	}
-	f.ReaderView.PresenterRequests = 2
+	f.ReaderView.PresenterRequestCount = 2
 	s.Update()
 	if !s.TapIcon(i18n.T("presenter.wishes", 2)) || opened != "m" {
 		t.Error("one tap does not open the chair's console")
@@ -45,7 +45,7 @@ func TestPendingPresenterRequestIsShown(t *testing.T) {
 	if !s.ShowsText(i18n.T("presenter.asked")) {
 		t.Error("the request is not confirmed")
 	}
-	f.ReaderView.CanRequestPresenter, f.ReaderView.CanWithdrawRequest = false, true
+	f.ReaderView.CanRequestPresenterRole, f.ReaderView.CanWithdrawRequest = false, true
 	s.Update()
 	if !s.ShowsText(i18n.T("presenter.ask_waits")) {
 		t.Error("the pending request is not shown")
@@ -54,20 +54,20 @@ func TestPendingPresenterRequestIsShown(t *testing.T) {
 
 func TestRecallToastNamesPage(t *testing.T) {
 	f := screentest.SignedInFake()
-	f.ReaderView.RecallCount = 3
+	f.ReaderView.ReturnToPresenterCount = 3
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenReader("m")
 	reported := i18n.T("presenter.recalled", 6)
 	if s.ShowsText(reported) {
 		t.Fatal("an old recall is announced again")
 	}
-	f.ReaderView.RecallCount = 4
+	f.ReaderView.ReturnToPresenterCount = 4
 	s.Update()
 	if !s.ShowsText(reported) {
 		t.Error("a recall is not announced")
 	}
 	s.ShowToast("another message")
-	f.ReaderView.CanRecallFollowers, f.ReaderView.RecallCount = true, 5
+	f.ReaderView.CanReturnAllToPresenter, f.ReaderView.ReturnToPresenterCount = true, 5
 	s.Update()
 	if s.ShowsText(reported) {
 		t.Error("the recall is announced to the user who made it")
@@ -79,7 +79,7 @@ func TestReaderShowsMeetingEnd(t *testing.T) {
 	f.ReaderView.Phase = meeting.Open
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenReader("m")
-	f.ReaderView.Phase, f.ReaderView.Presenting = meeting.Closed, agenda.PresentingView{}
+	f.ReaderView.Phase, f.ReaderView.Presenting = meeting.Closed, agenda.PresentationView{}
 	s.Update()
 	if !s.ShowsText(i18n.T("projector.closed")) {
 		t.Error("the end of the meeting is not shown over a page")
@@ -98,17 +98,17 @@ func TestReaderShowsMeetingEnd(t *testing.T) {
 // The presenter's status text describes what the other participants see, which may differ from the presenter's own
 // screen.
 func TestPresenterStatusText(t *testing.T) {
-	at := agenda.PresentingView{IsMe: true, DocumentTitle: "Tờ trình", Position: agenda.Position{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}}}
+	at := agenda.PresentationView{UserIsPresenter: true, DocumentTitle: "Tờ trình", Position: agenda.Position{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}}}
 	for _, c := range []struct {
 		name string
 		view reader.View
 		want string
 	}{
-		{"with them", reader.View{Presenting: at, CanTurnForAll: true}, i18n.T("presenter.you")},
+		{"with them", reader.View{Presenting: at, CanTurnPageForAll: true}, i18n.T("presenter.you")},
 		{"apart", reader.View{Presenting: at}, i18n.T("presenter.you_apart", "Tờ trình", 3)},
-		{"in the new version", reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentingView) { p.HasNewerVersion = true })}, i18n.T("presenter.you_apart", i18n.T("presenter.old_version", "Tờ trình"), 3)},
-		{"without the server", reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentingView) { p.PageTurnUnsent = true }), CanTurnForAll: true}, i18n.T("presenter.unsent")},
-		{"nothing yet", reader.View{Presenting: agenda.PresentingView{IsMe: true}}, i18n.T("projector.no_page")},
+		{"in the new version", reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentationView) { p.HasNewerVersion = true })}, i18n.T("presenter.you_apart", i18n.T("presenter.old_version", "Tờ trình"), 3)},
+		{"without the server", reader.View{Presenting: modifiedCopy(at, func(p *agenda.PresentationView) { p.PageTurnUnsent = true }), CanTurnPageForAll: true}, i18n.T("presenter.unsent")},
+		{"nothing yet", reader.View{Presenting: agenda.PresentationView{UserIsPresenter: true}}, i18n.T("projector.no_page")},
 	} {
 		if got := presenterStatusText(c.view); got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)
@@ -116,7 +116,7 @@ func TestPresenterStatusText(t *testing.T) {
 	}
 }
 
-func modifiedCopy(p agenda.PresentingView, change func(*agenda.PresentingView)) agenda.PresentingView {
+func modifiedCopy(p agenda.PresentationView, change func(*agenda.PresentationView)) agenda.PresentationView {
 	change(&p)
 	return p
 }

@@ -24,7 +24,7 @@ func (r *Page) sendViewport() {
 
 // controlsProjector reports whether the user's viewport is shared with the room.
 func (r *Page) controlsProjector() bool {
-	return r.readerView.CanTurnForAll && r.doc != nil && !r.reflow.isShowing() && !r.isViewportPrivate
+	return r.readerView.CanTurnPageForAll && r.doc != nil && !r.reflow.isShowing() && !r.isViewportPrivate
 }
 
 // projectorViewport returns the region to project, as fractions of the page height. On a portrait page it starts at

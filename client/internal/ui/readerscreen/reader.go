@@ -25,7 +25,7 @@ import (
 func (a *Area) OpenDocument(meetingID string, d agenda.DocumentRow) {
 	if d.PresentedPage > 0 {
 		a.Reader.BackToPresenter(meetingID)
-	} else if err := a.Reader.OpenDocument(meetingID, d.Item, d.ID, 0, a.Reader.LastPage(meetingID, d.Item, d.ID)); err != nil {
+	} else if err := a.Reader.OpenDocument(meetingID, d.Item, d.ID, 0, a.Reader.LastReadPage(meetingID, d.Item, d.ID)); err != nil {
 		a.Shell.ShowCommandResult(err)
 		return
 	}
@@ -100,7 +100,7 @@ type Page struct {
 func newPage(a *Area, meetingID string) *Page {
 	r := &Page{Area: a, meetingID: meetingID, pageView: pageview.NewPageView(), scroll: pane.NewScroll(), floorControls: a.NewFloorControls(meetingID)}
 	r.pages = newPageList(r)
-	r.finder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return r.readerView.Hash }, r.openSearchHit)
+	r.finder = docsearch.New(a.Shell, a.Search, meetingID, func() string { return r.readerView.DocumentHash }, r.openSearchHit)
 	r.annotator = newAnnotator(r)
 	r.reflow, r.textLayer = newReflowView(r), newTextLayer(r)
 	r.tabs = newTabStrip(r)
@@ -155,7 +155,7 @@ func (r *Page) Model() any {
 	r.loadDocument()
 	m := r.readerView
 	m.Status = agenda.Status{ConnState: m.Status.ConnState, PendingCommands: m.Status.PendingCommands}
-	m.ItemRow.UsedTime, m.ItemRow.Overtime = 0, false
+	m.ItemRow.UsedTime, m.ItemRow.ExceedsPlannedTime = 0, false
 	m.Viewport = nil
 	if r.panel != pagesPanel {
 		m.ItemRow.Documents = nil
@@ -170,7 +170,7 @@ func (r *Page) Model() any {
 
 // loadDocument loads the document of the page to show.
 func (r *Page) loadDocument() {
-	want := r.readerView.Hash
+	want := r.readerView.DocumentHash
 	switch {
 	case want == "":
 		r.doc, r.documentHash, r.loadErr, r.failedDocumentHash = nil, "", nil, ""
@@ -373,7 +373,7 @@ func (r *Page) cornerIndicators() []fyne.CanvasObject {
 	if chip := display.ConnectionChip(r.readerView.Status); chip != nil {
 		out = append(out, chip)
 	}
-	if r.readerView.CanTurnForAll {
+	if r.readerView.CanTurnPageForAll {
 		out = append(out, r.presentingChip())
 	}
 	if r.tracker.hasMeetingEnded(r.readerView.Phase) {
@@ -407,7 +407,7 @@ func (cornerLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 // sendViewportIfMoved sends the viewport when the user starts presenting or presents another page or version.
 func (r *Page) sendViewportIfMoved() {
 	at := agenda.Position{}
-	if r.readerView.CanTurnForAll {
+	if r.readerView.CanTurnPageForAll {
 		at = r.readerView.Position
 	}
 	if r.lastSentPosition != at {
@@ -422,7 +422,7 @@ func (r *Page) MeetingID() string { return r.meetingID }
 // OwnPosition returns the page that the user reads independently of the presenter. It is zero while the user follows
 // the presenter.
 func (r *Page) OwnPosition() agenda.Position {
-	if r.readerView.Following {
+	if r.readerView.IsFollowingPresenter {
 		return agenda.Position{}
 	}
 	return r.readerView.Position

@@ -21,7 +21,7 @@ import (
 func TestReaderCommands(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = screentest.ViewReadingIndependently()
-	f.ReaderView.CanTakePresenter, f.ReaderView.CanRecallFollowers, f.ReaderView.CanPresentCurrentPage, f.ReaderView.HasNewerVersion = true, true, true, true
+	f.ReaderView.CanTakePresenterRole, f.ReaderView.CanReturnAllToPresenter, f.ReaderView.CanPresentCurrentPage, f.ReaderView.HasNewerVersion = true, true, true, true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(areaUnderTest(s), "m")
 	s.Push(r)

@@ -249,7 +249,7 @@ func (v *reflowView) buildBlocks() []fyne.CanvasObject {
 	if r.isTinyWindow {
 		out = append(out, widget.Flow(4, v.sizeButtons()...))
 	}
-	if r.readerView.Page < r.readerView.Pages {
+	if r.readerView.Page < r.readerView.PageCount {
 		out = append(out, widget.Inset(0, 12, widget.NewButton(i18n.T("reader.next"), widget.Outlined, func() { r.turnPages(1) }).WithIcon(icons.ChevronRight)))
 	}
 	return out

@@ -78,7 +78,7 @@ func (r *Page) openSearchHit(_ int, h reader.SearchHit) {
 	at := h.Position.Place
 	var err error
 	switch {
-	case h.Hash != r.readerView.Hash:
+	case h.Hash != r.readerView.DocumentHash:
 		err = a.Reader.OpenDocument(r.meetingID, h.Position.Item, at.Document, at.Version, at.Page)
 	case at.Page != r.readerView.Page:
 		err = a.Reader.ShowPage(r.meetingID, at.Page)

@@ -15,7 +15,7 @@ import (
 
 func offlineSearchResults() reader.SearchView {
 	v := screentest.SampleSearchResults()
-	v.Phrase, v.MatchDiacritics, v.Offline, v.UncachedPages = "dau tu", false, true, 31
+	v.Phrase, v.MatchDiacritics, v.Offline, v.UncachedPageCount = "dau tu", false, true, 31
 	return v
 }
 

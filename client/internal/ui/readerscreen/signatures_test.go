@@ -16,7 +16,7 @@ import (
 
 func fakeWithSignedDocument() *screentest.Fake {
 	f := screentest.SignedInFake()
-	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.CanPrevious = 1, 1, false
+	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.HasPreviousPage = 1, 1, false
 	at := time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)
 	f.Doc.SignatureList = []protocol.Signature{
 		{State: protocol.SignatureIntact, Name: "Nguyễn Văn Minh", Unit: "Ủy ban nhân dân tỉnh", Issuer: "CA phục vụ các cơ quan nhà nước G2", At: at, Trusted: true},

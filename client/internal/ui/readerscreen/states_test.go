@@ -107,7 +107,7 @@ func screenCases(t *testing.T) []screentest.Case {
 		{"reader-ended-vi", with(reader.View{Phase: meeting.Closed}), screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
 		{"reader-wishes-vi-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.ReaderView.PresenterRequests, f.ReaderView.CanWithdrawRequest = 2, true
+			f.ReaderView.PresenterRequestCount, f.ReaderView.CanWithdrawRequest = 2, true
 			return f
 		}, screentest.VietnameseOptions(1), screentest.PhoneSize, toReader},
 		{"reader-two-vi", func() *screentest.Fake {
@@ -144,19 +144,19 @@ func screenCases(t *testing.T) []screentest.Case {
 		{"reader-tools-two-vi", with(screentest.ViewFollowingPresenter()), layout(pageview.TwoPages), fyne.NewSize(1280, 800), withPanel(morePanel)},
 		{"reader-together-vi", func() *screentest.Fake {
 			f := screentest.SignedInFake()
-			f.ReaderView.FollowersHeld, f.ReaderView.MaxPage = true, 6
+			f.ReaderView.ReadingAheadForbidden, f.ReaderView.LastAllowedPage = true, 6
 			return f
 		}, screentest.VietnameseOptions(1), screentest.TabletSize, toReader},
 		{"reader-together-en-phone", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ReaderView = screentest.ViewReadingIndependently()
-			f.ReaderView.FollowersHeld, f.ReaderView.MaxPage = true, 6
+			f.ReaderView.ReadingAheadForbidden, f.ReaderView.LastAllowedPage = true, 6
 			return f
 		}, screentest.EnglishOptions(theme.Dark), screentest.PhoneSize, toReader},
 		{"reader-hold-vi", func() *screentest.Fake {
 			f := screentest.SignedInFake()
 			f.ReaderView = presenterView()
-			f.ReaderView.CanHoldFollowers = true
+			f.ReaderView.CanForbidReadingAhead = true
 			return f
 		}, screentest.VietnameseOptions(1), screentest.TabletSize, withPanel(presentPanel)},
 	}

@@ -21,8 +21,8 @@ import (
 // presenter.
 func secondDocumentView() reader.View {
 	v := screentest.ViewFollowingPresenter()
-	v.Position.Place, v.Document, v.Hash, v.Page, v.Pages = meeting.PageRef{Document: "d2", Version: 1, Page: 3}, v.ItemRow.Documents[1], "h2", 3, 12
-	v.Following, v.OffPresentedPage, v.SameDocument = false, true, false
+	v.Position.Place, v.Document, v.DocumentHash, v.Page, v.PageCount = meeting.PageRef{Document: "d2", Version: 1, Page: 3}, v.ItemRow.Documents[1], "h2", 3, 12
+	v.IsFollowingPresenter, v.OffPresentedPage, v.IsInPresentedDocument = false, true, false
 	return v
 }
 

@@ -126,7 +126,7 @@ func (w *textLayer) show() {
 func (w *textLayer) copySelection() {
 	r := w.reader
 	first, last, ok := r.pageView.Selection()
-	if !ok || r.doc == nil || !r.doc.MayCopy() {
+	if !ok || r.doc == nil || !r.doc.AllowsCopyingText() {
 		return
 	}
 	width, height := r.doc.PageSize(w.loadedPage.page)
@@ -148,7 +148,7 @@ func (w *textLayer) actionBar() fyne.CanvasObject {
 		return nil
 	}
 	closeButton := widget.NewIconButton(icons.X, i18n.T("reader.unchoose"), r.pageView.ClearSelection).WithLabelBeside()
-	if !r.doc.MayCopy() {
+	if !r.doc.AllowsCopyingText() {
 		return widget.Flow(8, widget.NewText(i18n.T("reader.no_copy"), widget.StyleBody), closeButton)
 	}
 	take := widget.NewButton(i18n.T("reader.copy"), widget.Filled, w.copySelection)

@@ -15,7 +15,7 @@ import (
 // An unsaved note draft is restored once, on the same page of the same document.
 func TestNoteDraftSurvivesRestart(t *testing.T) {
 	s, f := openNoteDialog(t)
-	before := f.InkView.PrivateCount()
+	before := f.InkView.PrivateStrokeCount()
 	s.TypeText("Hỏi lại ngu")
 	again := func() *screentest.Harness {
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
@@ -44,8 +44,8 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 	f.Err = nil
 	top.Tapped(&fyne.PointEvent{})
 	page := f.InkView.Private.StrokesOnPage(6)
-	if f.InkView.PrivateCount() != before+1 || page[len(page)-1].Text != "Hỏi lại nguồn" {
-		t.Errorf("%d notes, the last is %q", f.InkView.PrivateCount()-before, page[len(page)-1].Text)
+	if f.InkView.PrivateStrokeCount() != before+1 || page[len(page)-1].Text != "Hỏi lại nguồn" {
+		t.Errorf("%d notes, the last is %q", f.InkView.PrivateStrokeCount()-before, page[len(page)-1].Text)
 	}
 	if len(f.TextsByName) != 0 || again().Shell.Window.Canvas().Overlays().Top() != nil {
 		t.Errorf("drafts remain after saving: %v", f.TextsByName)
@@ -68,7 +68,7 @@ func openNoteDialog(t *testing.T) (s *screentest.Harness, f *screentest.Fake) {
 // the focus.
 func TestNoteDialogKeepsFocus(t *testing.T) {
 	s, f := openNoteDialog(t)
-	before := f.InkView.PrivateCount()
+	before := f.InkView.PrivateStrokeCount()
 	s.Window.Canvas().Unfocus()
 	s.RunQueuedWork()
 	if s.Window.Canvas().Focused() == nil {
@@ -79,8 +79,8 @@ func TestNoteDialogKeepsFocus(t *testing.T) {
 	s.TypeText(" phố?")
 	s.Window.Canvas().Overlays().Top().(*widget.Dialog).Tapped(&fyne.PointEvent{})
 	page := f.InkView.Private.StrokesOnPage(6)
-	if f.InkView.PrivateCount() != before+1 || page[len(page)-1].Text != "Nhà phố?" {
-		t.Errorf("%d notes after a tap outside the dialog, the last is %q", f.InkView.PrivateCount()-before, page[len(page)-1].Text)
+	if f.InkView.PrivateStrokeCount() != before+1 || page[len(page)-1].Text != "Nhà phố?" {
+		t.Errorf("%d notes after a tap outside the dialog, the last is %q", f.InkView.PrivateStrokeCount()-before, page[len(page)-1].Text)
 	}
 	if s.Window.Canvas().Overlays().Top() != nil {
 		t.Error("the dialog stays open")
@@ -89,7 +89,7 @@ func TestNoteDialogKeepsFocus(t *testing.T) {
 
 func TestEscapeConfirmsBeforeDiscardingNote(t *testing.T) {
 	s, f := openNoteDialog(t)
-	before := f.InkView.PrivateCount()
+	before := f.InkView.PrivateStrokeCount()
 	escape := func() { s.Window.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape}) }
 	answer := func(label string) {
 		for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
@@ -106,7 +106,7 @@ func TestEscapeConfirmsBeforeDiscardingNote(t *testing.T) {
 	s.TypeText(" phố")
 	s.Window.Canvas().Overlays().Top().(*widget.Dialog).Tapped(&fyne.PointEvent{})
 	page := f.InkView.Private.StrokesOnPage(6)
-	if f.InkView.PrivateCount() != before+1 || page[len(page)-1].Text != "Nhà phố" {
-		t.Errorf("%d notes, the last is %q", f.InkView.PrivateCount()-before, page[len(page)-1].Text)
+	if f.InkView.PrivateStrokeCount() != before+1 || page[len(page)-1].Text != "Nhà phố" {
+		t.Errorf("%d notes, the last is %q", f.InkView.PrivateStrokeCount()-before, page[len(page)-1].Text)
 	}
 }

@@ -55,7 +55,7 @@ func (r *Page) signaturePanelContent() []fyne.CanvasObject {
 	if r.doc == nil {
 		return nil
 	}
-	original := widget.NewButton(i18n.T("ink.take_original"), widget.Outlined, func() { r.annotator.exportPDF(session.Original) }).WithIcon(icons.Download)
+	original := widget.NewButton(i18n.T("ink.take_original"), widget.Outlined, func() { r.annotator.exportPDF(session.OriginalDocument) }).WithIcon(icons.Download)
 	return append(pane.SignatureDetails(r.doc.Signatures()), original)
 }
 
@@ -86,7 +86,7 @@ func (r *Page) toolsPanelContent() []fyne.CanvasObject {
 			widget.NewButton(i18n.T("reader.search"), widget.Outlined, r.StartSearch).WithIcon(icons.Search),
 			r.fitButton())
 	}
-	if r.Requests.AssistanceRequests(r.meetingID).CanRequest {
+	if r.Requests.AssistanceRequests(r.meetingID).CanRequestAssistance {
 		out = append(out, widget.NewButton(i18n.T("call.title"), widget.Outlined, func() { r.OpenServiceCalls(r.meetingID) }).WithIcon(icons.Bell))
 	}
 	out = append(out, r.bookmarkButton(), widget.NewButton(i18n.T("ink.my_notes"), widget.Outlined, func() { r.togglePanel(notesPanel) }).WithIcon(icons.List))

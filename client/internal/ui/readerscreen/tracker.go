@@ -24,14 +24,14 @@ type meetingChangeTracker struct {
 func (c *meetingChangeTracker) observe(r *Page) {
 	v := r.readerView
 	item := v.Presenting.Position.Item
-	if c.initialized && item == c.item && v.RecallCount > c.returnToPresenterCallCount && item != "" && !v.Presenting.IsMe && !v.CanRecallFollowers {
+	if c.initialized && item == c.item && v.ReturnToPresenterCount > c.returnToPresenterCallCount && item != "" && !v.Presenting.UserIsPresenter && !v.CanReturnAllToPresenter {
 		r.Shell.ShowToast(i18n.T("presenter.recalled", v.Presenting.Position.Place.Page))
 	}
-	if v.MaxPage > 0 && !c.lockedToPresenter && !r.canShowLockBanner() {
+	if v.LastAllowedPage > 0 && !c.lockedToPresenter && !r.canShowLockBanner() {
 		r.Shell.ShowToast(i18n.T("presenter.together"))
 	}
-	c.lockedToPresenter = v.MaxPage > 0
-	c.initialized, c.item, c.returnToPresenterCallCount = true, item, v.RecallCount
+	c.lockedToPresenter = v.LastAllowedPage > 0
+	c.initialized, c.item, c.returnToPresenterCallCount = true, item, v.ReturnToPresenterCount
 	c.meetingWasOpen = c.meetingWasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
 }
 
@@ -57,10 +57,10 @@ func meetingEndedLabel(p meeting.Phase) string {
 // presenterRequestsButton returns a button that counts pending requests to present and opens the chair's console, or
 // nil if the user has none to answer.
 func (r *Page) presenterRequestsButton() fyne.CanvasObject {
-	if r.readerView.PresenterRequests == 0 || r.ShowChairConsole == nil {
+	if r.readerView.PresenterRequestCount == 0 || r.ShowChairConsole == nil {
 		return nil
 	}
-	b := widget.NewIconButton(icons.Hand, i18n.T("presenter.wishes", r.readerView.PresenterRequests), r.goToChairConsole).WithLabelBeside()
+	b := widget.NewIconButton(icons.Hand, i18n.T("presenter.wishes", r.readerView.PresenterRequestCount), r.goToChairConsole).WithLabelBeside()
 	b.SetSelected(true)
 	return b
 }

@@ -31,7 +31,7 @@ func (r *Page) topBarWithTabs(strip fyne.CanvasObject) fyne.CanvasObject {
 func (r *Page) toolbarVariantsWithBack() []fyne.CanvasObject {
 	row := func(withLabels bool) fyne.CanvasObject {
 		label := i18n.T("reader.back_to_other")
-		if r.readerView.SameDocument {
+		if r.readerView.IsInPresentedDocument {
 			label = i18n.T("reader.back_to_presenter", r.readerView.Presenting.Position.Place.Page)
 		}
 		back := widget.NewButton(label, widget.Filled, r.backToPresenter).WithIcon(icons.CornerUpLeft)

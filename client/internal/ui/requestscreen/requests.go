@@ -23,11 +23,11 @@ func (a *Area) ServiceCallCard(meetingID string) fyne.CanvasObject {
 	v := a.Requests.AssistanceRequests(meetingID)
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Bell}, Title: i18n.T("call.title"), Subtitle: i18n.T("call.lead"), ShowChevron: true, Compact: true}
 	switch {
-	case v.CanHandle && len(v.OpenRequests) > 0:
+	case v.CanHandleRequests && len(v.OpenRequests) > 0:
 		data.Subtitle = i18n.N("call.waiting", len(v.OpenRequests))
-	case v.CanHandle:
+	case v.CanHandleRequests:
 		data.Subtitle = i18n.T("call.nobody")
-	case !v.CanRequest:
+	case !v.CanRequestAssistance:
 		return nil
 	case len(v.OwnRequests) > 0:
 		last := v.OwnRequests[len(v.OwnRequests)-1]
@@ -54,7 +54,7 @@ func (a *Area) AnnouncementBanner(meetingID string) fyne.CanvasObject {
 		return nil
 	}
 	n := all[0]
-	return widget.NewBanner(widget.BannerNotice, i18n.T("notice.from", n.From, n.Text), i18n.T("notice.read"), func() {
+	return widget.NewBanner(widget.BannerNotice, i18n.T("notice.from", n.SenderName, n.Text), i18n.T("notice.read"), func() {
 		a.Requests.DismissAnnouncement(meetingID, n.ID)
 		a.Shell.Update()
 	})
@@ -87,20 +87,20 @@ func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 			v.Shell.Push(&recipientPicker{Area: v.Area, meetingID: v.meetingID, scroll: pane.NewScroll()})
 		}).WithIcon(icons.User)))
 	}
-	if v.requestsView.CanHandle && len(v.requestsView.OpenRequests) == 0 {
+	if v.requestsView.CanHandleRequests && len(v.requestsView.OpenRequests) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("call.nobody"), widget.StyleLead))
 	}
 	for _, c := range v.requestsView.OpenRequests {
 		objects = append(objects, v.buildPendingRequestPanel(c))
 	}
-	if v.requestsView.CanRequest {
+	if v.requestsView.CanRequestAssistance {
 		objects = append(objects, v.buildOwnRequestsSection()...)
 	}
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), v.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, 680, objects...), nil)
 }
 
 // buildPendingRequestPanel shows a pending assistance request with the buttons to handle it.
-func (v *serviceRequestPage) buildPendingRequestPanel(c requests.Request) fyne.CanvasObject {
+func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceRequest) fyne.CanvasObject {
 	mark := func(key string, kind widget.ButtonKind, to secretariat.ServiceState) fyne.CanvasObject {
 		return widget.NewButton(i18n.T(key), kind, func() { v.Shell.ShowCommandResult(v.Requests.SetRequestState(v.meetingID, c.ID, to)) }).WithHeight(widget.HeightLarge)
 	}
@@ -215,7 +215,7 @@ func (v *announcementForm) send() {
 	}
 	v.Draft.Discard()
 	v.Shell.Pop()
-	v.Shell.ShowToast(i18n.T(v.Agenda.Meeting(v.meetingID).Status.ConfirmationKey("notice.sent")))
+	v.Shell.ShowToast(i18n.T(v.Agenda.Meeting(v.meetingID).Status.ConfirmationMessageKey("notice.sent")))
 }
 
 // recipientPicker is the screen for choosing the recipient of a private announcement.

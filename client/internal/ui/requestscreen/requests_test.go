@@ -59,7 +59,7 @@ func TestPrivateAnnouncement(t *testing.T) {
 
 func TestAnnouncementStaysUntilDismissed(t *testing.T) {
 	f := screentest.FakeWithServiceCalls(false)
-	f.AnnouncementRows = []requests.Announcement{{ID: "w", From: "Vũ Thu Hà", Text: "Nghỉ giải lao 15 phút"}}
+	f.AnnouncementRows = []requests.Announcement{{ID: "w", SenderName: "Vũ Thu Hà", Text: "Nghỉ giải lao 15 phút"}}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	s.Fake.RecordedCommands = nil

@@ -68,7 +68,7 @@ type Fake struct {
 	TemplateRows       []protocol.ReportTemplate
 	ReportText         protocol.ReportText
 	UnitNames          []string
-	ChairAbsenceResult chair.Absence
+	ChairAbsenceResult chair.ChairAbsence
 	GuestCall          rollcall.GuestCall
 	FloorView          speakers.FloorView
 	QuestionsView      speakers.QuestionsView
@@ -79,11 +79,11 @@ type Fake struct {
 	FakeTasks
 }
 
-func (f *Fake) ChairAbsence() chair.Absence { return f.ChairAbsenceResult }
+func (f *Fake) ChairAbsence() chair.ChairAbsence { return f.ChairAbsenceResult }
 
-func (f *Fake) ContinueWithoutChair(a chair.Absence) error {
+func (f *Fake) ContinueWithoutChair(a chair.ChairAbsence) error {
 	f.RecordedCommands = append(f.RecordedCommands, "go on "+a.Meeting)
-	f.ChairAbsenceResult = chair.Absence{}
+	f.ChairAbsenceResult = chair.ChairAbsence{}
 	return f.Err
 }
 
@@ -109,7 +109,7 @@ func (f *Fake) Rooms() device.RoomsView { return f.RoomsView }
 
 func (f *Fake) ChooseRoom(key string) { f.record("choose %s", key) }
 
-func (f *Fake) EnterAddress(text string) error { return f.recordCommand("address %s", text) }
+func (f *Fake) JoinRoomAtAddress(text string) error { return f.recordCommand("address %s", text) }
 
 func (f *Fake) ForgetRoom(key string) { f.record("forget %s", key) }
 
@@ -119,11 +119,11 @@ func (f *Fake) SignIn() device.SignInView { return f.SignInView }
 
 func (f *Fake) ConfirmKeyCode() { f.record("confirm code") }
 
-func (f *Fake) Unsent() votes.UnsentCounts { return f.UnsentCounts }
+func (f *Fake) CountUnsent() votes.UnsentCounts { return f.UnsentCounts }
 
 func (f *Fake) SignOut() { f.record("sign out") }
 
-func (f *Fake) Wake() { f.record("wake") }
+func (f *Fake) CheckConnection() { f.record("wake") }
 
 func (f *Fake) DismissRestoreReport() { f.record("understood") }
 
@@ -241,25 +241,25 @@ func (f *Fake) BackToPresenter(string) { f.record("back to presenter") }
 
 func (f *Fake) PresentCurrentPage(string) error { return f.recordCommand("present this") }
 
-func (f *Fake) PresentNewest(string) error { return f.recordCommand("present newest") }
+func (f *Fake) PresentLatestVersion(string) error { return f.recordCommand("present newest") }
 
-func (f *Fake) RequestPresenter(string) error { return f.recordCommand("ask") }
+func (f *Fake) RequestPresenterRole(string) error { return f.recordCommand("ask") }
 
 func (f *Fake) WithdrawPresenterRequest(string) error { return f.recordCommand("drop ask") }
 
-func (f *Fake) TakePresenter(string) error { return f.recordCommand("take") }
+func (f *Fake) TakePresenterRole(string) error { return f.recordCommand("take") }
 
-func (f *Fake) HoldFollowers(_ string, enabled bool) error {
+func (f *Fake) ForbidReadingAhead(_ string, enabled bool) error {
 	return f.recordCommand("together %t", enabled)
 }
 
-func (f *Fake) RecallFollowers(string) error { return f.recordCommand("recall") }
+func (f *Fake) ReturnAllToPresenter(string) error { return f.recordCommand("recall") }
 
 func (f *Fake) ShareViewport(_ string, top, height float64) {
 	f.record("part %.2f %.2f", top, height)
 }
 
-func (f *Fake) TakePINResets() (out []protocol.PINReset) {
+func (f *Fake) TakePINResetNotices() (out []protocol.PINReset) {
 	out, f.PINResets = f.PINResets, nil
 	return out
 }
@@ -268,7 +268,7 @@ func (f *Fake) SignInAs(p meeting.PersonID, pin string, sharedDevice bool) {
 	f.record("sign in %s %s %t", p, pin, sharedDevice)
 }
 
-func (f *Fake) LastPage(string, meeting.ItemID, meeting.DocumentID) int {
+func (f *Fake) LastReadPage(string, meeting.ItemID, meeting.DocumentID) int {
 	return max(f.LastPageRead, 1)
 }
 
@@ -293,7 +293,7 @@ func (f *Fake) SearchResults(id string) reader.SearchView {
 
 func (f *Fake) MeetingSearchResults() reader.MeetingSearchView { return f.MeetingSearchView }
 
-func (f *Fake) Units() []string { return f.UnitNames }
+func (f *Fake) OrganizationUnits() []string { return f.UnitNames }
 
 func (f *Fake) FindMoreMeetings() { f.record("find more") }
 
@@ -321,7 +321,7 @@ func (f *Fake) Document(_ string, _ meeting.ItemID, hash string) (display.Docume
 	return f.Doc, nil
 }
 
-func (f *Fake) OpenNewest(string) error { return f.recordCommand("newest") }
+func (f *Fake) OpenLatestVersion(string) error { return f.recordCommand("newest") }
 
 func (f *Fake) Ink(string) annotations.InkView { return f.InkView }
 
@@ -377,7 +377,7 @@ func (f *Fake) DownloadAll(_ string, folder annotations.Folder, onProgress func(
 
 func (f *Fake) DownloadURL(string, session.DownloadVariant) string { return "" }
 
-func (f *Fake) ShareInk(_ string, enabled bool) error {
+func (f *Fake) SelectSharedLayer(_ string, enabled bool) error {
 	f.InkView.Target.IsShared = enabled
 	return f.recordCommand("share %t", enabled)
 }

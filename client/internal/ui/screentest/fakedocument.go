@@ -34,7 +34,7 @@ func (p *FakeDocument) PageSize(int) (width, height float32) { return 595, 842 }
 
 func (p *FakeDocument) Outline() []protocol.OutlineEntry { return p.OutlineEntries }
 
-func (p *FakeDocument) MayCopy() bool { return !p.CopyForbidden }
+func (p *FakeDocument) AllowsCopyingText() bool { return !p.CopyForbidden }
 
 func (p *FakeDocument) Signatures() []protocol.Signature { return p.SignatureList }
 

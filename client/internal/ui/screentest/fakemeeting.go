@@ -35,17 +35,17 @@ func (f *Fake) ShowConclusion(_ string, enabled bool) error {
 
 func (f *Fake) Floor(string) speakers.FloorView { return f.FloorView }
 
-func (f *Fake) FloorCandidates(string) []device.PersonRow { return SamplePeople()[:4] }
+func (f *Fake) SpeakerCandidates(string) []device.PersonRow { return SamplePeople()[:4] }
 
-func (f *Fake) RequestFloor(_ string, person meeting.PersonID, kind floor.Kind) error {
+func (f *Fake) RequestToSpeak(_ string, person meeting.PersonID, kind floor.Kind) error {
 	return f.recordCommand("speak %s%s", person, kind)
 }
 
-func (f *Fake) WithdrawFloorRequest(string, meeting.PersonID) error {
+func (f *Fake) WithdrawRequestToSpeak(string, meeting.PersonID) error {
 	return f.recordCommand("drop speak")
 }
 
-func (f *Fake) EndFloor(string, meeting.PersonID) error { return f.recordCommand("end speech") }
+func (f *Fake) EndSpeech(string, meeting.PersonID) error { return f.recordCommand("end speech") }
 
 func (f *Fake) Questions(string) speakers.QuestionsView { return f.QuestionsView }
 
@@ -59,7 +59,7 @@ func (f *Fake) WithdrawQuestion(_ string, q floor.QuestionID) error {
 	return f.recordCommand("withdraw question %s", q)
 }
 
-func (f *Fake) NotesTaken(_ string, item meeting.ItemID, limit int) minutes.View {
+func (f *Fake) NotesView(_ string, item meeting.ItemID, limit int) minutes.View {
 	out := f.MinutesView
 	out.Total = len(out.Rows)
 	out.Rows = slices.Clone(out.Rows[:min(limit, len(out.Rows))])
@@ -79,20 +79,20 @@ func (f *Fake) UpdateNoteDraft(_ string, item meeting.ItemID, text string) {
 
 func (f *Fake) TakeNote(_ string, item meeting.ItemID, text string) error {
 	if f.Err == nil {
-		f.MinutesView.Rows = slices.Insert(f.MinutesView.Rows, 0, minutes.Row{ID: "new", Item: "i2", ItemNumber: "2", Text: text, At: time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)})
+		f.MinutesView.Rows = slices.Insert(f.MinutesView.Rows, 0, minutes.NoteRow{ID: "new", Item: "i2", ItemNumber: "2", Text: text, At: time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local)})
 	}
 	return f.recordCommand("take %q %s", item, text)
 }
 
-func (f *Fake) EditNote(_ string, r minutes.Row, text string) error {
+func (f *Fake) EditNote(_ string, r minutes.NoteRow, text string) error {
 	return f.recordCommand("mend %s %s", r.ID, text)
 }
 
-func (f *Fake) RemoveNote(_ string, r minutes.Row) error {
+func (f *Fake) RemoveNote(_ string, r minutes.NoteRow) error {
 	return f.recordCommand("remove %s", r.ID)
 }
 
-func (f *Fake) RestoreNote(_ string, r minutes.Row) error {
+func (f *Fake) RestoreNote(_ string, r minutes.NoteRow) error {
 	return f.recordCommand("restore %s", r.ID)
 }
 

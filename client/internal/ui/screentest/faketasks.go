@@ -58,7 +58,7 @@ func (f *Fake) TaskStatistics(_ session.TaskFilter, done func([]task.Stats, erro
 	done(SampleTaskStats, nil)
 }
 
-func (f *Fake) TaskCalendar(renew bool, done func(address string, err error)) {
+func (f *Fake) TaskCalendarURL(renew bool, done func(address string, err error)) {
 	if renew && f.Err == nil {
 		f.calendarRenewCount++
 		f.CalendarURL = fmt.Sprintf("https://192.168.1.10:8443/v1/calendars/0193a5c2-7d1e-7c3a-9b54-3f1f6a2f0c11/%d7QXN2K4MZP5RTVW6YABCDEFGH", f.calendarRenewCount)
@@ -130,7 +130,7 @@ func (f *Fake) Task(id task.ID) (tasks.Row, bool) {
 func (f *Fake) MarkTaskSeen(id task.ID) {
 	f.record("saw task %s", id)
 	for i := range f.TaskBoard.AssignedToUser {
-		f.TaskBoard.AssignedToUser[i].Unseen = f.TaskBoard.AssignedToUser[i].Unseen && f.TaskBoard.AssignedToUser[i].ID != id
+		f.TaskBoard.AssignedToUser[i].HasUnseenChange = f.TaskBoard.AssignedToUser[i].HasUnseenChange && f.TaskBoard.AssignedToUser[i].ID != id
 	}
 }
 
@@ -204,7 +204,7 @@ func (f *Fake) AnswerTaskQuestion(id task.ID, text string) error {
 	return f.recordCommand("answer on %s: %s", id, text)
 }
 
-func (f *Fake) SetTaskDue(id task.ID, dueDate, text string) error {
+func (f *Fake) SetTaskDeadline(id task.ID, dueDate, text string) error {
 	return f.recordCommand("due of %s: %s, %s", id, dueDate, text)
 }
 
@@ -220,11 +220,11 @@ func (f *Fake) SubmitTaskResult(id task.ID, text string, files ...task.File) err
 	return f.recordCommand("hand in %s: %s, %d files", id, text, len(files))
 }
 
-func (f *Fake) ConfirmTask(r tasks.Row) error {
+func (f *Fake) ConfirmTaskComplete(r tasks.Row) error {
 	return f.recordCommand("confirm %s of %s", r.Result.ID, r.ID)
 }
 
-func (f *Fake) ReturnTask(r tasks.Row, text string) error {
+func (f *Fake) RejectTaskResult(r tasks.Row, text string) error {
 	return f.recordCommand("return %s of %s: %s", r.Result.ID, r.ID, text)
 }
 

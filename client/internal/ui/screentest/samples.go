@@ -31,8 +31,8 @@ func SamplePeople() []device.PersonRow {
 
 func SampleRooms() device.RoomsView {
 	return device.RoomsView{Searching: true, Rooms: []device.RoomRow{
-		{Key: "a", Name: "Phòng họp A - Trụ sở Ủy ban nhân dân", Address: "192.168.1.10:8443", Status: device.RoomReachable, Remembered: true, LastUserName: "Đặng Thị Hòa", OnNetwork: true},
-		{Key: "b", Name: "Hội trường Thống Nhất", Address: "192.168.1.11:8443", Status: device.RoomChecking, OnNetwork: true},
+		{Key: "a", Name: "Phòng họp A - Trụ sở Ủy ban nhân dân", Address: "192.168.1.10:8443", Status: device.RoomReachable, Remembered: true, LastUserName: "Đặng Thị Hòa", FoundOnNetwork: true},
+		{Key: "b", Name: "Hội trường Thống Nhất", Address: "192.168.1.11:8443", Status: device.RoomChecking, FoundOnNetwork: true},
 		{Key: "c", Name: "Phòng họp Sở Tài chính", Address: "10.0.0.5:8443", Status: device.RoomUnreachable, Remembered: true},
 	}}
 }
@@ -54,14 +54,14 @@ func SampleMeetings() agenda.MeetingsView {
 
 func SampleDocuments(item meeting.ItemID) []agenda.DocumentRow {
 	return []agenda.DocumentRow{
-		{Item: item, ID: "d1", Title: "Tờ trình về dự toán ngân sách năm 2027", Kind: "Tờ trình", Hash: "h1", Version: 1, Pages: 27, Progress: session.DownloadProgress{CachedPages: 27, TotalPages: 27}, PresentedPage: 6},
-		{Item: item, ID: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Kind: "Phụ lục", Hash: "h2", Version: 1, Pages: 12, Progress: session.DownloadProgress{CachedPages: 5, TotalPages: 12}},
+		{Item: item, ID: "d1", Title: "Tờ trình về dự toán ngân sách năm 2027", Kind: "Tờ trình", Hash: "h1", Version: 1, PageCount: 27, Progress: session.DownloadProgress{CachedPages: 27, TotalPages: 27}, PresentedPage: 6},
+		{Item: item, ID: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Kind: "Phụ lục", Hash: "h2", Version: 1, PageCount: 12, Progress: session.DownloadProgress{CachedPages: 5, TotalPages: 12}},
 	}
 }
 
-func SamplePresentingView() agenda.PresentingView {
-	return agenda.PresentingView{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 6}},
-		DocumentTitle: "Tờ trình về dự toán ngân sách năm 2027", Pages: 27, PresenterName: "Lê Thu Hà"}
+func SamplePresentingView() agenda.PresentationView {
+	return agenda.PresentationView{Position: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 6}},
+		DocumentTitle: "Tờ trình về dự toán ngân sách năm 2027", PageCount: 27, PresenterName: "Lê Thu Hà"}
 }
 
 func SampleMeeting() agenda.MeetingView {
@@ -72,7 +72,7 @@ func SampleMeeting() agenda.MeetingView {
 		Me: meeting.Participant{Person: "hoa", Name: SampleUser.Name, Roles: []meeting.Role{meeting.Chair}},
 		Items: []agenda.ItemRow{
 			readable(agenda.ItemRow{ID: "i1", Number: "1", Title: "Báo cáo tình hình kinh tế - xã hội tháng 11", Unit: "Sở Tài chính", State: meeting.Done, StateKey: "agenda.done", PlannedTime: 40 * time.Minute, UsedTime: 42 * time.Minute, Documents: SampleDocuments("i1")[:1]}),
-			readable(agenda.ItemRow{ID: "i2", Number: "2", Title: "Dự toán ngân sách nhà nước năm 2027", Unit: "Sở Tài chính", Reporter: "Lê Thu Hà", State: meeting.Running, StateKey: "agenda.running", IsCurrent: true, PlannedTime: 30 * time.Minute, UsedTime: 34 * time.Minute, Overtime: true, Documents: SampleDocuments("i2")}),
+			readable(agenda.ItemRow{ID: "i2", Number: "2", Title: "Dự toán ngân sách nhà nước năm 2027", Unit: "Sở Tài chính", Reporter: "Lê Thu Hà", State: meeting.Running, StateKey: "agenda.running", IsCurrent: true, PlannedTime: 30 * time.Minute, UsedTime: 34 * time.Minute, ExceedsPlannedTime: true, Documents: SampleDocuments("i2")}),
 			readable(agenda.ItemRow{ID: "i3", Number: "2a", Title: "Tờ trình về việc ban hành Nghị quyết quy định mức chi hỗ trợ chuyển đổi số cho các đơn vị sự nghiệp công lập trên địa bàn giai đoạn 2027 - 2030", Unit: "Sở Khoa học và Công nghệ", State: meeting.Waiting, StateKey: "agenda.planned", PlannedTime: 20 * time.Minute, Documents: SampleDocuments("i3")}),
 			{ID: "i4", Number: "3", TitleKey: "state.restricted", State: meeting.Waiting, StateKey: "agenda.planned", Restricted: true},
 			readable(agenda.ItemRow{ID: "i5", Number: "4", Title: "Quy hoạch khu đô thị ven sông", Unit: "Sở Xây dựng", State: meeting.Postponed, StateKey: "agenda.postponed", Reason: "chờ ý kiến thẩm định"}),
@@ -83,12 +83,12 @@ func SampleMeeting() agenda.MeetingView {
 func ViewFollowingPresenter() reader.View {
 	item := SampleMeeting().Items[1]
 	return reader.View{Status: agenda.Status{ConnState: session.Live}, Position: SamplePresentingView().Position, ItemRow: item, Document: item.Documents[0],
-		Hash: "h1", Page: 6, Pages: 27, Following: true, Presenting: SamplePresentingView(), SameDocument: true, CanPrevious: true, CanNext: true, CanRequestPresenter: true}
+		DocumentHash: "h1", Page: 6, PageCount: 27, IsFollowingPresenter: true, Presenting: SamplePresentingView(), IsInPresentedDocument: true, HasPreviousPage: true, HasNextPage: true, CanRequestPresenterRole: true}
 }
 
 func ViewReadingIndependently() reader.View {
 	v := ViewFollowingPresenter()
-	v.Following, v.OffPresentedPage, v.Page, v.Position.Place.Page = false, true, 4, 4
+	v.IsFollowingPresenter, v.OffPresentedPage, v.Page, v.Position.Place.Page = false, true, 4, 4
 	return v
 }
 
@@ -96,7 +96,7 @@ func SampleProjector() chair.ProjectorView {
 	item := SampleMeeting().Items[1]
 	return chair.ProjectorView{Status: agenda.Status{ConnState: session.Live}, RoomName: "Phòng họp A - Trụ sở Ủy ban nhân dân", KeyCode: "KH7Q-2M4T-XW9P", JoinURL: "https://192.168.1.10:8443",
 		JoinLink: "https://192.168.1.10:8443/join?k=KH7Q2M4TXW9P", Meeting: "m", Title: "Phiên họp thường kỳ tháng 11 năm 2026", Phase: meeting.Open, PhaseKey: "meetings.open",
-		Item: item, Position: SamplePresentingView().Position, Document: item.Documents[0], Hash: "h1", Page: 6, Pages: 27, Presenter: "Lê Thu Hà", Now: SampleMeetingTime}
+		Item: item, Position: SamplePresentingView().Position, Document: item.Documents[0], DocumentHash: "h1", Page: 6, PageCount: 27, Presenter: "Lê Thu Hà", Now: SampleMeetingTime}
 }
 
 func SignedInFake() *Fake {

@@ -30,8 +30,8 @@ func FakeWithAttendance(asSecretary bool) *Fake {
 		return rollcall.Attendee{PersonRow: device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}, IsMember: true, Presence: as, Since: since}
 	}
 	f.MeetingView.Phase, f.MeetingView.IsSecretary, f.MeetingView.IsChair = meeting.Published, asSecretary, false
-	f.MeetingView.CheckIn = agenda.CheckIn{CanCheckIn: true}
-	f.AttendanceView = rollcall.AttendanceView{Exists: true, Title: f.MeetingView.Title, CanRecord: asSecretary, StandIns: 1, OtherAttendees: 4,
+	f.MeetingView.CheckIn = agenda.CheckInStatus{CanCheckIn: true}
+	f.AttendanceView = rollcall.AttendanceView{Exists: true, Title: f.MeetingView.Title, CanRecordAttendance: asSecretary, StandInCount: 1, OtherAttendeeCount: 4,
 		Quorum: rollcall.Quorum{Quorum: attendance.Quorum{Members: 19, Present: 11, Needed: 13}, RuleCitation: "Quy chế làm việc (Quyết định số 12/2026/QĐ-UBND)"},
 		Rows: []rollcall.Attendee{
 			row("minh", "Nguyễn Văn Minh", "Chủ tịch Ủy ban nhân dân", attendance.Present, at(7, 52)),
@@ -41,14 +41,14 @@ func FakeWithAttendance(asSecretary bool) *Fake {
 			row("dung", "Hoàng Tiến Dũng", "Giám đốc Sở Nông nghiệp và Môi trường", "", time.Time{}),
 		}}
 	f.AttendanceView.Rows[2].ArrivedLate = true
-	f.AttendanceView.Rows[3].Answer = meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}
-	f.AttendanceView.Rows[4].Answer = meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe"}
+	f.AttendanceView.Rows[3].InvitationResponse = meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}
+	f.AttendanceView.Rows[4].InvitationResponse = meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe"}
 	return f
 }
 
 func SampleVersions() []reader.VersionRow {
-	return []reader.VersionRow{{Number: 1, Hash: "v1", Pages: 10, UploadedAt: SampleMeetingTime.AddDate(0, 0, -9)}, {Number: 2, Hash: "v2", Pages: 12, UploadedAt: SampleMeetingTime.AddDate(0, 0, -4)},
-		{Number: 3, Hash: "v3", Pages: 12, UploadedAt: SampleMeetingTime}}
+	return []reader.VersionRow{{Number: 1, Hash: "v1", PageCount: 10, UploadedAt: SampleMeetingTime.AddDate(0, 0, -9)}, {Number: 2, Hash: "v2", PageCount: 12, UploadedAt: SampleMeetingTime.AddDate(0, 0, -4)},
+		{Number: 3, Hash: "v3", PageCount: 12, UploadedAt: SampleMeetingTime}}
 }
 
 const SampleConclusion = "Ủy ban nhân dân thống nhất nội dung Tờ trình 112 về kế hoạch đầu tư công năm 2027, với tổng mức 1.250 tỷ đồng.\n" +
@@ -64,7 +64,7 @@ func FakeWithConclusion(text string) *Fake {
 	if text != "" {
 		row.Conclusion = agenda.Conclusion{Revision: 2, Text: text, AuthorName: "Đỗ Thị Lan", At: SampleMeetingTime}
 	}
-	f.ConclusionView = conclusions.View{Visible: true, CanWrite: true, Item: row, Speakers: []device.PersonRow{
+	f.ConclusionView = conclusions.View{ItemVisible: true, CanWrite: true, Item: row, Speakers: []device.PersonRow{
 		{ID: "an", Name: "Trần Thị An", Position: "Giám đốc Sở Tài chính"}, {ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Xây dựng"}}}
 	return f
 }
@@ -100,7 +100,7 @@ func FakeWithExtremeData() *Fake {
 		items[i].Documents = nil
 		for d := range 5 {
 			doc := SampleDocuments(items[i].ID)[d%2]
-			doc.ID, doc.Title, doc.Kind, doc.Pages = meeting.DocumentID(fmt.Sprint("d", d)), titles[d%3], LongWord, 5000
+			doc.ID, doc.Title, doc.Kind, doc.PageCount = meeting.DocumentID(fmt.Sprint("d", d)), titles[d%3], LongWord, 5000
 			items[i].Documents = append(items[i].Documents, doc)
 		}
 	}
@@ -108,9 +108,9 @@ func FakeWithExtremeData() *Fake {
 	f.MeetingView.Presenting.DocumentTitle, f.MeetingView.Presenting.PresenterName = LongTitle, LongName
 	f.MeetingView.Status.ConnState = session.Offline
 	f.ReaderView = ViewReadingIndependently()
-	f.ReaderView.SameDocument, f.ReaderView.ItemRow, f.ReaderView.Document, f.ReaderView.Presenting = false, items[1], items[1].Documents[1], f.MeetingView.Presenting
-	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.Pages, f.ReaderView.HasNewerVersion, f.ReaderView.FollowersHeld, f.ReaderView.MaxPage = 4999, 4999, 5000, true, true, 5000
-	f.ReaderView.CanWithdrawRequest, f.ReaderView.PresenterRequests, f.ReaderView.Status.ConnState, f.ReaderView.CanTakePresenter = true, 99, session.Offline, true
+	f.ReaderView.IsInPresentedDocument, f.ReaderView.ItemRow, f.ReaderView.Document, f.ReaderView.Presenting = false, items[1], items[1].Documents[1], f.MeetingView.Presenting
+	f.ReaderView.Page, f.ReaderView.Position.Place.Page, f.ReaderView.PageCount, f.ReaderView.HasNewerVersion, f.ReaderView.ReadingAheadForbidden, f.ReaderView.LastAllowedPage = 4999, 4999, 5000, true, true, 5000
+	f.ReaderView.CanWithdrawRequest, f.ReaderView.PresenterRequestCount, f.ReaderView.Status.ConnState, f.ReaderView.CanTakePresenterRole = true, 99, session.Offline, true
 	f.Doc.PageCount = 5000
 	f.SearchView = SampleSearchResults()
 	for g := range f.SearchView.Groups {
@@ -161,7 +161,7 @@ func FakeTakingMinutes() *Fake {
 	f := SignedInFake()
 	f.MeetingView.Phase, f.MeetingView.IsSecretary, f.MeetingView.IsChair = meeting.Open, true, false
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
-	f.MinutesView = minutes.View{CanTakeNotes: true, Target: f.NoteTargets("")[1], Speaker: "Trần Thị An", Rows: []minutes.Row{
+	f.MinutesView = minutes.View{CanTakeNotes: true, Target: f.NoteTargets("")[1], Speaker: "Trần Thị An", Rows: []minutes.NoteRow{
 		{ID: "d", Item: "i2", ItemNumber: "2", At: at(40), Speaker: "Trần Thị An", Text: "Đề nghị rà soát danh mục dự án chậm tiến độ trước ngày 10/12"},
 		{ID: "c", Item: "i2", ItemNumber: "2", At: at(38), Speaker: "Trần Thị An", Text: "Thống nhất tổng mức đầu tư", Edited: true},
 		{ID: "b", Item: "i2", ItemNumber: "2", At: at(33), Speaker: "Lê Quốc Bình", AuthorName: "Vũ Thu Hà", Text: "Giải trình: vướng mặt bằng tại 3 dự án giao thông, đã có văn bản gửi các xã, phường"},
@@ -175,9 +175,9 @@ func FakeWithServiceCalls(asSecretary bool) *Fake {
 	f := SignedInFake()
 	f.MeetingView.IsChair, f.MeetingView.IsSecretary = false, asSecretary
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
-	f.RequestsView = requests.View{CanRequest: true, OwnRequests: []secretariat.ServiceRequest{{ID: "c0", Kind: secretariat.Water, Since: at(40), State: secretariat.Seen}}}
+	f.RequestsView = requests.View{CanRequestAssistance: true, OwnRequests: []secretariat.ServiceRequest{{ID: "c0", Kind: secretariat.Water, Since: at(40), State: secretariat.Seen}}}
 	if asSecretary {
-		f.RequestsView = requests.View{CanRequest: true, CanHandle: true, CanAnnounce: true, Item: "i2", OpenRequests: []requests.Request{
+		f.RequestsView = requests.View{CanRequestAssistance: true, CanHandleRequests: true, CanAnnounce: true, Item: "i2", OpenRequests: []requests.AssistanceRequest{
 			{ServiceRequest: secretariat.ServiceRequest{ID: "c1", Kind: secretariat.Water, Since: at(40)}, Requester: device.PersonRow{ID: "an", Name: "Trần Thị An", Position: "Phó Chủ tịch Ủy ban nhân dân"}, Seat: 2},
 			{ServiceRequest: secretariat.ServiceRequest{ID: "c2", Kind: secretariat.Question, Since: at(41), State: secretariat.Seen, Text: "Phụ lục 3 của nội dung 5 ở đâu?"}, Requester: device.PersonRow{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Tài chính"}, Seat: 7},
 		}}
@@ -201,7 +201,7 @@ func SampleSearchResults() reader.SearchView {
 			{Item: "i2", ItemNumber: "2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", Hash: "h2", Hits: []reader.SearchHit{
 				hit("d2", "h2", 3, "I. Chi", "đầu tư", "phát triển", 120)}},
 		},
-		Unsearchable: []reader.UnsearchableDocument{{Item: "i2", Document: "d3", Title: "Công văn 412/STC-NS", FullyScanned: true}, {Item: "i2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", ScannedPages: 2}},
+		Unsearchable: []reader.UnsearchableDocument{{Item: "i2", Document: "d3", Title: "Công văn 412/STC-NS", AllPagesAreScans: true}, {Item: "i2", Document: "d2", Title: "Phụ lục 1: Biểu thu, chi ngân sách", ScannedPageCount: 2}},
 	}
 }
 
@@ -211,7 +211,7 @@ func FakeBeforeMeeting(i agenda.Invitation) func() *Fake {
 		f := SignedInFake()
 		f.MeetingsView.Running = nil
 		f.MeetingsView.Upcoming[0].Invitation = i
-		f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentingView{}, ""
+		f.MeetingView.Phase, f.MeetingView.PhaseKey, f.MeetingView.Presenting, f.MeetingView.CurrentItem = meeting.Published, "meetings.published", agenda.PresentationView{}, ""
 		f.MeetingView.IsChair, f.MeetingView.IsSecretary, f.MeetingView.Me.Roles, f.MeetingView.Invitation = false, false, nil, i
 		return f
 	}
@@ -224,7 +224,7 @@ func FakeWithNewDocuments() *Fake {
 	f.MeetingsView.Upcoming[0].StartsToday = true
 	f.MeetingView.Items[0].Documents[0].LastReadPage, f.MeetingView.Items[0].Documents[0].LastReadVersion = 12, 0
 	f.MeetingView.Items[1].Documents[1].LastReadPage, f.MeetingView.Items[1].Documents[1].LastReadVersion = 4, 1
-	f.MeetingView.Items[2].Unseen, f.MeetingView.Items[2].AddedLate = true, true
+	f.MeetingView.Items[2].Unseen, f.MeetingView.Items[2].AddedAfterInvitation = true, true
 	return f
 }
 
@@ -269,11 +269,11 @@ func SampleReadingList() agenda.ReadingListView {
 		return e
 	}
 	now, later := e("m", title, "2", SampleMeetingTime), e("n", next, "1", SampleMeetingTime.Add(48*time.Hour))
-	moved := of(later, agenda.UpdateSchedule, agenda.DocumentRow{}, "")
+	moved := of(later, agenda.UpdateKindSchedule, agenda.DocumentRow{}, "")
 	moved.Item, moved.ItemNumber = "", ""
 	return agenda.ReadingListView{
-		Updates: []agenda.ReadingListEntry{of(now, agenda.UpdateVersion, renewed, ""), of(now, agenda.UpdateDocument, fresh, ""), of(later, agenda.UpdateItem, agenda.DocumentRow{}, ""), moved},
-		Priority: []agenda.ReadingListEntry{of(now, "", fresh, agenda.DutyVote), of(now, "", renewed, agenda.DutyReport),
+		Updates: []agenda.ReadingListEntry{of(now, agenda.UpdateKindVersion, renewed, ""), of(now, agenda.UpdateKindDocument, fresh, ""), of(later, agenda.UpdateKindItem, agenda.DocumentRow{}, ""), moved},
+		PriorityDocuments: []agenda.ReadingListEntry{of(now, "", fresh, agenda.DutyVote), of(now, "", renewed, agenda.DutyReport),
 			of(later, "", fresh, agenda.DutyDecide), of(later, "", fresh, agenda.DutyVote)},
 	}
 }

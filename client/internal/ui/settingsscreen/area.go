@@ -34,7 +34,7 @@ type Services struct {
 // DeviceService is the part of device.Device that this package uses.
 type DeviceService interface {
 	SignIn() device.SignInView
-	TakePINResets() []protocol.PINReset
+	TakePINResetNotices() []protocol.PINReset
 	SignOut()
 }
 
@@ -50,5 +50,5 @@ type AccountService interface {
 
 // VoteService is the part of votes.Service that this package uses.
 type VoteService interface {
-	Unsent() votes.UnsentCounts
+	CountUnsent() votes.UnsentCounts
 }

@@ -121,7 +121,7 @@ func (v *changePINPage) showPINChangeResult(err error) {
 
 // ShowPINResetNotices tells the user, after sign-in, who has reset their PIN and when.
 func (a *Area) ShowPINResetNotices() {
-	resets := a.Device.TakePINResets()
+	resets := a.Device.TakePINResetNotices()
 	if len(resets) == 0 || a.Shell.Options.Projector || a.Agenda.Meetings().Me.IsProjector { // nobody could dismiss it there
 		return
 	}

@@ -52,7 +52,7 @@ func TestHelpListsTheGuideForTheRoleFirst(t *testing.T) {
 }
 
 func TestEveryGuideOpensBeforeJoiningARoom(t *testing.T) {
-	s := screentest.New(t, &screentest.Fake{CurrentStage: device.StageRooms}, screentest.EnglishOptions(theme.Light), screentest.PhoneSize)
+	s := screentest.New(t, &screentest.Fake{CurrentStage: device.StageRoomList}, screentest.EnglishOptions(theme.Light), screentest.PhoneSize)
 	s.OpenSettings()
 	s.Tap("Help")
 	if !s.ShowsText("in Vietnamese") {

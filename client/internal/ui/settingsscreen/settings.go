@@ -146,7 +146,7 @@ func (v *settingsPage) confirmSignOut() {
 // unsentDataWarnings describes the data that has not reached the server and what signing out does to it. It returns
 // nil if everything is sent.
 func (a *Area) unsentDataWarnings() (lines []string) {
-	u := a.Votes.Unsent()
+	u := a.Votes.CountUnsent()
 	if u.Ballots > 0 {
 		lines = append(lines, i18n.N("signin.unsent_ballots", u.Ballots))
 	}

@@ -79,7 +79,7 @@ func buildOfflineIndicator(pendingCount int) fyne.CanvasObject {
 // that the user never sends a PIN to an untrusted server; it leads to the room list instead.
 func (s *Shell) buildSessionEndedBanner(reason string) fyne.CanvasObject {
 	if session.IsVersionMismatch(reason) { // signing in again would not help, and could lose pending commands
-		return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), i18n.T("common.retry"), s.services.Device.Wake)
+		return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), i18n.T("common.retry"), s.services.Device.CheckConnection)
 	}
 	if reason != session.CodeKeyChanged {
 		return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), i18n.T("signin.title"), s.services.Device.SignOut)

@@ -48,7 +48,7 @@ func TestChangedServerKeyOffersNoSignIn(t *testing.T) {
 	}
 	s.Tap(i18n.T("join.other_room"))
 	s.ExpectCommands("leave room")
-	f.CurrentStage, f.RoomsView = device.StageRooms, screentest.SampleRooms()
+	f.CurrentStage, f.RoomsView = device.StageRoomList, screentest.SampleRooms()
 	f.RoomsView.ErrorCode, f.RoomsView.MismatchedRoom = session.CodeKeyChanged, "c"
 	s.Update()
 	s.Tap(i18n.T("join.forget"))

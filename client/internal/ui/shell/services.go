@@ -20,7 +20,7 @@ type DeviceService interface {
 	Stage() device.Stage
 	LeaveRoom()
 	SignOut()
-	Wake()
+	CheckConnection()
 }
 
 // AgendaService is the part of agenda.Service that this package uses.

@@ -84,7 +84,7 @@ func (s *Shell) title() string {
 	if s.signInStage == device.StageSignedIn {
 		parts = append(parts, s.services.Agenda.Meetings().Me.Name)
 	}
-	if s.signInStage != device.StageRooms {
+	if s.signInStage != device.StageRoomList {
 		parts = append(parts, s.RoomName())
 	}
 	parts = append(parts, i18n.T("app.title"))

@@ -37,7 +37,7 @@ type Services struct {
 type DeviceService interface {
 	Rooms() device.RoomsView
 	ChooseRoom(key string)
-	EnterAddress(text string) error
+	JoinRoomAtAddress(text string) error
 	ForgetRoom(key string)
 	SignIn() device.SignInView
 	ConfirmKeyCode()

@@ -15,7 +15,7 @@ import (
 // The QR code on a seat preselects its occupant and opens their meeting, even if another meeting is running.
 func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	f.SignInView.LastPerson = "ha"
+	f.SignInView.LastSignedInPerson = "ha"
 	o := screentest.VietnameseOptions(1)
 	o.QRCodeTarget = shell.QRCodeTarget{MeetingID: "n", Person: "hoa"}
 	s := screentest.New(t, f, o, screentest.PhoneSize)

@@ -65,7 +65,7 @@ func (j *joinPage) Draw() fyne.CanvasObject {
 	}
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("join.title"), widget.StyleTitle)}
 	switch {
-	case j.roomsView.JoiningKey != "":
+	case j.roomsView.JoiningRowKey != "":
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("join.connecting"), "", nil))
 	case j.roomsView.ErrorCode != "":
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(j.roomsView.ErrorCode), "", nil))
@@ -112,12 +112,12 @@ func (j *joinPage) drawRooms() []fyne.CanvasObject {
 }
 
 func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.CanvasObject {
-	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.roomsView.JoiningKey, ShowChevron: true}
+	data := widget.CardData{Badge: widget.Badge{Icon: icons.Monitor}, Title: r.Name, Selected: r.Key == j.roomsView.JoiningRowKey, ShowChevron: true}
 	var last, address, place string
 	if r.LastUserName != "" {
 		last = i18n.T("join.last_person", r.LastUserName)
 	}
-	if !r.OnNetwork {
+	if !r.FoundOnNetwork {
 		place = i18n.T("join.remembered")
 	}
 	if hasDuplicateName && r.Address != r.Name {
@@ -125,7 +125,7 @@ func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.Canvas
 	}
 	data.Subtitle = display.JoinWithDots(last, place, address)
 	switch {
-	case r.Key == j.roomsView.JoiningKey:
+	case r.Key == j.roomsView.JoiningRowKey:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.connecting"), widget.ChipAccent)}
 	case r.KeyMismatch:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.was_other_key"), widget.ChipNotice).WithIcon(icons.TriangleAlert)}
@@ -143,7 +143,7 @@ func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.Canvas
 
 func (j *joinPage) submitAddress(text string) {
 	j.keyWarningDismissed = false
-	if err := j.Device.EnterAddress(text); err != nil {
+	if err := j.Device.JoinRoomAtAddress(text); err != nil {
 		j.address.SetError(i18n.T("join.address_bad"))
 		j.Shell.Redraw() // the error text under the field changes the layout
 		return

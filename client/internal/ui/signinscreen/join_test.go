@@ -12,7 +12,7 @@ import (
 )
 
 func TestRoomWithChangedKeyIsNotReady(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms()}
+	f := &screentest.Fake{CurrentStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
 	f.RoomsView.Rooms = f.RoomsView.Rooms[:1]
 	f.RoomsView.Rooms[0].KeyMismatch = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
@@ -22,7 +22,7 @@ func TestRoomWithChangedKeyIsNotReady(t *testing.T) {
 }
 
 func TestManualAddressEntry(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageRooms, Err: device.NewError("address")}
+	f := &screentest.Fake{CurrentStage: device.StageRoomList, Err: device.NewError("address")}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	j := s.Top().(*joinPage)
 	j.address.SetText("khong phai")
@@ -42,7 +42,7 @@ func TestManualAddressEntry(t *testing.T) {
 }
 
 func TestChangedKeyShowsWarning(t *testing.T) {
-	f := &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms()}
+	f := &screentest.Fake{CurrentStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap("Phòng họp A - Trụ sở Ủy ban nhân dân")
 	f.RoomsView.ErrorCode = session.CodeKeyChanged

@@ -53,8 +53,8 @@ func (v *signInPage) Model() any {
 	v.signInView = v.Device.SignIn()
 	if !v.preselected && len(v.signInView.People) > 0 {
 		v.preselected = true
-		if v.signInView.LastPerson != "" {
-			v.selectedPersonID, v.sharedDevice = v.signInView.LastPerson, false
+		if v.signInView.LastSignedInPerson != "" {
+			v.selectedPersonID, v.sharedDevice = v.signInView.LastSignedInPerson, false
 		}
 		if who := v.Shell.Options.QRCodeTarget.Person; who != "" && who != v.selectedPersonID {
 			v.selectedPersonID, v.sharedDevice = who, true
@@ -68,8 +68,8 @@ func (v *signInPage) Model() any {
 
 // lockoutTimeText formats the time until the next attempt is allowed. It returns "" if there is no wait.
 func (v *signInPage) lockoutTimeText() string {
-	d := time.Until(v.signInView.WaitUntil)
-	if v.signInView.WaitUntil.IsZero() || d <= 0 {
+	d := time.Until(v.signInView.RetryAllowedAt)
+	if v.signInView.RetryAllowedAt.IsZero() || d <= 0 {
 		return ""
 	}
 	if d = max(d.Round(time.Second), time.Second); d < time.Minute {
@@ -107,7 +107,7 @@ func (v *signInPage) Back() bool {
 func (v *signInPage) selectPerson(person meeting.PersonID) {
 	v.selectedPersonID, v.pinPad = person, nil
 	if p, ok := v.selectedPerson(); ok {
-		v.sharedDevice = !p.IsProjector && person != v.signInView.LastPerson
+		v.sharedDevice = !p.IsProjector && person != v.signInView.LastSignedInPerson
 	}
 	v.Shell.Window.Canvas().Unfocus()
 	v.Shell.Redraw()
@@ -250,7 +250,7 @@ func (v *signInPage) drawPINEntry(p device.PersonRow) fyne.CanvasObject {
 func (v *signInPage) updatePINMessage() {
 	left := v.lockoutTimeText()
 	// Clear the error once the lockout has ended.
-	over := left == "" && !v.signInView.WaitUntil.IsZero()
+	over := left == "" && !v.signInView.RetryAllowedAt.IsZero()
 	wrong := (v.signInView.ErrorCode == "wrong_pin" || v.signInView.ErrorCode == "slow_down") && !over
 	if !v.signInView.Busy && v.signInView.ErrorCode != "" && !v.pinCleared {
 		v.pinCleared = true

@@ -29,12 +29,12 @@ func TestProjectorAccountStaysSignedIn(t *testing.T) {
 
 func TestLockoutMessageClearsAfterWait(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
-	f.SignInView.LastPerson, f.SignInView.ErrorCode, f.SignInView.WaitUntil = "hoa", "slow_down", time.Now().Add(40*time.Second)
+	f.SignInView.LastSignedInPerson, f.SignInView.ErrorCode, f.SignInView.RetryAllowedAt = "hoa", "slow_down", time.Now().Add(40*time.Second)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if !s.ShowsText("Nhập sai mã PIN nhiều lần. Chờ ") || s.ShowsText(i18n.Refusal("slow_down")) {
 		t.Error("the lockout is not explained")
 	}
-	f.SignInView.WaitUntil = time.Now().Add(-time.Second)
+	f.SignInView.RetryAllowedAt = time.Now().Add(-time.Second)
 	s.Update()
 	if s.ShowsText("Nhập sai mã PIN nhiều lần") || s.ShowsText(i18n.Refusal("slow_down")) || !s.ShowsText(i18n.T("signin.pin_hint")) {
 		t.Error("the lockout message remains after the wait")
@@ -85,14 +85,14 @@ func TestPINByKeyboard(t *testing.T) {
 	typePIN()
 	s.ExpectCommands("sign in hoa 204060 true")
 	f.SignInView.ErrorCode = "wrong_pin"
-	f.SignInView.WaitUntil = time.Now().Add(30 * time.Second)
+	f.SignInView.RetryAllowedAt = time.Now().Add(30 * time.Second)
 	s.Update()
 	if !s.ShowsText(i18n.Refusal("wrong_pin")) {
 		t.Error("a wrong PIN shows no error")
 	}
 	typePIN()
 	s.ExpectCommands()
-	f.SignInView.WaitUntil = time.Time{}
+	f.SignInView.RetryAllowedAt = time.Time{}
 	s.Update()
 	typePIN()
 	s.ExpectCommands("sign in hoa 204060 true")

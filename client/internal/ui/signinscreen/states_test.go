@@ -16,10 +16,10 @@ func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screen
 // screenCases returns the states that have golden files.
 func screenCases() []screentest.Case {
 	rooms := func() *screentest.Fake {
-		return &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: screentest.SampleRooms()}
+		return &screentest.Fake{CurrentStage: device.StageRoomList, RoomsView: screentest.SampleRooms()}
 	}
 	noRooms := func() *screentest.Fake {
-		return &screentest.Fake{CurrentStage: device.StageRooms, RoomsView: device.RoomsView{ErrorCode: session.CodeNetwork}}
+		return &screentest.Fake{CurrentStage: device.StageRoomList, RoomsView: device.RoomsView{ErrorCode: session.CodeNetwork}}
 	}
 	changed := func() *screentest.Fake {
 		f := rooms()
@@ -46,12 +46,12 @@ func screenCases() []screentest.Case {
 		{"pin-en", names, screentest.EnglishOptions(theme.Light), screentest.TabletSize, func(s *screentest.Harness) { s.Top().(*signInPage).selectPerson("hoa") }},
 		{"pin-blocked-vi-phone", func() *screentest.Fake {
 			f := names()
-			f.SignInView.ErrorCode, f.SignInView.LastPerson = "blocked", "hoa"
+			f.SignInView.ErrorCode, f.SignInView.LastSignedInPerson = "blocked", "hoa"
 			return f
 		}, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 		{"pin-wrong-vi-phone", func() *screentest.Fake {
 			f := names()
-			f.SignInView.ErrorCode, f.SignInView.LastPerson = "wrong_pin", "hoa"
+			f.SignInView.ErrorCode, f.SignInView.LastSignedInPerson = "wrong_pin", "hoa"
 			return f
 		}, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},
 		{"join-other-key-vi", func() *screentest.Fake {

@@ -43,10 +43,10 @@ type AgendaService interface {
 // SpeakerService is the part of speakers.Service that this package uses.
 type SpeakerService interface {
 	Floor(meetingID string) speakers.FloorView
-	FloorCandidates(meetingID string) []device.PersonRow
-	RequestFloor(meetingID string, person meeting.PersonID, kind floor.Kind) error
-	WithdrawFloorRequest(meetingID string, person meeting.PersonID) error
-	EndFloor(meetingID string, person meeting.PersonID) error
+	SpeakerCandidates(meetingID string) []device.PersonRow
+	RequestToSpeak(meetingID string, person meeting.PersonID, kind floor.Kind) error
+	WithdrawRequestToSpeak(meetingID string, person meeting.PersonID) error
+	EndSpeech(meetingID string, person meeting.PersonID) error
 	Questions(meetingID string) speakers.QuestionsView
 	QuestionAddressees(meetingID string) []device.PersonRow
 	AskQuestion(meetingID string, to meeting.PersonID, text string) error

@@ -33,12 +33,12 @@ type floorState struct {
 
 func (s *floorControls) Model() any {
 	s.view = s.Speakers.Floor(s.meetingID)
-	return floorState{HasButton: s.HasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(), IsLastSpeakingMinute: s.view.Speaker.InLastMinute(), QueuePosition: s.view.QueuePosition, Kind: s.view.Kind, SpeakingTurnText: s.speakingTurnText()}
+	return floorState{HasButton: s.HasRequestToSpeakButton(), CanQueueOtherSpeakers: s.canQueueOtherSpeakers(), IsLastSpeakingMinute: s.view.Speaker.InLastMinute(), QueuePosition: s.view.QueuePosition, Kind: s.view.RequestKind, SpeakingTurnText: s.speakingTurnText()}
 }
 
 // HasRequestToSpeakButton reports whether the user is in the speaker queue or may ask to speak.
 func (s *floorControls) HasRequestToSpeakButton() bool {
-	return s.view.CanRequestFloor || s.view.CanRaisePointOfOrder || s.view.CanWithdraw
+	return s.view.CanRequestToSpeak || s.view.CanRaisePointOfOrder || s.view.CanWithdrawRequest
 }
 
 // canQueueOtherSpeakers reports whether the user adds other people to the speaker queue here, because they have no
@@ -70,7 +70,7 @@ func (s *floorControls) Banner() fyne.CanvasObject {
 	if mine == "" {
 		return nil
 	}
-	return widget.NewBanner(widget.BannerNotice, mine, i18n.T("floor.done"), func() { s.Shell.ShowCommandResult(s.Speakers.EndFloor(s.meetingID, "")) })
+	return widget.NewBanner(widget.BannerNotice, mine, i18n.T("floor.done"), func() { s.Shell.ShowCommandResult(s.Speakers.EndSpeech(s.meetingID, "")) })
 }
 
 // Button returns the button that asks to speak or shows the queue position, or nil if the user cannot ask.
@@ -104,7 +104,7 @@ func (s *floorControls) ToolbarButton() *widget.IconButton {
 
 // onTapped asks to speak. If an ordinary request is not possible, it shows the other options.
 func (s *floorControls) onTapped() {
-	if s.view.CanRequestFloor {
+	if s.view.CanRequestToSpeak {
 		s.requestToSpeak(floor.NewPoint)
 		return
 	}
@@ -112,10 +112,10 @@ func (s *floorControls) onTapped() {
 }
 
 func (s *floorControls) requestToSpeak(kind floor.Kind) {
-	err := s.Speakers.RequestFloor(s.meetingID, "", kind)
+	err := s.Speakers.RequestToSpeak(s.meetingID, "", kind)
 	s.Shell.ShowCommandResult(err)
 	if err == nil {
-		s.Shell.ShowToast(i18n.T(s.Agenda.Meeting(s.meetingID).Status.ConfirmationKey("floor.asked")))
+		s.Shell.ShowToast(i18n.T(s.Agenda.Meeting(s.meetingID).Status.ConfirmationMessageKey("floor.asked")))
 	}
 }
 
@@ -137,12 +137,12 @@ func (s *floorControls) showOptions() {
 		}).WithIcon(icon))
 	}
 	for _, kind := range []floor.Kind{floor.NewPoint, floor.Reply, floor.PointOfOrder} {
-		if kind != s.view.Kind && (kind == floor.PointOfOrder || !s.view.QueueClosed) {
+		if kind != s.view.RequestKind && (kind == floor.PointOfOrder || !s.view.QueueClosed) {
 			add("floor.kind."+string(kind), icons.Hand, func() { s.requestToSpeak(kind) })
 		}
 	}
-	if s.view.CanWithdraw {
-		add("floor.withdraw", icons.X, func() { s.Shell.ShowCommandResult(s.Speakers.WithdrawFloorRequest(s.meetingID, "")) })
+	if s.view.CanWithdrawRequest {
+		add("floor.withdraw", icons.X, func() { s.Shell.ShowCommandResult(s.Speakers.WithdrawRequestToSpeak(s.meetingID, "")) })
 	}
 	objects = append(objects, widget.NewButton(i18n.T("common.close"), widget.Plain, func() { popup.Hide() }))
 	popup = widget.NewDialog(widget.Column(theme.Gap, objects...), 460)

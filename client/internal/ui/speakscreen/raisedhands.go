@@ -34,7 +34,7 @@ func newRaisedHandsPage(a *Area, meetingID string) *raisedHandsPage {
 func (v *raisedHandsPage) Model() any {
 	v.data = raisedHandsModel{WaitingCount: v.Speakers.Floor(v.meetingID).QueueLength}
 	if v.Speakers.Floor(v.meetingID).CanAddSpeakers {
-		v.data.People = v.Speakers.FloorCandidates(v.meetingID)
+		v.data.People = v.Speakers.SpeakerCandidates(v.meetingID)
 	}
 	return v.data
 }
@@ -50,7 +50,7 @@ func (v *raisedHandsPage) Draw() fyne.CanvasObject {
 }
 
 func (v *raisedHandsPage) addToSpeakerQueue(p device.PersonRow) {
-	err := v.Speakers.RequestFloor(v.meetingID, p.ID, floor.NewPoint)
+	err := v.Speakers.RequestToSpeak(v.meetingID, p.ID, floor.NewPoint)
 	v.Shell.ShowCommandResult(err)
 	if err == nil {
 		v.Shell.ShowToast(i18n.T("floor.entered", p.Name))

@@ -17,8 +17,8 @@ import (
 func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 var (
-	viewThatAllowsSpeakRequest = speakers.FloorView{Item: "i2", CanRequestFloor: true, CanRaisePointOfOrder: true}
-	viewOfQueuedSpeaker        = speakers.FloorView{Item: "i2", QueuePosition: 3, QueueLength: 5, Kind: floor.NewPoint, CanWithdraw: true, CanRaisePointOfOrder: true}
+	viewThatAllowsSpeakRequest = speakers.FloorView{Item: "i2", CanRequestToSpeak: true, CanRaisePointOfOrder: true}
+	viewOfQueuedSpeaker        = speakers.FloorView{Item: "i2", QueuePosition: 3, QueueLength: 5, RequestKind: floor.NewPoint, CanWithdrawRequest: true, CanRaisePointOfOrder: true}
 )
 
 // viewOfCurrentSpeaker returns the view of a user who is speaking and has the given time left.
@@ -141,7 +141,7 @@ func TestQuestionIsSentToSelectedPerson(t *testing.T) {
 }
 
 func TestASecretaryEntersRaisedHands(t *testing.T) {
-	f := fakeDelegate(speakers.FloorView{Item: "i2", CanRequestFloor: true, CanAddSpeakers: true, QueueLength: 2})
+	f := fakeDelegate(speakers.FloorView{Item: "i2", CanRequestToSpeak: true, CanAddSpeakers: true, QueueLength: 2})
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Pop()
 	s.OpenAgenda("m")

@@ -100,12 +100,12 @@ type StepService interface {
 	ReportOnTask(id task.ID, text string, files ...task.File) error
 	AskTaskQuestion(id task.ID, text string) error
 	AnswerTaskQuestion(id task.ID, text string) error
-	SetTaskDue(id task.ID, dueDate, text string) error
+	SetTaskDeadline(id task.ID, dueDate, text string) error
 	ReassignTask(id task.ID, to meeting.PersonID, text string) error
 	DeclineTaskRequest(id task.ID, request task.StepID, text string) error
 	SubmitTaskResult(id task.ID, text string, files ...task.File) error
-	ConfirmTask(r tasks.Row) error
-	ReturnTask(r tasks.Row, text string) error
+	ConfirmTaskComplete(r tasks.Row) error
+	RejectTaskResult(r tasks.Row, text string) error
 	WithdrawTask(id task.ID, text string) error
 	AmendTask(id task.ID, description string, helpers []meeting.PersonID) error
 	// SetTaskReminders sets the reminder schedule of a task. nil selects the room's default.
@@ -117,8 +117,8 @@ type StepService interface {
 type ExportService interface {
 	TaskReport(format string, filter session.TaskFilter, done func(data []byte, err error))
 	TaskStatistics(filter session.TaskFilter, done func(stats []task.Stats, err error))
-	// TaskCalendar fetches the URL of the user's calendar feed, or "" if there is none. If renew is true, the server
-	// creates a new URL.
-	TaskCalendar(renew bool, done func(address string, err error))
+	// TaskCalendarURL fetches the URL of the user's calendar feed, or "" if there is none. If renew is true, the
+	// server creates a new URL.
+	TaskCalendarURL(renew bool, done func(address string, err error))
 	RevokeTaskCalendar(done func(error))
 }

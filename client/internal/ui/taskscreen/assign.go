@@ -242,7 +242,7 @@ func (v *assignTaskForm) submit() {
 	}
 	v.Draft.Discard()
 	caption := i18n.T("task.given_to", v.findCandidate(v.taskDraft.Assignee).Name)
-	if key := v.Agenda.Meetings().Status.ConfirmationKey(""); key != "" {
+	if key := v.Agenda.Meetings().Status.ConfirmationMessageKey(""); key != "" {
 		caption = i18n.T(key)
 	}
 	v.Shell.Pop()

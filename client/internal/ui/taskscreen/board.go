@@ -119,7 +119,7 @@ func (v *taskBoard) buildTaskGroups(groups []tasks.Group) fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	left := v.maxListedTasks
 	for _, g := range groups {
-		if v.query.GroupBy != tasks.ByDeadline {
+		if v.query.GroupBy != tasks.GroupByDeadline {
 			name := g.Name
 			if name == "" {
 				name = i18n.T("task.no_meeting")

@@ -59,7 +59,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject) {
 	if r.State == task.Submitted {
 		files = r.Result.Files
 		panel(i18n.T("task.judge", v.authorName(r.Result.By)), r.Result.Text,
-			taskAction{"task.confirm", icons.Check, func() { v.showCommandResult(a.Steps.ConfirmTask(r)) }},
+			taskAction{"task.confirm", icons.Check, func() { v.showCommandResult(a.Steps.ConfirmTaskComplete(r)) }},
 			taskAction{"task.return", icons.Undo2, v.newFormOpenHandler(returnResultAction)})
 		files = nil
 	}
@@ -77,7 +77,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject) {
 			if w.Due != "" {
 				until = display.FormatDueDate(w.Due)
 			}
-			panel(i18n.T(w.messageKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.SetTaskDue(v.id, w.Due, "")) }}, no(w))
+			panel(i18n.T(w.messageKey, who, until), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.SetTaskDeadline(v.id, w.Due, "")) }}, no(w))
 		case task.ReassignRequested{}.Kind():
 			panel(i18n.T(w.messageKey, who, display.JoinWithDots(w.To.Name, w.To.Position)), w.Text, taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.ReassignTask(v.id, w.To.Person, "")) }}, no(w))
 		}
@@ -118,7 +118,7 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 	assigneeActions := []taskAction{{"task.do.more_time", icons.Clock, v.newFormOpenHandler(changeDueDateAction)}, {"task.do.pass", icons.Users, v.newFormOpenHandler(reassignTaskAction)}}
 	assignerActions := []taskAction{{"task.do.amend", icons.Pencil, v.openTaskEditor}, {"task.do.set_due", icons.Clock, v.newFormOpenHandler(changeDueDateAction)}, {"task.do.change_lead", icons.Users, v.newFormOpenHandler(reassignTaskAction)},
 		{"task.remind", icons.Bell, v.openReminders}, {"task.do.withdraw", icons.X, v.newFormOpenHandler(withdrawTaskAction)}}
-	confirm := taskAction{"task.confirm", icons.Check, func() { v.showCommandResult(a.Steps.ConfirmTask(r)) }}
+	confirm := taskAction{"task.confirm", icons.Check, func() { v.showCommandResult(a.Steps.ConfirmTaskComplete(r)) }}
 	if r.CanAssignSubtasks {
 		part := taskAction{"task.do.part", icons.Users, v.assignSubtask}
 		assigneeActions, assignerActions = append([]taskAction{part}, assigneeActions...), append([]taskAction{part}, assignerActions...)
@@ -163,7 +163,7 @@ func (v *taskPage) showMoreActions(actions []taskAction) {
 func (v *taskPage) showCommandResult(err error) {
 	v.Shell.ShowCommandResult(err)
 	if err == nil {
-		v.Shell.ShowToast(i18n.T(v.data.Status.ConfirmationKey("task.sent")))
+		v.Shell.ShowToast(i18n.T(v.data.Status.ConfirmationMessageKey("task.sent")))
 	}
 }
 

@@ -41,7 +41,7 @@ func newTaskCalendar(a *Area) *taskCalendar {
 // fetchFeedURL fetches the feed URL. If renew is true, the server creates a new one.
 func (v *taskCalendar) fetchFeedURL(renew bool) {
 	v.requestPending, v.err = true, nil
-	v.Export.TaskCalendar(renew, func(address string, err error) {
+	v.Export.TaskCalendarURL(renew, func(address string, err error) {
 		mainthread.Do(func() { v.handleFeedURLResponse(address, err) })
 	})
 }

@@ -31,7 +31,7 @@ func taskReportScreens() map[string]struct {
 	figures := func(s *screentest.Harness) { s.Push(newTaskStatsPage(areaUnderTest(s))) }
 	calendar := func(s *screentest.Harness) { s.Push(newTaskCalendar(areaUnderTest(s))) }
 	withAddress := func(s *screentest.Harness) {
-		s.Fake.TaskCalendar(true, func(string, error) {})
+		s.Fake.TaskCalendarURL(true, func(string, error) {})
 		calendar(s)
 	}
 	return map[string]struct {

@@ -227,10 +227,10 @@ func taskChips(r tasks.Row) []*widget.Chip {
 	case r.DaysFromDeadline <= dueSoonWorkingDays:
 		add(i18n.N("task.days_left", r.DaysFromDeadline), widget.ChipNeutral, icons.Clock)
 	}
-	if r.Unseen && !r.NeedsAction {
+	if r.HasUnseenChange && !r.NeedsAction {
 		add(i18n.T("toread.new"), widget.ChipNotice, icons.Bell)
 	}
-	if r.Unsent {
+	if r.HasUnsentCommand {
 		add(i18n.T("task.unsent"), widget.ChipOffline, icons.CloudOff)
 	}
 	return out

@@ -16,12 +16,12 @@ func (a *Area) NotifyUpdates() {
 	switch {
 	case len(w.Reminders) > 0:
 		caption = i18n.N("task.morning", len(w.Reminders))
-	case len(w.Changed) > 1:
-		caption = i18n.N("task.news", len(w.Changed))
-	case len(w.Changed) == 1 && w.Changed[0].State == task.Open && w.Changed[0].IsAssignee:
-		caption = i18n.T("task.arrived", taskTitle(w.Changed[0].Task))
-	case len(w.Changed) == 1:
-		caption = i18n.T("task.moved", taskTitle(w.Changed[0].Task))
+	case len(w.ChangedTasks) > 1:
+		caption = i18n.N("task.news", len(w.ChangedTasks))
+	case len(w.ChangedTasks) == 1 && w.ChangedTasks[0].State == task.Open && w.ChangedTasks[0].IsAssignee:
+		caption = i18n.T("task.arrived", taskTitle(w.ChangedTasks[0].Task))
+	case len(w.ChangedTasks) == 1:
+		caption = i18n.T("task.moved", taskTitle(w.ChangedTasks[0].Task))
 	default:
 		return
 	}

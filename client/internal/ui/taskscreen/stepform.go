@@ -59,7 +59,7 @@ func answerQuestionAction(v *taskPage) taskFormAction {
 
 func returnResultAction(v *taskPage) taskFormAction {
 	row := v.data.Row // the state that the user saw
-	return taskFormAction{labelKey: "task.return", send: func(f *taskForm) error { return v.Steps.ReturnTask(row, f.comment()) }}
+	return taskFormAction{labelKey: "task.return", send: func(f *taskForm) error { return v.Steps.RejectTaskResult(row, f.comment()) }}
 }
 
 func withdrawTaskAction(v *taskPage) taskFormAction {
@@ -67,7 +67,7 @@ func withdrawTaskAction(v *taskPage) taskFormAction {
 }
 
 func changeDueDateAction(v *taskPage) taskFormAction {
-	s := taskFormAction{labelKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) error { return v.Steps.SetTaskDue(v.id, f.dueDate, f.comment()) }}
+	s := taskFormAction{labelKey: "task.do.more_time", needsDate: true, send: func(f *taskForm) error { return v.Steps.SetTaskDeadline(v.id, f.dueDate, f.comment()) }}
 	if v.data.Row.IsApprover {
 		s.labelKey, s.commentOptional = "task.do.set_due", true
 	}

@@ -44,10 +44,10 @@ func (v *taskPage) Title() string { return i18n.T("task.title") }
 func (v *taskPage) Model() any {
 	a := v.Area
 	row, exists := a.Tasks.Task(v.id)
-	if row.Unseen && v.Shell.Top() == shell.View(v) {
+	if row.HasUnseenChange && v.Shell.Top() == shell.View(v) {
 		a.Tasks.MarkTaskSeen(v.id)
 	}
-	row.Unseen = false
+	row.HasUnseenChange = false
 	v.data = taskModel{row, exists, a.Tasks.TaskHistory(v.id), v.relatedTasks(row), a.Tasks.TaskOrigin(v.id), a.Agenda.Meetings().Status, i18n.CurrentLanguage()}
 	return v.data
 }

@@ -38,7 +38,7 @@ func fakeWithTasks() *screentest.Fake {
 		return tasks.Row{IsAssignee: true, Overdue: late, DaysFromDeadline: days, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: sampleChair, Assignee: currentUser, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -20), UpdatedAt: screentest.SampleMeetingTime}}
 	}
 	fresh := mine("new", "Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh", "2026-12-11", task.Open, 14, false)
-	fresh.NeedsAction, fresh.Unseen = true, true
+	fresh.NeedsAction, fresh.HasUnseenChange = true, true
 	given := func(id, what, due string, state task.State) tasks.Row {
 		return tasks.Row{IsApprover: true, Task: task.Task{ID: task.ID(id), Description: what, Due: due, Assigner: currentUser, Assignee: sampleDirector, State: state, AssignedAt: screentest.SampleMeetingTime.AddDate(0, 0, -9), UpdatedAt: screentest.SampleMeetingTime}}
 	}
@@ -103,7 +103,7 @@ func taskScreenCases() map[string]taskScreenCase {
 	away := func() *screentest.Fake {
 		f := fakeWithTasks()
 		f.MeetingsView.Status.ConnState, f.MeetingsView.Status.PendingCommands = session.Offline, 1
-		f.TaskBoard.AssignedToUser[0].State, f.TaskBoard.AssignedToUser[0].NeedsAction, f.TaskBoard.AssignedToUser[0].Unsent = task.Accepted, false, true
+		f.TaskBoard.AssignedToUser[0].State, f.TaskBoard.AssignedToUser[0].NeedsAction, f.TaskBoard.AssignedToUser[0].HasUnsentCommand = task.Accepted, false, true
 		return f
 	}
 	return map[string]taskScreenCase{
@@ -289,7 +289,7 @@ func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 	f, o, reported := fakeWithTasks(), screentest.VietnameseOptions(1), []string(nil)
 	o.SystemNotify = func(_, text string) { reported = append(reported, text) }
 	s := screentest.New(t, f, o, screentest.TabletSize)
-	f.Alerts.Changed = f.TaskBoard.AssignedToUser[:1]
+	f.Alerts.ChangedTasks = f.TaskBoard.AssignedToUser[:1]
 	s.Update()
 	s.Update()
 	if want := i18n.T("task.arrived", taskTitle(f.TaskBoard.AssignedToUser[0].Task)); len(reported) != 1 || reported[0] != want || !s.ShowsText(want) {

@@ -40,7 +40,7 @@ func BenchmarkThumbsScroll(b *testing.B) {
 			w := test.NewWindow(nil)
 			w.Resize(screentest.TabletSize)
 			f := screentest.SignedInFake()
-			f.Doc.PageCount, f.ReaderView.Pages = pages, pages
+			f.Doc.PageCount, f.ReaderView.PageCount = pages, pages
 			s := screentest.Attach(f, w, screentest.VietnameseOptions(1))
 			b.Cleanup(s.Close)
 			g := openGrid(b, s)

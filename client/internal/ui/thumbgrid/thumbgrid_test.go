@@ -14,7 +14,7 @@ import (
 
 func openReaderWithLongDocument(t *testing.T, pages int) (*screentest.Harness, *Grid) {
 	f := screentest.SignedInFake()
-	f.Doc.PageCount, f.ReaderView.Pages, f.ReaderView.Page, f.ReaderView.Position.Place.Page = pages, pages, 500, 500
+	f.Doc.PageCount, f.ReaderView.PageCount, f.ReaderView.Page, f.ReaderView.Position.Place.Page = pages, pages, 500, 500
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	return s, openGrid(t, s)
 }

@@ -196,7 +196,7 @@ func (b *Ballot) setView(v votes.BallotView) {
 	before := b.view
 	b.view = v
 	b.updates.track(v)
-	if v.Ballot != votes.BallotNone && b.step != stepSent && before.Ballot != v.Ballot {
+	if v.BallotState != votes.BallotNone && b.step != stepSent && before.BallotState != v.BallotState {
 		b.step = stepSent
 	}
 	if v.ReminderCount > b.reminderCount && v.MayVote {
@@ -208,7 +208,7 @@ func (b *Ballot) setView(v votes.BallotView) {
 // model returns everything that the page depends on, except the time and turnout, which are updated in place.
 func (b *Ballot) model() any {
 	v := b.view
-	v.Remaining, v.Turnout, v.Voters = 0, 0, 0
+	v.RemainingTime, v.VotedCount, v.VoterCount = 0, 0, 0
 	v.Status = agenda.Status{ConnState: v.Status.ConnState}
 	if v.Status.ConnState != session.Offline {
 		v.Status.ConnState = session.Live
@@ -219,10 +219,10 @@ func (b *Ballot) model() any {
 // updateCounters updates the remaining time and the turnout.
 func (b *Ballot) updateCounters() {
 	if b.timeLeftChip != nil {
-		b.timeLeftChip.Set(timeLeftText(b.view.Remaining), widget.ChipNeutral)
+		b.timeLeftChip.Set(timeLeftText(b.view.RemainingTime), widget.ChipNeutral)
 	}
 	if b.turnoutText != nil {
-		b.turnoutText.SetText(i18n.T("vote.turnout", b.view.Turnout, b.view.Voters))
+		b.turnoutText.SetText(i18n.T("vote.turnout", b.view.VotedCount, b.view.VoterCount))
 	}
 }
 

@@ -57,7 +57,7 @@ func (b *Ballot) build() *overlayPage {
 		return b.resultPage()
 	case v.State == meeting.Cancelled:
 		return b.messagePage(icons.X, theme.Secondary, i18n.T("vote.cancelled"), v.Reason)
-	case b.step != stepSent && (v.MayVote || v.MayChange):
+	case b.step != stepSent && (v.MayVote || v.MayChangeBallot):
 		if b.step == stepConfirming {
 			return b.buildConfirmationPage()
 		}
@@ -75,7 +75,7 @@ func (b *Ballot) header() []fyne.CanvasObject {
 	}
 	chips := []fyne.CanvasObject{widget.NewText(strings.ToUpper(i18n.T(kind)), widget.StyleStrong.Colored(theme.Accent)), buildVotingModeChip(v.Mode)}
 	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
-		b.timeLeftChip = widget.NewChip(timeLeftText(v.Remaining), widget.ChipNeutral).WithIcon(icons.Clock)
+		b.timeLeftChip = widget.NewChip(timeLeftText(v.RemainingTime), widget.ChipNeutral).WithIcon(icons.Clock)
 		chips = append(chips, b.timeLeftChip)
 	}
 	if v.ReminderCount > 0 && v.MayVote {
@@ -116,15 +116,15 @@ func buildVotingModeChip(m poll.Mode) fyne.CanvasObject {
 func (b *Ballot) details() []fyne.CanvasObject {
 	v := b.view
 	out := append(deadlineLine(v.IsWrittenOpinion, v.Deadline), widget.NewText(translatePhrase(v.Threshold), widget.StyleSecondary.Colored(theme.Secondary)))
-	if v.Subject.Item == "" {
+	if v.SubjectPage.Item == "" {
 		return out
 	}
 	label := i18n.T("vote.see_document")
-	if v.Subject.Place.Page > 0 {
-		label = i18n.T("vote.see_page", v.Subject.Place.Page)
+	if v.SubjectPage.Place.Page > 0 {
+		label = i18n.T("vote.see_page", v.SubjectPage.Place.Page)
 	}
 	if v.SubjectOutdated {
-		label += " (" + i18n.T("vote.of_version", v.Subject.Place.Version) + ")"
+		label += " (" + i18n.T("vote.of_version", v.SubjectPage.Place.Version) + ")"
 	}
 	return append(out, widget.Flow(8, widget.NewButton(label, widget.Outlined, b.viewDocument).WithIcon(icons.FileText)))
 }
@@ -200,7 +200,7 @@ func (b *Ballot) multiChoiceButtons() []fyne.CanvasObject {
 	b.countLabel = widget.NewText("", widget.StyleStrong)
 	b.continueButton = widget.NewButton(i18n.T("vote.go_on"), widget.Filled, func() { b.choose(b.selection) }).WithHeight(widget.HeightLarge)
 	b.updateSelectionCount()
-	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.pick_up_to", v.MaxMarks), widget.StyleStrong), widget.Column(8, lines...)}
+	return []fyne.CanvasObject{widget.NewText(i18n.T("vote.pick_up_to", v.MaxSelectedOptions), widget.StyleStrong), widget.Column(8, lines...)}
 }
 
 func (b *Ballot) toggleChoice(i int) {
@@ -210,7 +210,7 @@ func (b *Ballot) toggleChoice(i int) {
 			next = append(next, j)
 		}
 	}
-	if len(next) > b.view.MaxMarks {
+	if len(next) > b.view.MaxSelectedOptions {
 		return // the maximum number of choices is already selected
 	}
 	b.selection = next
@@ -219,7 +219,7 @@ func (b *Ballot) toggleChoice(i int) {
 }
 
 func (b *Ballot) updateSelectionCount() {
-	b.countLabel.SetText(i18n.T("vote.picked", len(b.selection), b.view.MaxMarks))
+	b.countLabel.SetText(i18n.T("vote.picked", len(b.selection), b.view.MaxSelectedOptions))
 }
 
 func isSelected(selection []int, i int) bool {
@@ -345,7 +345,7 @@ func (b *Ballot) acceptsRemark() bool {
 // statusPage shows the delivery status of the ballot, so that the user knows whether it was counted.
 func (b *Ballot) statusPage() *overlayPage {
 	v := b.view
-	switch v.Ballot {
+	switch v.BallotState {
 	case votes.BallotSending:
 		return b.messagePage(icons.Send, theme.Accent, i18n.T("vote.sending"), i18n.T("vote.sending_help"))
 	case votes.BallotWaiting:
@@ -379,17 +379,17 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 		objects = append(objects, widget.NewText(help, widget.StyleBody.Centered()))
 	}
 	objects = append(objects, widget.NewText(v.Question, widget.StyleSecondary.Centered().Colored(theme.Secondary)))
-	if v.OwnBallot != nil && v.Ballot != votes.BallotOnOtherDevice && (v.Mode != poll.Secret || v.Ballot != votes.BallotCounted) {
+	if v.OwnBallot != nil && v.BallotState != votes.BallotOnOtherDevice && (v.Mode != poll.Secret || v.BallotState != votes.BallotCounted) {
 		objects = append(objects, widget.NewText(i18n.T("vote.yours", b.selectionText(v.OwnBallot.Marks)), widget.StyleStrong.Centered()))
 	}
-	if v.State == meeting.Polling && v.Voters > 0 && v.Ballot != votes.BallotWaiting { // while offline, the turnout is only this device's prediction
-		b.turnoutText = widget.NewText(i18n.T("vote.turnout", v.Turnout, v.Voters), widget.StyleSecondary.Centered().Colored(theme.Secondary))
+	if v.State == meeting.Polling && v.VoterCount > 0 && v.BallotState != votes.BallotWaiting { // while offline, the turnout is only this device's prediction
+		b.turnoutText = widget.NewText(i18n.T("vote.turnout", v.VotedCount, v.VoterCount), widget.StyleSecondary.Centered().Colored(theme.Secondary))
 		objects = append(objects, b.turnoutText)
 	}
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
 	back := widget.NewButton(i18n.T("vote.to_document"), widget.Filled, b.dismiss).WithHeight(widget.HeightLarge)
 	buttons := []fyne.CanvasObject{back}
-	if v.MayChange {
+	if v.MayChangeBallot {
 		buttons = []fyne.CanvasObject{widget.NewButton(i18n.T("vote.change"), widget.Outlined, b.changeBallot).WithHeight(widget.HeightLarge), back}
 	}
 	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, widget.EqualColumnsOrStack(12, 130, buttons...)), narrowPageWidth}
@@ -425,12 +425,12 @@ func (b *Ballot) resultPage() *overlayPage {
 	objects = append(objects, resultObjects(*v.Result, false, false)...)
 	objects = append(objects, buildBallotListByVoter(b.voterList, *v.Result, nil)...)
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
-	switch v.Check {
-	case votes.ListFound:
+	switch v.BallotListCheck {
+	case votes.BallotFoundInList:
 		objects = append(objects, widget.Row(10, 1, widget.NewIcon(icons.ShieldCheck, theme.Positive, 24), widget.NewText(i18n.T("vote.check.found"), widget.StyleSecondary.Colored(theme.Positive))))
-	case votes.ListMissing, votes.ListInvalid:
-		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("vote.check."+string(v.Check)), "", nil))
-	case votes.ListUnchecked:
+	case votes.BallotMissingFromList, votes.BallotListInvalid:
+		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.T("vote.check."+string(v.BallotListCheck)), "", nil))
+	case votes.BallotListUnchecked:
 	}
 	footer := widget.NewButton(i18n.T("vote.to_document"), widget.Filled, b.dismiss).WithHeight(widget.HeightLarge)
 	return &overlayPage{widget.Column(14, objects...), widget.MaxWidth(520, footer), widePageWidth}
@@ -464,7 +464,7 @@ func (b *Ballot) bannerPage() *overlayPage {
 	}
 	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.Filled, open)}
 	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
-		b.timeLeftChip = widget.NewChip(timeLeftText(v.Remaining), widget.ChipNeutral).WithIcon(icons.Clock)
+		b.timeLeftChip = widget.NewChip(timeLeftText(v.RemainingTime), widget.ChipNeutral).WithIcon(icons.Clock)
 		buttons = append([]fyne.CanvasObject{b.timeLeftChip}, buttons...)
 	}
 	if v.MayVote && v.IsWrittenOpinion {

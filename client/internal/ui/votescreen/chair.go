@@ -23,11 +23,11 @@ import (
 
 // ChairActions is the part of the vote service needed to run votes.
 type ChairActions interface {
-	List(meetingID string) votes.ListView
+	ListVotes(meetingID string) votes.ListView
 	// RefreshVoteStatus asks the server which voters are ready. It is called repeatedly while that is shown.
 	RefreshVoteStatus(vote agenda.VoteRef)
 	MarkAbsent(vote agenda.VoteRef, person meeting.PersonID, absent bool)
-	PoseVote(vote agenda.VoteRef) error
+	ShowVoteQuestion(vote agenda.VoteRef) error
 	OpenVote(vote agenda.VoteRef) error
 	RemindVoters(vote agenda.VoteRef) error
 	ExtendVote(vote agenda.VoteRef, extra time.Duration) error
@@ -35,7 +35,7 @@ type ChairActions interface {
 	CancelVote(vote agenda.VoteRef, reason string) error
 	// RepeatVote prepares a copy of the vote and returns the new vote.
 	RepeatVote(vote agenda.VoteRef, asOpenVote bool) (newVote agenda.VoteRef, err error)
-	AnnounceVote(vote agenda.VoteRef) error
+	AnnounceResult(vote agenda.VoteRef) error
 	// ManualTally returns the manual tally form. ok is false if this user has none.
 	ManualTally(vote agenda.VoteRef) (tally votes.ManualTallyView, ok bool)
 	EnterManualTally(vote agenda.VoteRef, tally poll.ManualTally) error
@@ -96,7 +96,7 @@ func (c *ChairPanel) currentVotes() []votes.VoteRow {
 
 // Refresh shows the controller's current state and reports whether anything was rebuilt.
 func (c *ChairPanel) Refresh() bool {
-	c.view = c.actions.List(c.meetingID)
+	c.view = c.actions.ListVotes(c.meetingID)
 	rows := c.currentVotes()
 	for _, r := range rows {
 		if r.State == meeting.Posed || r.State == meeting.Polling || r.State == meeting.PollClosed || r.State == meeting.Tallied && r.Result == nil {
@@ -112,8 +112,8 @@ func (c *ChairPanel) Refresh() bool {
 
 // truncateTimeLeft reduces the remaining time to the precision that a list row shows.
 func truncateTimeLeft(vote votes.VoteRow) votes.VoteRow {
-	if vote.Remaining = vote.Remaining.Truncate(time.Second); vote.IsWrittenOpinion {
-		vote.Remaining = 0 // the row shows the deadline instead
+	if vote.RemainingTime = vote.RemainingTime.Truncate(time.Second); vote.IsWrittenOpinion {
+		vote.RemainingTime = 0 // the row shows the deadline instead
 	}
 	return vote
 }
@@ -165,12 +165,12 @@ func voteSummary(vote votes.VoteRow) string {
 			parts = append(parts, i18n.T("vote.chair.ready", n, len(vote.Electors)))
 		}
 	case vote.State == meeting.Polling:
-		parts = append(parts, i18n.T("vote.turnout", vote.Turnout, vote.Voters))
+		parts = append(parts, i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount))
 		switch {
 		case vote.IsWrittenOpinion && !vote.Deadline.IsZero():
 			parts = append(parts, i18n.T("vote.ahead.until", formatDeadline(vote.Deadline)))
 		case vote.HasDeadline:
-			parts = append(parts, timeLeftText(vote.Remaining))
+			parts = append(parts, timeLeftText(vote.RemainingTime))
 		}
 	case vote.State == meeting.Cancelled:
 		parts = append(parts, vote.Reason)
@@ -217,8 +217,8 @@ func (c *ChairPanel) openVotePage(vote agenda.VoteRef) {
 		c.actions.RefreshVoteStatus(vote)
 		r, ok := c.findVote(vote)
 		if ok {
-			c.timeLeftChip.Set(timeLeftText(r.Remaining), widget.ChipNeutral)
-			r.Remaining = 0 // do not rebuild every second, which would cancel a press in progress
+			c.timeLeftChip.Set(timeLeftText(r.RemainingTime), widget.ChipNeutral)
+			r.RemainingTime = 0 // do not rebuild every second, which would cancel a press in progress
 			part.RebuildIfChanged([]any{r, device.ErrorCode(c.lastErr), c.noticeKey}, func() fyne.CanvasObject { return c.buildVotePage(r) })
 		}
 		return ok
@@ -264,7 +264,7 @@ func (c *ChairPanel) buildStateSection(vote votes.VoteRow) []fyne.CanvasObject {
 		return c.buildTurnout(vote)
 	case meeting.PollClosed:
 		out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.chair.counting"), widget.StyleLead)}
-		if n := vote.Turnout - vote.BallotsReceived; vote.Mode == poll.Secret && n > 0 {
+		if n := vote.VotedCount - vote.BallotsReceived; vote.Mode == poll.Secret && n > 0 {
 			out = append(out, widget.NewText(i18n.T("vote.chair.on_their_way", n), widget.StyleBody))
 		}
 		return out
@@ -273,7 +273,7 @@ func (c *ChairPanel) buildStateSection(vote votes.VoteRow) []fyne.CanvasObject {
 	}
 	if vote.Result == nil {
 		key := "vote.chair.wait_result"
-		if !vote.IsRunByUser {
+		if !vote.UserManagesVote {
 			key = "vote.wait_announce"
 		}
 		return []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleLead)}
@@ -297,10 +297,10 @@ func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasO
 		title = i18n.T("vote.chair.ready", n, len(vote.Electors))
 	}
 	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleLead)}
-	if !vote.Shortfall.Empty() {
-		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", translatePhrase(vote.Shortfall)), "", nil)}, out...)
+	if !vote.CannotPassReason.Empty() {
+		out = append([]fyne.CanvasObject{widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason)), "", nil)}, out...)
 	}
-	if vote.CanOpen || vote.CanPose {
+	if vote.CanOpen || vote.CanShowQuestion {
 		out = append(out, widget.NewText(i18n.T("vote.chair.tap_absent"), widget.StyleSecondary))
 	}
 	rows := make([]nameRow, len(vote.Electors))
@@ -338,13 +338,13 @@ func (c *ChairPanel) voterCardData(voter votes.VoterRow) widget.CardData {
 
 // buildTurnout shows how many have voted and who has not, but never their choices.
 func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
-	bar := chart.NewResultBar(44, chart.Segment{Count: vote.Turnout, Appearance: widget.VoteAppearancePlain}, chart.Segment{Count: max(vote.Voters-vote.Turnout, 0), IsNonVoters: true})
-	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", vote.Turnout, vote.Voters), widget.StyleTitle), bar}
+	bar := chart.NewResultBar(44, chart.Segment{Count: vote.VotedCount, Appearance: widget.VoteAppearancePlain}, chart.Segment{Count: max(vote.VoterCount-vote.VotedCount, 0), IsNonVoters: true})
+	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount), widget.StyleTitle), bar}
 	if vote.Mode == poll.Secret {
 		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", vote.BallotsReceived), widget.StyleSecondary))
 	}
-	if len(vote.Disconnected) > 0 {
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.held", strings.Join(vote.Disconnected, ", ")), i18n.T("vote.chair.extend"), func() { c.extendVote(vote) }))
+	if len(vote.DisconnectedVoterNames) > 0 {
+		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("vote.chair.held", strings.Join(vote.DisconnectedVoterNames, ", ")), i18n.T("vote.chair.extend"), func() { c.extendVote(vote) }))
 	}
 	if len(vote.NotYetVoted) == 0 {
 		return append(out, widget.Flow(8, widget.NewChip(i18n.T("vote.chair.all_voted"), widget.ChipLive).WithIcon(icons.Check)))
@@ -392,8 +392,8 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 		return c.cachedNextStepButton
 	}
 	switch {
-	case vote.CanPose:
-		return step("vote.chair.pose", icons.Presentation, func() { c.showCommandResult(c.actions.PoseVote(vote.VoteRef)) })
+	case vote.CanShowQuestion:
+		return step("vote.chair.pose", icons.Presentation, func() { c.showCommandResult(c.actions.ShowVoteQuestion(vote.VoteRef)) })
 	case vote.CanOpen && vote.IsWrittenOpinion:
 		return step("vote.ahead.send", icons.Send, func() { c.showCommandResult(c.actions.OpenVote(vote.VoteRef)) })
 	case vote.CanOpen:
@@ -401,7 +401,7 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 	case vote.CanClose && !vote.IsWrittenOpinion:
 		return step("vote.chair.close", icons.Check, func() { c.confirmCloseVote(vote) })
 	case vote.CanAnnounce && vote.Result != nil:
-		return step("vote.chair.announce", icons.Tv, func() { c.showCommandResult(c.actions.AnnounceVote(vote.VoteRef)) })
+		return step("vote.chair.announce", icons.Tv, func() { c.showCommandResult(c.actions.AnnounceResult(vote.VoteRef)) })
 	}
 	return nil
 }
@@ -409,7 +409,7 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 // confirmOpenVote opens the vote. If the vote cannot reach a valid decision, it first asks the chair to confirm.
 func (c *ChairPanel) confirmOpenVote(vote votes.VoteRow) {
 	open := func() { c.showCommandResult(c.actions.OpenVote(vote.VoteRef)) }
-	if vote.Shortfall.Empty() {
+	if vote.CannotPassReason.Empty() {
 		open()
 		return
 	}
@@ -435,7 +435,7 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 	add(vote.CanEnterTally, "vote.figures.enter", widget.Outlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
 	add(vote.CanCorrectTally, "vote.figures.correct", widget.Outlined, icons.Pencil, func() { c.openTallyForm(vote.VoteRef) })
 	add(vote.CanRepeat, "vote.chair.repeat", widget.Outlined, icons.RefreshCw, func() { c.repeatVote(vote.VoteRef, false) })
-	add(vote.CanRepeat && vote.Result != nil && vote.Result.Repeatable, "vote.chair.repeat_openly", widget.Outlined, icons.Users, func() { c.repeatVote(vote.VoteRef, true) })
+	add(vote.CanRepeat && vote.Result != nil && vote.Result.CanRepeatAsNonSecret, "vote.chair.repeat_openly", widget.Outlined, icons.Users, func() { c.repeatVote(vote.VoteRef, true) })
 	c.addDownloadButtons(vote, add)
 	add(vote.CanCancel, "vote.chair.cancel", widget.Danger, icons.X, func() { c.openCancelForm(vote) })
 	return widget.Flow(10, out...)
@@ -448,7 +448,7 @@ func (c *ChairPanel) repeatVote(vote agenda.VoteRef, asOpenVote bool) {
 		c.showCommandResult(err)
 		return
 	}
-	c.view = c.actions.List(c.meetingID)
+	c.view = c.actions.ListVotes(c.meetingID)
 	c.stack.Back()
 	c.openVotePage(again)
 	c.Refresh()

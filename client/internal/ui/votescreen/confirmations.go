@@ -8,7 +8,7 @@ import (
 )
 
 func openVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
-	return widget.Confirmation{Title: i18n.T("vote.chair.open_anyway"), HelpText: i18n.T("vote.chair.hopeless", translatePhrase(vote.Shortfall)), YesLabel: i18n.T("vote.chair.open"), NoLabel: i18n.T("common.cancel")}
+	return widget.Confirmation{Title: i18n.T("vote.chair.open_anyway"), HelpText: i18n.T("vote.chair.hopeless", translatePhrase(vote.CannotPassReason)), YesLabel: i18n.T("vote.chair.open"), NoLabel: i18n.T("common.cancel")}
 }
 
 func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
@@ -25,12 +25,12 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 // StepConfirmation returns the confirmation to show before a vote's next step, such as how many have not voted or the
 // result to be announced. ok is false if none is needed.
 func (c *ChairPanel) StepConfirmation(id meeting.VoteID) (confirmation widget.Confirmation, ok bool) {
-	c.view = c.actions.List(c.meetingID)
+	c.view = c.actions.ListVotes(c.meetingID)
 	for _, r := range c.view.Votes {
 		switch {
 		case r.Vote != id:
 			continue
-		case r.State == meeting.Posed && !r.Shortfall.Empty():
+		case r.State == meeting.Posed && !r.CannotPassReason.Empty():
 			return openVoteConfirmation(r), true
 		case r.State == meeting.Polling:
 			return closeVoteConfirmation(r), true

@@ -291,7 +291,7 @@ func TestBallotIsConfirmedAndCounted(t *testing.T) {
 		if b.isShown {
 			t.Error("it comes back by itself")
 		}
-		switchToView(announcedBallot(approvalResult(12, 3, 2), votes.ListFound))(b)
+		switchToView(announcedBallot(approvalResult(12, 3, 2), votes.BallotFoundInList))(b)
 		if !b.isShown || b.IsModal() {
 			t.Error("the result is not told in a line")
 		}
@@ -310,8 +310,8 @@ func TestOtherVotesDoNotRebuildBallot(t *testing.T) {
 	shown := b.overlay.content
 	other := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote = "other" })
 	d.views = append(d.views, other)
-	d.views[0].Remaining -= time.Second
-	d.views[0].Turnout++
+	d.views[0].RemainingTime -= time.Second
+	d.views[0].VotedCount++
 	b.Refresh()
 	if b.overlay.content != shown || b.view.Vote != "v1" || !isSelected(b.selection, 1) {
 		t.Error("what was filled in is gone")
@@ -329,7 +329,7 @@ func TestBallotMinimizesAndReturnsOnReminder(t *testing.T) {
 	d := &fakeBallotActions{views: []votes.BallotView{newlyOpenedBallot()}}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)
 	seen := ""
-	b.OnViewDocument = func(v votes.BallotView) { seen = string(v.Subject.Place.Document) }
+	b.OnViewDocument = func(v votes.BallotView) { seen = string(v.SubjectPage.Place.Document) }
 	b.viewDocument()
 	if seen != "d1" || b.IsModal() {
 		t.Errorf("read %q, in the way %t", seen, b.IsModal())
@@ -358,8 +358,8 @@ func TestCloseButtonWorksWhileBallotsArrive(t *testing.T) {
 			time.Sleep(widget.DoubleTapGuardDelay / 4)
 			o.view = votesView(voteRow(func(r *votes.VoteRow) {
 				*r = o.view.Votes[0]
-				r.Remaining -= time.Second
-				r.Turnout++
+				r.RemainingTime -= time.Second
+				r.VotedCount++
 			}))
 			c.Refresh()
 			c.stack.Refresh()

@@ -63,14 +63,14 @@ func (d *SecretaryPanel) Close() { d.chairPanel.Close() }
 func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
 	d.meetingID, d.item = meetingID, item
 	d.chairPanel.meetingID = meetingID
-	d.view = d.chairPanel.actions.List(meetingID)
+	d.view = d.chairPanel.actions.ListVotes(meetingID)
 	d.chairPanel.view = d.view
 	rows := slices.DeleteFunc(slices.Clone(d.view.Votes), func(r votes.VoteRow) bool { return r.Item != item.ID })
 	model := make([]any, 0, 5*len(rows)+5)
 	for _, r := range rows {
 		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove)
 	}
-	return d.component.RebuildIfChanged(append(model, len(d.view.Votes), item.ID, item.Readable, d.view.CanPrepare, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
+	return d.component.RebuildIfChanged(append(model, len(d.view.Votes), item.ID, item.Readable, d.view.CanPrepareVote, device.ErrorCode(d.lastErr)), func() fyne.CanvasObject { return d.build(rows) })
 }
 
 func (d *SecretaryPanel) showCommandResult(err error) {
@@ -79,7 +79,7 @@ func (d *SecretaryPanel) showCommandResult(err error) {
 }
 
 func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
-	if d.item.ID == "" || !d.item.Readable || !d.view.CanPrepare && len(rows) == 0 {
+	if d.item.ID == "" || !d.item.Readable || !d.view.CanPrepareVote && len(rows) == 0 {
 		return nil
 	}
 	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.chair.votes"), widget.StyleLead)}
@@ -103,7 +103,7 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	if len(rows) < len(d.view.Votes) {
 		objects = append(objects, d.chairPanel.allVotesButton())
 	}
-	if d.view.CanPrepare {
+	if d.view.CanPrepareVote {
 		objects = append(objects, widget.NewButton(i18n.T("vote.desk.add"), widget.Outlined, func() {
 			d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: d.defaultRule()})
 		}).WithIcon(icons.Plus))
@@ -129,7 +129,7 @@ func (d *SecretaryPanel) editVote(vote agenda.VoteRef) {
 
 // defaultRule returns the rule for new votes: the committee's own if it has exactly one, and "" otherwise.
 func (d *SecretaryPanel) defaultRule() roster.RuleID {
-	if own := d.committeeRules().Custom; len(own) == 1 {
+	if own := d.committeeRules().CustomRules; len(own) == 1 {
 		return own[0].Rule.ID
 	}
 	return ""

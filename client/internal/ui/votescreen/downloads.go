@@ -48,7 +48,7 @@ func (c *ChairPanel) addDownloadButtons(vote votes.VoteRow, add func(enabled boo
 	}
 	add(saves && vote.IsWrittenOpinion, "vote.ahead.summary", widget.Outlined, icons.Download, get("tong-hop-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
 		func(done func([]byte, error)) { c.actions.OpinionSummary(vote.VoteRef, done) }))
-	add(saves && vote.IsWrittenOpinion && vote.IsRunByUser && len(vote.Result.NamedBallots) > 0, "vote.ahead.forms", widget.Outlined, icons.Download, get("phieu-lay-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
+	add(saves && vote.IsWrittenOpinion && vote.UserManagesVote && len(vote.Result.NamedBallots) > 0, "vote.ahead.forms", widget.Outlined, icons.Download, get("phieu-lay-y-kien-"+sanitizeFileName(vote.ItemNumber)+".pdf",
 		func(done func([]byte, error)) { c.actions.OpinionForms(vote.VoteRef, done) }))
 	add(saves && !vote.IsWrittenOpinion, "vote.chair.paper", widget.Outlined, icons.Download, get(fileName(vote, "pdf"), protocolOf("pdf")))
 	add(saves && !vote.IsWrittenOpinion, "vote.chair.word", widget.Outlined, icons.Download, get(fileName(vote, "docx"), protocolOf("docx")))
@@ -110,7 +110,7 @@ func voterLines(v votes.Voter, downloadForm func(votes.Voter)) []fyne.CanvasObje
 // newOpinionFormDownloader returns a function that downloads one person's opinion form, or nil if this user may not do
 // that.
 func (c *ChairPanel) newOpinionFormDownloader(vote votes.VoteRow) func(votes.Voter) {
-	if !vote.IsWrittenOpinion || !vote.IsRunByUser || c.saveFile == nil {
+	if !vote.IsWrittenOpinion || !vote.UserManagesVote || c.saveFile == nil {
 		return nil
 	}
 	return func(v votes.Voter) {
@@ -121,7 +121,7 @@ func (c *ChairPanel) newOpinionFormDownloader(vote votes.VoteRow) func(votes.Vot
 // buildDownloadOwnOpinionButton returns the button that downloads the user's own submitted opinion form.
 func (b *Ballot) buildDownloadOwnOpinionButton() []fyne.CanvasObject {
 	v := b.view
-	if !v.IsWrittenOpinion || b.SaveFile == nil || v.Ballot != votes.BallotCounted || v.State == meeting.Cancelled {
+	if !v.IsWrittenOpinion || b.SaveFile == nil || v.BallotState != votes.BallotCounted || v.State == meeting.Cancelled {
 		return nil
 	}
 	out := []fyne.CanvasObject{widget.NewButton(i18n.T("vote.ahead.form"), widget.Outlined, b.downloadOpinionForm).WithIcon(icons.Download)}

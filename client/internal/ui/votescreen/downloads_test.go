@@ -22,7 +22,7 @@ import (
 // talliedOpinionRow returns a written opinion whose tally the secretary can see.
 func talliedOpinionRow() votes.VoteRow {
 	r := sentOpinionRow()
-	r.State, r.IsRunByUser, r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel, r.Question = meeting.Tallied, true, false, false, false, false, opinionBallot().Question
+	r.State, r.UserManagesVote, r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel, r.Question = meeting.Tallied, true, false, false, false, false, opinionBallot().Question
 	r.CanAnnounce, r.ItemNumber = true, "7a"
 	p := committeePoll(poll.NamedAfterResult)
 	p.Options = poll.StandardAnswers(poll.AnswerSetOpinion, true)
@@ -75,7 +75,7 @@ func TestDownloadOpinionDocuments(t *testing.T) {
 
 func TestOnlyVoteOrganizerDownloadsOthersForms(t *testing.T) {
 	r := talliedOpinionRow()
-	r.IsRunByUser, r.ResultIsPublic, r.State = false, true, meeting.Announced
+	r.UserManagesVote, r.ResultIsPublic, r.State = false, true, meeting.Announced
 	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, lightTheme, tabletSize, (&fakeSaver{}).save)
 	c.openVotePage(r.VoteRef)
 	if hasButton(canvas, "vote.ahead.forms") || showsText(canvas, i18n.T("vote.ahead.tap_form")) {
@@ -86,7 +86,7 @@ func TestOnlyVoteOrganizerDownloadsOthersForms(t *testing.T) {
 // answeredOpinion returns a written opinion that was submitted.
 func answeredOpinion() votes.BallotView {
 	return modifiedCopy(opinionBallot(), func(v *votes.BallotView) {
-		v.Ballot, v.MayVote, v.MayChange, v.OwnBallot, v.CountedAt = votes.BallotCounted, false, true, &poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ"}, ballotCountedAt
+		v.BallotState, v.MayVote, v.MayChangeBallot, v.OwnBallot, v.CountedAt = votes.BallotCounted, false, true, &poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ"}, ballotCountedAt
 		v.Item.Number = "3"
 	})
 }
@@ -117,7 +117,7 @@ func TestDownloadOwnOpinionForm(t *testing.T) {
 // largeResultRow returns the result of an open vote with n voters.
 func largeResultRow(n int) votes.VoteRow {
 	r := openVoteRow()
-	r.State, r.IsRunByUser, r.ResultIsPublic, r.Turnout, r.Voters, r.Question = meeting.Announced, true, true, n, n, "Thông qua chương trình phiên họp"
+	r.State, r.UserManagesVote, r.ResultIsPublic, r.VotedCount, r.VoterCount, r.Question = meeting.Announced, true, true, n, n, "Thông qua chương trình phiên họp"
 	r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel = false, false, false, false
 	p, all := committeePoll(poll.NamedLive), map[poll.PersonID]poll.Ballot{}
 	roll := poll.Roll{}

@@ -24,11 +24,11 @@ func simulateMeetingEvents(b *Ballot, actions *fakeBallotActions) {
 		f(&actions.views[0])
 		b.Refresh()
 	}
-	change(func(v *votes.BallotView) { v.Turnout++; v.Remaining -= time.Second })
+	change(func(v *votes.BallotView) { v.VotedCount++; v.RemainingTime -= time.Second })
 	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.Offline} })
 	change(func(v *votes.BallotView) { v.Status = agenda.Status{ConnState: session.Live, PendingCommands: 3} })
 	change(func(v *votes.BallotView) { v.ReminderCount++ })
-	change(func(v *votes.BallotView) { v.Remaining += 2 * time.Minute; v.Voters++ })
+	change(func(v *votes.BallotView) { v.RemainingTime += 2 * time.Minute; v.VoterCount++ })
 	actions.views = slices.Insert(actions.views, 0, other)
 	b.Refresh()
 	actions.views[0].State, actions.views[0].MayVote = meeting.PollClosed, false
@@ -179,7 +179,7 @@ func TestOlderResultsDoNotReappear(t *testing.T) {
 		}
 		b.choose([]int{0})
 		b.castBallot()
-		d.views[i].Ballot, d.views[i].MayVote = votes.BallotCounted, false
+		d.views[i].BallotState, d.views[i].MayVote = votes.BallotCounted, false
 		b.Refresh()
 		if b.dismiss(); b.isShown {
 			t.Fatalf("after %s there is %s", id, b.view.Vote)

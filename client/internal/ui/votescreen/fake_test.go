@@ -24,7 +24,7 @@ type fakeBallotActions struct {
 
 func (a *fakeBallotActions) ActiveBallots() []votes.BallotView {
 	return slices.DeleteFunc(slices.Clone(a.views), func(v votes.BallotView) bool {
-		return !v.MayVote && v.Ballot != votes.BallotWaiting && v.Ballot != votes.BallotSending
+		return !v.MayVote && v.BallotState != votes.BallotWaiting && v.BallotState != votes.BallotSending
 	})
 }
 
@@ -79,8 +79,8 @@ func committeePoll(mode poll.Mode) poll.Poll {
 // newlyOpenedBallot returns a vote that has just been opened.
 func newlyOpenedBallot() votes.BallotView {
 	return votes.BallotView{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, Status: agenda.Status{ConnState: session.Live}, Question: sampleQuestion,
-		Subject: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: sampleStandardChoices(),
-		Threshold: committeePoll(poll.NamedLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), State: meeting.Polling, HasDeadline: true, Remaining: 85 * time.Second, Turnout: 3, Voters: 19, MayVote: true, AllowsChanges: true}
+		SubjectPage: agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Page: 4}}, Method: poll.Approve, Mode: poll.NamedLive, Choices: sampleStandardChoices(),
+		Threshold: committeePoll(poll.NamedLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), State: meeting.Polling, HasDeadline: true, RemainingTime: 85 * time.Second, VotedCount: 3, VoterCount: 19, MayVote: true, AllowsChanges: true}
 }
 
 func modifiedCopy(v votes.BallotView, change func(*votes.BallotView)) votes.BallotView {
@@ -90,8 +90,8 @@ func modifiedCopy(v votes.BallotView, change func(*votes.BallotView)) votes.Ball
 
 func votedBallot(state votes.BallotState, mode poll.Mode) votes.BallotView {
 	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
-		v.Mode, v.Ballot, v.MayVote, v.Turnout = mode, state, false, 14
-		v.MayChange = mode != poll.Secret
+		v.Mode, v.BallotState, v.MayVote, v.VotedCount = mode, state, false, 14
+		v.MayChangeBallot = mode != poll.Secret
 		v.OwnBallot = &poll.Ballot{Marks: []int{0}}
 		if state == votes.BallotCounted {
 			v.CountedAt = ballotCountedAt
@@ -103,10 +103,10 @@ func votedBallot(state votes.BallotState, mode poll.Mode) votes.BallotView {
 func tallyResult(p poll.Poll, r poll.Roll, voteData poll.Votes) *votes.VoteResult {
 	t := poll.Tally(p, r, voteData)
 	out := &votes.VoteResult{Verdict: t.Verdict, Reason: t.Reason, Headline: t.VerdictHeadline(p), Sentence: t.VerdictSentence(p), RuleCitation: t.Rule.SourcePhrase(),
-		Members: t.Members, Present: t.Present, Voters: t.Voters, Cast: t.Cast, NotVoted: t.NotVoted, Absent: t.Absent, Repeatable: t.Reason == poll.TiedSecret}
+		MemberCount: t.Members, PresentCount: t.Present, VoterCount: t.Voters, BallotCount: t.Cast, NotVotedCount: t.NotVoted, AbsentCount: t.Absent, CanRepeatAsNonSecret: t.Reason == poll.TiedSecret}
 	for i, o := range p.Options {
-		out.Outcomes = append(out.Outcomes, votes.Outcome{Choice: votes.Choice{Label: o.LabelPhrase(), Side: o.Side}, Count: t.Options[i].Count,
-			Grades: t.Options[i].Grades, Won: t.Options[i].Won, Tied: t.Options[i].Tied, ConsequenceKey: t.Options[i].Mark})
+		out.OptionResults = append(out.OptionResults, votes.OptionResult{Choice: votes.Choice{Label: o.LabelPhrase(), Side: o.Side}, VoteCount: t.Options[i].Count,
+			CountByGrade: t.Options[i].Grades, Won: t.Options[i].Won, Tied: t.Options[i].Tied, ConsequenceKey: t.Options[i].Mark})
 	}
 	for _, g := range p.Grades {
 		out.Grades = append(out.Grades, votes.Choice{Label: g.LabelPhrase()})
@@ -149,7 +149,7 @@ func choicesOf(options []poll.Option) (out []votes.Choice) {
 
 func electionBallot() votes.BallotView {
 	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
-		v.Method, v.Mode, v.MaxMarks, v.Choices = poll.ChooseMany, poll.Secret, 3, choicesOf(candidateOptions())
+		v.Method, v.Mode, v.MaxSelectedOptions, v.Choices = poll.ChooseMany, poll.Secret, 3, choicesOf(candidateOptions())
 		v.Question = "Bầu 3 đại biểu dự Hội nghị toàn quốc"
 		v.Threshold = poll.Poll{Method: poll.ChooseMany, Rule: poll.Rule{Base: poll.OfMembers, Need: poll.Share{Num: 1, Den: 2, More: true}, Plurality: true}}.DescribeRequiredVotes(poll.Roll{})
 	})

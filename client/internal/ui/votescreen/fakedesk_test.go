@@ -38,12 +38,12 @@ func (a *fakeVotePanelActions) record(format string, args ...any) error {
 	return a.err
 }
 
-func (a *fakeVotePanelActions) List(string) votes.ListView       { return a.view }
+func (a *fakeVotePanelActions) ListVotes(string) votes.ListView  { return a.view }
 func (a *fakeVotePanelActions) RefreshVoteStatus(agenda.VoteRef) {}
 func (a *fakeVotePanelActions) MarkAbsent(_ agenda.VoteRef, person meeting.PersonID, absent bool) {
 	a.record("absent %s %t", person, absent)
 }
-func (a *fakeVotePanelActions) PoseVote(vote agenda.VoteRef) error {
+func (a *fakeVotePanelActions) ShowVoteQuestion(vote agenda.VoteRef) error {
 	return a.record("pose %s", vote.Vote)
 }
 func (a *fakeVotePanelActions) OpenVote(vote agenda.VoteRef) error {
@@ -70,7 +70,7 @@ func (a *fakeVotePanelActions) RepeatVote(vote agenda.VoteRef, asOpenVote bool) 
 	}
 	return again.VoteRef, err
 }
-func (a *fakeVotePanelActions) AnnounceVote(vote agenda.VoteRef) error {
+func (a *fakeVotePanelActions) AnnounceResult(vote agenda.VoteRef) error {
 	return a.record("announce %s", vote.Vote)
 }
 func (a *fakeVotePanelActions) VoteReport(_ agenda.VoteRef, format string, done func([]byte, error)) {
@@ -111,19 +111,19 @@ func testVoters(votedCount, offlineCount int) (out []votes.VoterRow) {
 
 func preparedVoteRow() votes.VoteRow {
 	return votes.VoteRow{VoteRef: agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"}, ItemNumber: "2", Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Prepared,
-		Threshold: committeePoll(poll.NamedLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), Electors: testVoters(0, 2), Voters: 8, CanPose: true, CanEdit: true, CanRemove: true, CanCancel: true}
+		Threshold: committeePoll(poll.NamedLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)), Electors: testVoters(0, 2), VoterCount: 8, CanShowQuestion: true, CanEdit: true, CanRemove: true, CanCancel: true}
 }
 
 func voteRow(modify func(*votes.VoteRow)) votes.VoteRow {
 	r := preparedVoteRow()
-	r.CanPose, r.CanEdit, r.CanRemove = false, false, false
+	r.CanShowQuestion, r.CanEdit, r.CanRemove = false, false, false
 	modify(&r)
 	return r
 }
 
 func openVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.HasDeadline, r.Remaining, r.Turnout = meeting.Polling, true, 85*time.Second, 5
+		r.State, r.HasDeadline, r.RemainingTime, r.VotedCount = meeting.Polling, true, 85*time.Second, 5
 		r.NotYetVoted = testVoters(0, 1)[:3]
 		r.CanRemind, r.CanExtend, r.CanClose = true, true, true
 	})
@@ -132,7 +132,7 @@ func openVoteRow() votes.VoteRow {
 // closingSecretVoteRow returns a secret vote that was closed with two ballots still in transit.
 func closingSecretVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
-		r.State, r.Mode, r.Turnout, r.BallotsReceived = meeting.PollClosed, poll.Secret, 8, 6
+		r.State, r.Mode, r.VotedCount, r.BallotsReceived = meeting.PollClosed, poll.Secret, 8, 6
 	})
 }
 
@@ -154,5 +154,5 @@ func announcedVoteRow() votes.VoteRow {
 }
 
 func votesView(rows ...votes.VoteRow) votes.ListView {
-	return votes.ListView{CurrentItem: "i2", Votes: rows, CanPrepare: true}
+	return votes.ListView{CurrentItem: "i2", Votes: rows, CanPrepareVote: true}
 }

@@ -36,11 +36,11 @@ func (v *voteForm) documentSection() []fyne.CanvasObject {
 	card := widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: i18n.T("vote.desk.no_document"), ShowChevron: true}
 	d, ok := v.document()
 	if ok {
-		card.Title, card.Subtitle = d.Title, i18n.N("agenda.pages", d.Pages)
+		card.Title, card.Subtitle = d.Title, i18n.N("agenda.pages", d.PageCount)
 	}
 	out := []fyne.CanvasObject{widget.Column(4, widget.NewText(i18n.T("vote.desk.about"), widget.StyleStrong), widget.NewCard(card, v.pickDocument))}
 	if ok {
-		v.pageNumberField.SetHelp(i18n.T("vote.desk.page_help", d.Pages))
+		v.pageNumberField.SetHelp(i18n.T("vote.desk.page_help", d.PageCount))
 		out = append(out, v.pageNumberField)
 	}
 	return out
@@ -62,7 +62,7 @@ func (v *voteForm) pickDocument() {
 	cards := []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.X, Done: v.form.Document == ""}, Title: i18n.T("vote.desk.no_document")}, take(""))}
 	for _, d := range v.secretaryPanel.item.Documents {
 		cards = append(cards, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.FileText, Done: d.ID == v.form.Document}, Title: d.Title,
-			Subtitle: i18n.N("agenda.pages", d.Pages)}, take(d.ID)))
+			Subtitle: i18n.N("agenda.pages", d.PageCount)}, take(d.ID)))
 	}
 	stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("vote.desk.about"), leave, nil, widget.Column(8, cards...)), OnBack: leave})
 }
@@ -84,7 +84,7 @@ func (v *voteForm) advancedSection() []fyne.CanvasObject {
 // summary describes the voters and the enabled settings in one line.
 func (v *voteForm) summary() string {
 	c := v.form.Settings
-	parts := []string{i18n.T("vote.electors."+string(c.Electors)) + " (" + strconv.Itoa(v.eligibleVoters().Count(*c)) + ")"}
+	parts := []string{i18n.T("vote.electors."+string(c.Electors)) + " (" + strconv.Itoa(v.eligibleVoters().CountAllowedBy(*c)) + ")"}
 	for _, s := range v.allOnOffSettings() {
 		if *s.value && s.isSupported {
 			parts = append(parts, i18n.T(s.labelKey))
@@ -133,7 +133,7 @@ func (v *voteForm) voterSection() []fyne.CanvasObject {
 		}
 		out = append(out, widget.Column(4, cards...))
 	}
-	return append(out, widget.NewText(i18n.T("vote.desk.electors_count", people.Count(*c)), widget.StyleSecondary), v.standInsNote(people.StandIns))
+	return append(out, widget.NewText(i18n.T("vote.desk.electors_count", people.CountAllowedBy(*c)), widget.StyleSecondary), v.standInsNote(people.StandIns))
 }
 
 // voterCard returns the card of a possible voter. A tap adds or removes them.
@@ -204,15 +204,15 @@ func (v *voteForm) readAdvancedSettings(f *votes.VoteForm) bool {
 	d, ok := v.document()
 	if !ok {
 		f.Document, f.Page = "", 0
-	} else if page, fits := parsePageNumber(v.pageNumberField.Text(), d.Pages); fits {
+	} else if page, fits := parsePageNumber(v.pageNumberField.Text(), d.PageCount); fits {
 		f.Page = page
 	} else {
-		v.pageNumberField.SetError(i18n.T("vote.desk.page_range", d.Pages))
+		v.pageNumberField.SetError(i18n.T("vote.desk.page_range", d.PageCount))
 		pane.Focus(v.pageNumberField, v.pageNumberField.Focusable())
 		v.page.Refresh()
 		return false
 	}
-	if c := f.Settings; c.Electors == meeting.Named && v.eligibleVoters().Count(*c) == 0 {
+	if c := f.Settings; c.Electors == meeting.Named && v.eligibleVoters().CountAllowedBy(*c) == 0 {
 		v.showAdvanced = true
 		v.rebuild()
 		v.showError(i18n.T("vote.desk.need_elector"))

@@ -33,7 +33,7 @@ func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 		card.Title, card.Subtitle = i18n.T("vote.desk.rule_of_kind"), i18n.Join("\n", translatePhrase(v.form.Template.Threshold()), translatePhrase(v.form.Template.RuleCitation()))
 		return card
 	}
-	own := v.secretaryPanel.committeeRules().Custom
+	own := v.secretaryPanel.committeeRules().CustomRules
 	if i := slices.IndexFunc(own, func(r admin.RuleRow) bool { return r.Rule.ID == id }); i >= 0 {
 		r := own[i]
 		parts := make([]string, len(r.Examples))
@@ -52,7 +52,7 @@ func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 // standInsNote explains whether stand-ins vote, which depends on the rule.
 func (v *voteForm) standInsNote(standIns []votes.StandIn) fyne.CanvasObject {
 	voteData := v.form.SavedRule.StandIns && v.form.Rule == roster.RuleID(v.form.SavedRule.Set)
-	for _, r := range v.secretaryPanel.committeeRules().Custom {
+	for _, r := range v.secretaryPanel.committeeRules().CustomRules {
 		if r.Rule.ID == v.form.Rule {
 			voteData = r.Rule.StandIns
 		}
@@ -67,7 +67,7 @@ func (v *voteForm) pickRule() {
 	stack := v.secretaryPanel.stack
 	leave := func() { stack.Back() }
 	ids := []roster.RuleID{""}
-	for _, r := range v.secretaryPanel.committeeRules().Custom {
+	for _, r := range v.secretaryPanel.committeeRules().CustomRules {
 		ids = append(ids, r.Rule.ID)
 	}
 	if !slices.Contains(ids, v.form.Rule) {

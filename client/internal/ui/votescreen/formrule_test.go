@@ -14,7 +14,7 @@ import (
 )
 
 func committeeRules() admin.RulesView {
-	return admin.RulesView{Custom: []admin.RuleRow{admin.RuleRowOf(roster.Rule{ID: "r-1", Version: 1, Name: "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam",
+	return admin.RulesView{CustomRules: []admin.RuleRow{admin.RuleRowOf(roster.Rule{ID: "r-1", Version: 1, Name: "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam",
 		Source: "Quyết định số 12/2026/QĐ-UBND", Date: "2026-09-05", Base: roster.OfMembers, Need: roster.Share{Num: 1, Den: 2, More: true}, Quorum: roster.Share{Num: 2, Den: 3}})}}
 }
 
@@ -24,7 +24,7 @@ func TestSelectVoteRule(t *testing.T) {
 	d.openForm("", votes.VoteForm{Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	findAll[*input.TextField](canvas)[0].SetText("Thông qua?")
 	tapCard(t, canvas, i18n.T("vote.desk.rule_of_kind"))
-	tapCard(t, canvas, committeeRules().Custom[0].Rule.Name)
+	tapCard(t, canvas, committeeRules().CustomRules[0].Rule.Name)
 	tapButton(t, canvas, "common.save")
 	if len(o.savedForms) != 1 || o.savedForms[0].Rule != "r-1" {
 		t.Errorf("saved %+v", o.savedForms)
@@ -40,7 +40,7 @@ func TestNonDecidingVoteNeedsNoRule(t *testing.T) {
 }
 
 func TestVoteKeepsRemovedRule(t *testing.T) {
-	frozen := poll.RuleFromRoster(committeeRules().Custom[0].Rule)
+	frozen := poll.RuleFromRoster(committeeRules().CustomRules[0].Rule)
 	d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView()}, lightTheme, tabletSize)
 	d.openForm("v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Rule: "r-1", SavedRule: frozen})
 	tapCard(t, canvas, frozen.Source)
@@ -65,7 +65,7 @@ func TestVoteRuleScreenshots(t *testing.T) {
 		defer i18n.SetLanguage(i18n.Vietnamese)
 		d, canvas := showSecretaryPanel(t, &fakeVotePanelActions{view: votesView(), rules: committeeRules()}, darkTheme, phoneSize)
 		d.openForm("", form)
-		tapCard(t, canvas, committeeRules().Custom[0].Rule.Name)
+		tapCard(t, canvas, committeeRules().CustomRules[0].Rule.Name)
 		uitest.AssertSnapshot(t, "form-rules-phone-en", canvas, nil)
 	})
 }

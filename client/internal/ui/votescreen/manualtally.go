@@ -44,8 +44,8 @@ func (c *ChairPanel) openTallyForm(vote agenda.VoteRef) {
 		return
 	}
 	f := &manualTallyForm{chairPanel: c, view: view, tieBreak: pane.NewComponent(), errorBanner: pane.NewComponent(), chairmanVoteOption: -1, sumText: widget.NewText("", widget.StyleStrong)}
-	if view.Current != nil {
-		f.chairmanVoteOption = view.Current.Chairman
+	if view.CurrentTally != nil {
+		f.chairmanVoteOption = view.CurrentTally.Chairman
 	}
 	f.createFields()
 	title, yes := "vote.figures.enter", "common.save"
@@ -106,7 +106,7 @@ func (f *manualTallyForm) firstField() *input.TextField {
 // newCountField creates a count field, prefilled if there is an earlier tally.
 func (f *manualTallyForm) newCountField(label string, number int) *input.TextField {
 	field := input.NewTextField(label, "0")
-	if f.view.Current != nil {
+	if f.view.CurrentTally != nil {
 		field.SetText(strconv.Itoa(number))
 	}
 	field.OnChanged = func(string) { f.onChanged() }
@@ -119,7 +119,7 @@ func (f *manualTallyForm) newCountField(label string, number int) *input.TextFie
 // some ballots may be blank or invalid.
 func (f *manualTallyForm) createFields() {
 	before := poll.ManualTally{Counts: make([]int, len(f.view.Choices))}
-	if b := f.view.Current; b != nil && (f.view.Method == poll.Grade || len(b.Counts) == len(f.view.Choices)) {
+	if b := f.view.CurrentTally; b != nil && (f.view.Method == poll.Grade || len(b.Counts) == len(f.view.Choices)) {
 		before = *b
 	}
 	if f.view.Method == poll.Grade {
@@ -233,8 +233,8 @@ func (f *manualTallyForm) readTally() (out poll.ManualTally, invalidField *input
 		if at := slices.IndexFunc(out.Counts, func(count int) bool { return count > out.Cast }); at >= 0 {
 			return refuse(f.countFields[at], "vote.figures.more_than_cast", out.Cast)
 		}
-		if sum > f.view.MaxMarks*out.Cast {
-			return refuse(f.ballotsCastField, "vote.figures.too_many_marks", sum, f.view.MaxMarks*out.Cast)
+		if sum > f.view.MaxSelectedOptions*out.Cast {
+			return refuse(f.ballotsCastField, "vote.figures.too_many_marks", sum, f.view.MaxSelectedOptions*out.Cast)
 		}
 	}
 	if out.Chairman >= 0 && out.Counts[out.Chairman] == 0 {

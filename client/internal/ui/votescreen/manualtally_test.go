@@ -42,20 +42,20 @@ func countsOrGrades(tally poll.ManualTally) any {
 
 // showOfHandsTally returns the form for a show of hands by 17 people.
 func showOfHandsTally() votes.ManualTallyView {
-	return votes.ManualTallyView{VoteRef: preparedVoteRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamedLive, Choices: sampleStandardChoices(), PresentCount: 17, MaxMarks: 1, NeedsChairmanVote: true}
+	return votes.ManualTallyView{VoteRef: preparedVoteRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamedLive, Choices: sampleStandardChoices(), PresentCount: 17, MaxSelectedOptions: 1, NeedsChairmanVote: true}
 }
 
 // paperElectionTally returns the form for an election with paper ballots.
 func paperElectionTally() votes.ManualTallyView {
 	f := showOfHandsTally()
-	f.Method, f.Mode, f.Choices, f.MaxMarks, f.NeedsChairmanVote = poll.ChooseMany, poll.Secret, choicesOf(candidateOptions()), 3, false
+	f.Method, f.Mode, f.Choices, f.MaxSelectedOptions, f.NeedsChairmanVote = poll.ChooseMany, poll.Secret, choicesOf(candidateOptions()), 3, false
 	return f
 }
 
 // paperConfidenceTally returns the form for a vote of confidence with paper ballots.
 func paperConfidenceTally() votes.ManualTallyView {
 	f := paperElectionTally()
-	f.Method, f.Choices, f.Grades, f.MaxMarks = poll.Grade, f.Choices[:3], confidenceBallot().Grades, 1
+	f.Method, f.Choices, f.Grades, f.MaxSelectedOptions = poll.Grade, f.Choices[:3], confidenceBallot().Grades, 1
 	return f
 }
 
@@ -74,7 +74,7 @@ func manualTallyRow() votes.VoteRow {
 
 func correctedTallyRow() votes.VoteRow {
 	r := announcedVoteRow()
-	r.Cause, r.CanCorrectTally, r.CorrectionCount = meeting.ClosedByManualTally, true, 1
+	r.CloseCause, r.CanCorrectTally, r.CorrectionCount = meeting.ClosedByManualTally, true, 1
 	return r
 }
 
@@ -156,7 +156,7 @@ func TestManualTallyOmitsChairmanWithoutTie(t *testing.T) {
 
 func TestManualTallyRemembersChairmanVote(t *testing.T) {
 	view := showOfHandsTally()
-	view.Current = &poll.ManualTally{Counts: []int{8, 8, 1}, Cast: 17, Chairman: 1}
+	view.CurrentTally = &poll.ManualTally{Counts: []int{8, 8, 1}, Cast: 17, Chairman: 1}
 	o := &fakeVotePanelActions{view: votesView(manualTallyRow()), manualTally: view}
 	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	chair.openTallyForm(manualTallyRow().VoteRef)
@@ -168,7 +168,7 @@ func TestManualTallyRemembersChairmanVote(t *testing.T) {
 
 func TestCorrectionNeedsAReason(t *testing.T) {
 	view := showOfHandsTally()
-	view.IsCorrection, view.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
+	view.IsCorrection, view.CurrentTally = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
 	o := &fakeVotePanelActions{view: votesView(correctedTallyRow()), manualTally: view}
 	chair, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 	chair.openVotePage(correctedTallyRow().VoteRef)
@@ -203,7 +203,7 @@ func TestRefusedTallyKeepsInput(t *testing.T) {
 func TestManualTallyScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	again := showOfHandsTally()
-	again.IsCorrection, again.Current = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
+	again.IsCorrection, again.CurrentTally = true, &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
 	for _, p := range []struct {
 		name     string
 		view     votes.ManualTallyView

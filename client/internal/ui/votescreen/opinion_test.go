@@ -25,7 +25,7 @@ var opinionDeadline = time.Date(2026, 11, 30, 17, 0, 0, 0, workday.VietnamTimeZo
 // opinionBallot returns a request for a written opinion.
 func opinionBallot() votes.BallotView {
 	return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) {
-		v.Vote, v.IsWrittenOpinion, v.Deadline, v.HasDeadline, v.Remaining, v.Mode = "o1", true, opinionDeadline, true, 72*time.Hour, poll.NamedAfterResult
+		v.Vote, v.IsWrittenOpinion, v.Deadline, v.HasDeadline, v.RemainingTime, v.Mode = "o1", true, opinionDeadline, true, 72*time.Hour, poll.NamedAfterResult
 		v.Question, v.Choices = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc", nil
 		for _, o := range poll.StandardAnswers(poll.AnswerSetOpinion, true) {
 			v.Choices = append(v.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side, Remark: o.Remark})
@@ -126,7 +126,7 @@ func TestAgreeingNeedsNoRemark(t *testing.T) {
 }
 
 func TestLiveVoteReplacesOpenResult(t *testing.T) {
-	past := announcedBallot(approvalResult(12, 3, 2), votes.ListUnchecked)
+	past := announcedBallot(approvalResult(12, 3, 2), votes.BallotListUnchecked)
 	past.Vote, past.Result.NamedBallots = "past", []votes.Voter{{Name: sampleNames[0], Choice: []poll.Phrase{sampleStandardChoices()[0].Label}}}
 	d := &fakeBallotActions{views: []votes.BallotView{past}}
 	b, canvas := showBallot(t, d, lightTheme, tabletSize)

@@ -18,7 +18,7 @@ import (
 
 // ProjectorView shows a vote on the projector: first the question, then the time and turnout, and the result once it
 // is announced. The content is as large as fits; what still overflows is paged as slideIndex increases.
-func ProjectorView(v votes.ProjectedVote, slideIndex int) fyne.CanvasObject {
+func ProjectorView(v votes.VoteOnProjector, slideIndex int) fyne.CanvasObject {
 	return FitToProjector(slideIndex, projectorTextSizeCount, func(size int) fyne.CanvasObject {
 		return widget.Inset(40, 12, widget.Column(20-4*float32(size), projectorContent(v, size, slideIndex)...))
 	})
@@ -53,7 +53,7 @@ func questionStyle(question string, sizeIndex int) widget.Style {
 	return styles[min(sizeIndex, len(styles)-1)]
 }
 
-func projectorContent(v votes.ProjectedVote, sizeIndex, slideIndex int) []fyne.CanvasObject {
+func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int) []fyne.CanvasObject {
 	title := i18n.T("vote.question_posed")
 	switch {
 	case v.Result != nil:
@@ -95,22 +95,22 @@ func projectorResult(result votes.VoteResult, sizeIndex, slideIndex int) []fyne.
 	if len(result.Grades) > 0 {
 		limit = maxProjectorGradedOptions
 	}
-	all := slices.Clone(result.Outcomes)
+	all := slices.Clone(result.OptionResults)
 	if len(all) > limit {
-		slices.SortStableFunc(all, func(a, b votes.Outcome) int {
+		slices.SortStableFunc(all, func(a, b votes.OptionResult) int {
 			if a.Won != b.Won {
 				return map[bool]int{true: -1, false: 1}[a.Won]
 			}
-			return b.Count - a.Count
+			return b.VoteCount - a.VoteCount
 		})
 	}
 	part, from := Paginate(all, limit, slideIndex)
-	result.Outcomes = part
+	result.OptionResults = part
 	return append(PageIndicator(from, len(part), len(all)), resultObjects(result, big, true)...)
 }
 
 // projectorChoices shows the choices and the required majority.
-func projectorChoices(v votes.ProjectedVote, slideIndex int) []fyne.CanvasObject {
+func projectorChoices(v votes.VoteOnProjector, slideIndex int) []fyne.CanvasObject {
 	out := []fyne.CanvasObject{widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
 	var lines []fyne.CanvasObject
 	part, from := Paginate(v.Choices, maxProjectorChoices, slideIndex)
@@ -124,14 +124,14 @@ func projectorChoices(v votes.ProjectedVote, slideIndex int) []fyne.CanvasObject
 }
 
 // projectorTurnout shows the remaining time and how many have voted, but never their choices.
-func projectorTurnout(v votes.ProjectedVote) []fyne.CanvasObject {
+func projectorTurnout(v votes.VoteOnProjector) []fyne.CanvasObject {
 	var figures []fyne.CanvasObject
 	if v.HasDeadline {
 		color := theme.Foreground
-		figures = append(figures, statPanel(i18n.FormatDuration(v.Remaining), i18n.T("vote.time_left"), color, icons.Clock))
+		figures = append(figures, statPanel(i18n.FormatDuration(v.RemainingTime), i18n.T("vote.time_left"), color, icons.Clock))
 	}
-	figures = append(figures, statPanel(strconv.Itoa(v.Turnout)+" / "+strconv.Itoa(v.Voters), i18n.T("vote.have_voted"), theme.Accent, icons.Vote))
-	bar := chart.NewResultBar(40, chart.Segment{Count: v.Turnout, Appearance: widget.VoteAppearancePlain}, chart.Segment{Count: max(v.Voters-v.Turnout, 0), IsNonVoters: true})
+	figures = append(figures, statPanel(strconv.Itoa(v.VotedCount)+" / "+strconv.Itoa(v.VoterCount), i18n.T("vote.have_voted"), theme.Accent, icons.Vote))
+	bar := chart.NewResultBar(40, chart.Segment{Count: v.VotedCount, Appearance: widget.VoteAppearancePlain}, chart.Segment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true})
 	return []fyne.CanvasObject{widget.EqualColumnsOrStack(24, 300, figures...), bar, widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
 }
 

@@ -15,7 +15,7 @@ import (
 )
 
 // wordsOnProjector returns all words that the projector shows over the given number of slides.
-func wordsOnProjector(t *testing.T, v votes.ProjectedVote, slideCount int) map[string]bool {
+func wordsOnProjector(t *testing.T, v votes.VoteOnProjector, slideCount int) map[string]bool {
 	t.Helper()
 	uitest.App(lightTheme)
 	seen := map[string]bool{}
@@ -37,20 +37,20 @@ func wordsOnProjector(t *testing.T, v votes.ProjectedVote, slideCount int) map[s
 // Nobody can scroll a projector, so every winner and every word of the question must appear without user action.
 func TestProjectorShowsAllContent(t *testing.T) {
 	uitest.SkipUnderRace(t)
-	var elected, many []votes.Outcome
+	var elected, many []votes.OptionResult
 	for i := range 15 {
-		elected = append(elected, votes.Outcome{Choice: votes.Choice{Label: poll.LiteralPhrase(fmt.Sprintf("Người%02d", i))}, Count: 19 - i, Won: true})
+		elected = append(elected, votes.OptionResult{Choice: votes.Choice{Label: poll.LiteralPhrase(fmt.Sprintf("Người%02d", i))}, VoteCount: 19 - i, Won: true})
 	}
 	for i := range 40 {
-		many = append(many, votes.Outcome{Choice: votes.Choice{Label: poll.LiteralPhrase(fmt.Sprintf("Dòng%02d", i))}, Count: i})
+		many = append(many, votes.OptionResult{Choice: votes.Choice{Label: poll.LiteralPhrase(fmt.Sprintf("Dòng%02d", i))}, VoteCount: i})
 	}
 	long := make([]string, 300)
 	for i := range long {
 		long[i] = fmt.Sprintf("chữ%03d", i)
 	}
-	result := func(o []votes.Outcome) *votes.VoteResult {
+	result := func(o []votes.OptionResult) *votes.VoteResult {
 		r := copyElectionResult()
-		r.Outcomes = o
+		r.OptionResults = o
 		return r
 	}
 	var choices []votes.Choice
@@ -58,15 +58,15 @@ func TestProjectorShowsAllContent(t *testing.T) {
 		choices = append(choices, votes.Choice{Label: poll.LiteralPhrase(fmt.Sprintf("Chọn%02d", i))})
 	}
 	for name, c := range map[string]struct {
-		view  votes.ProjectedVote
+		view  votes.VoteOnProjector
 		turns int
 		want  string
 		n     int
 	}{
-		"15 elected":         {votes.ProjectedVote{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(elected)}, 2, "Người%02d", 15},
-		"40 options":         {votes.ProjectedVote{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(many)}, 5, "Dòng%02d", 40},
-		"30 choices":         {votes.ProjectedVote{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Posed, Choices: choices}, 3, "Chọn%02d", 30},
-		"a very long motion": {votes.ProjectedVote{Question: strings.Join(long, " "), Mode: poll.NamedLive, State: meeting.Posed, Choices: sampleStandardChoices()}, 6, "chữ%03d", 300},
+		"15 elected":         {votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(elected)}, 2, "Người%02d", 15},
+		"40 options":         {votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Announced, Result: result(many)}, 5, "Dòng%02d", 40},
+		"30 choices":         {votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.Secret, State: meeting.Posed, Choices: choices}, 3, "Chọn%02d", 30},
+		"a very long motion": {votes.VoteOnProjector{Question: strings.Join(long, " "), Mode: poll.NamedLive, State: meeting.Posed, Choices: sampleStandardChoices()}, 6, "chữ%03d", 300},
 	} {
 		t.Run(name, func(t *testing.T) {
 			seen := wordsOnProjector(t, c.view, c.turns)

@@ -19,7 +19,7 @@ import (
 
 // hasForAndAgainst reports whether a result's options are for and against.
 func hasForAndAgainst(result votes.VoteResult) bool {
-	for _, o := range result.Outcomes {
+	for _, o := range result.OptionResults {
 		if o.Side != "" {
 			return true
 		}
@@ -58,20 +58,20 @@ func buildApprovalResultBar(result votes.VoteResult, largeText bool) []fyne.Canv
 		}
 		legend = append(legend, widget.Row(6, -1, entry...))
 	}
-	for _, o := range result.Outcomes {
+	for _, o := range result.OptionResults {
 		tone := appearanceOfSide(o.Side)
 		strong, _ := tone.Colors()
-		add(chart.Segment{Count: o.Count, Appearance: tone}, translatePhrase(o.Label), strong)
+		add(chart.Segment{Count: o.VoteCount, Appearance: tone}, translatePhrase(o.Label), strong)
 	}
-	if result.NotVoted > 0 {
+	if result.NotVotedCount > 0 {
 		silent := i18n.T("vote.silent")
 		if result.IsWrittenOpinion {
 			silent = i18n.T("vote.ahead.silent")
 		}
-		add(chart.Segment{Count: result.NotVoted, IsNonVoters: true}, silent, theme.Secondary)
+		add(chart.Segment{Count: result.NotVotedCount, IsNonVoters: true}, silent, theme.Secondary)
 	}
-	if result.Absent > 0 {
-		add(chart.Segment{Count: result.Absent, IsNonVoters: true}, i18n.T("vote.absent"), theme.Secondary)
+	if result.AbsentCount > 0 {
+		add(chart.Segment{Count: result.AbsentCount, IsNonVoters: true}, i18n.T("vote.absent"), theme.Secondary)
 	}
 	height := float32(72)
 	if largeText {
@@ -87,15 +87,15 @@ func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.Canva
 		name, figure = widget.StyleHeading, widget.StyleHeading
 	}
 	var lines []fyne.CanvasObject
-	for _, o := range result.Outcomes {
+	for _, o := range result.OptionResults {
 		bar := widget.NewProgressBar()
-		bar.Set(float32(o.Count)/float32(max(result.Cast, 1)), map[bool]fyne.ThemeColorName{true: theme.Positive, false: theme.AbstainColor}[o.Won])
+		bar.Set(float32(o.VoteCount)/float32(max(result.BallotCount, 1)), map[bool]fyne.ThemeColorName{true: theme.Positive, false: theme.AbstainColor}[o.Won])
 		head := []fyne.CanvasObject{widget.NewText(translatePhrase(o.Label), name)}
 		stretch := 0
 		if o.Won {
 			head, stretch = append([]fyne.CanvasObject{widget.NewIcon(icons.CircleCheck, theme.Positive, 26)}, head...), 1
 		}
-		head = append(head, widget.NewText(strconv.Itoa(o.Count), figure))
+		head = append(head, widget.NewText(strconv.Itoa(o.VoteCount), figure))
 		lines = append(lines, widget.Column(4, widget.Row(10, stretch, head...), bar))
 	}
 	return []fyne.CanvasObject{widget.Column(12, lines...)}
@@ -119,10 +119,10 @@ func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.Can
 	if onProjector {
 		lines = append(lines, widget.Flow(24, legend...))
 	}
-	for _, o := range result.Outcomes {
+	for _, o := range result.OptionResults {
 		var parts []string
-		segments := make([]chart.Segment, 0, len(o.Grades))
-		for g, n := range o.Grades {
+		segments := make([]chart.Segment, 0, len(o.CountByGrade))
+		for g, n := range o.CountByGrade {
 			segments = append(segments, chart.Segment{Count: n, Appearance: toneAt(g)})
 			if g < len(result.Grades) {
 				parts = append(parts, translatePhrase(result.Grades[g].Label)+" "+strconv.Itoa(n))

@@ -69,7 +69,7 @@ func TestBallotScreenshots(t *testing.T) {
 		{"counted-200", one(votedBallot(votes.BallotSending, poll.NamedLive)), tabletSize, i18n.Vietnamese, largeText, switchToView(votedBallot(votes.BallotCounted, poll.NamedLive))},
 		{"waiting", one(modifiedCopy(votedBallot(votes.BallotWaiting, poll.NamedLive), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), tabletSize, i18n.Vietnamese, lightTheme, nil},
 		{"waiting-phone-200", one(modifiedCopy(votedBallot(votes.BallotWaiting, poll.Secret), func(v *votes.BallotView) { v.Status.ConnState = session.Offline })), phoneSize, i18n.Vietnamese, largeText, nil},
-		{"late", one(votedBallot(votes.BallotSending, poll.NamedLive)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotLate, poll.NamedLive), func(v *votes.BallotView) { v.State, v.MayChange = meeting.PollClosed, false }))},
+		{"late", one(votedBallot(votes.BallotSending, poll.NamedLive)), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotLate, poll.NamedLive), func(v *votes.BallotView) { v.State, v.MayChangeBallot = meeting.PollClosed, false }))},
 		{"away-en", one(newlyOpenedBallot()), tabletSize, i18n.English, lightTheme, switchToView(modifiedCopy(votedBallot(votes.BallotOnOtherDevice, poll.Secret), func(v *votes.BallotView) { v.OwnBallot = nil }))},
 		{"ended", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, switchToView(modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.State, v.MayVote = meeting.PollClosed, false }))},
 		{"election", one(electionBallot()), tabletSize, i18n.Vietnamese, lightTheme, func(b *Ballot) { b.toggleChoice(0); b.toggleChoice(2) }},
@@ -78,8 +78,8 @@ func TestBallotScreenshots(t *testing.T) {
 		{"confidence-phone-en", one(confidenceBallot()), phoneSize, i18n.English, lightTheme, nil},
 		{"line", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, (*Ballot).minimize},
 		{"line-phone-200", one(newlyOpenedBallot()), phoneSize, i18n.Vietnamese, largeText, (*Ballot).minimize},
-		{"result-secret", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, switchToView(announcedBallot(approvalResult(12, 3, 2), votes.ListFound))},
-		{"result-phone-en", one(newlyOpenedBallot()), phoneSize, i18n.English, lightTheme, switchToView(announcedBallot(approvalResult(9, 6, 2), votes.ListMissing))},
+		{"result-secret", one(newlyOpenedBallot()), tabletSize, i18n.Vietnamese, lightTheme, switchToView(announcedBallot(approvalResult(12, 3, 2), votes.BallotFoundInList))},
+		{"result-phone-en", one(newlyOpenedBallot()), phoneSize, i18n.English, lightTheme, switchToView(announcedBallot(approvalResult(9, 6, 2), votes.BallotMissingFromList))},
 	} {
 		uitest.AssertScreenshot(t, p.name, p.language, p.options, p.size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			d := *p.device
@@ -92,8 +92,8 @@ func TestBallotScreenshots(t *testing.T) {
 	}
 }
 
-func announcedBallot(r *votes.VoteResult, check votes.ListCheck) votes.BallotView {
-	return modifiedCopy(votedBallot(votes.BallotCounted, poll.Secret), func(v *votes.BallotView) { v.State, v.Result, v.Check = meeting.Announced, r, check })
+func announcedBallot(r *votes.VoteResult, check votes.BallotListCheck) votes.BallotView {
+	return modifiedCopy(votedBallot(votes.BallotCounted, poll.Secret), func(v *votes.BallotView) { v.State, v.Result, v.BallotListCheck = meeting.Announced, r, check })
 }
 
 // switchToView returns a function that replaces the vote's view and refreshes the ballot.
@@ -107,25 +107,25 @@ func switchToView(v votes.BallotView) func(*Ballot) {
 func TestProjectorScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	hall := fyne.NewSize(1920, 1080)
-	shown := func(f func(*votes.ProjectedVote)) votes.ProjectedVote {
-		v := votes.ProjectedVote{Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Polling, Choices: sampleStandardChoices(), Threshold: committeePoll(poll.NamedLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)),
-			HasDeadline: true, Remaining: 85 * time.Second, Turnout: 14, Voters: 19}
+	shown := func(f func(*votes.VoteOnProjector)) votes.VoteOnProjector {
+		v := votes.VoteOnProjector{Question: sampleQuestion, Mode: poll.NamedLive, State: meeting.Polling, Choices: sampleStandardChoices(), Threshold: committeePoll(poll.NamedLive).DescribeRequiredVotes(sampleVoterRoll(19, 2)),
+			HasDeadline: true, RemainingTime: 85 * time.Second, VotedCount: 14, VoterCount: 19}
 		f(&v)
 		return v
 	}
-	done := func(r *votes.VoteResult, mode poll.Mode) func(*votes.ProjectedVote) {
-		return func(v *votes.ProjectedVote) { v.State, v.Result, v.Mode = meeting.Announced, r, mode }
+	done := func(r *votes.VoteResult, mode poll.Mode) func(*votes.VoteOnProjector) {
+		return func(v *votes.VoteOnProjector) { v.State, v.Result, v.Mode = meeting.Announced, r, mode }
 	}
 	for _, p := range []struct {
 		name     string
-		view     votes.ProjectedVote
+		view     votes.VoteOnProjector
 		size     fyne.Size
 		language i18n.Language
 		scale    float32
 	}{
-		{"hall-posed", shown(func(v *votes.ProjectedVote) { v.State = meeting.Posed }), hall, i18n.Vietnamese, 1.6},
-		{"hall-polling", shown(func(*votes.ProjectedVote) {}), hall, i18n.Vietnamese, 1.6},
-		{"hall-polling-en", shown(func(v *votes.ProjectedVote) { v.HasDeadline, v.Mode = false, poll.Secret }), hall, i18n.English, 1.6},
+		{"hall-posed", shown(func(v *votes.VoteOnProjector) { v.State = meeting.Posed }), hall, i18n.Vietnamese, 1.6},
+		{"hall-polling", shown(func(*votes.VoteOnProjector) {}), hall, i18n.Vietnamese, 1.6},
+		{"hall-polling-en", shown(func(v *votes.VoteOnProjector) { v.HasDeadline, v.Mode = false, poll.Secret }), hall, i18n.English, 1.6},
 		{"hall-passed", shown(done(approvalResult(12, 3, 2), poll.Secret)), hall, i18n.Vietnamese, 1.6},
 		{"hall-failed-en", shown(done(approvalResult(9, 6, 2), poll.Secret)), hall, i18n.English, 1.6},
 		{"hall-equal", shown(done(approvalResult(8, 8, 1), poll.Secret)), hall, i18n.Vietnamese, 1.6},

@@ -17,7 +17,7 @@ type voteUpdates struct {
 type trackedVote struct {
 	firstShownOrder int
 	state           meeting.VoteState
-	ballotListCheck votes.ListCheck
+	ballotListCheck votes.BallotListCheck
 }
 
 func (u *voteUpdates) hasUnseenUpdate() bool { return u.voteWithUnseenUpdate != agenda.VoteRef{} }
@@ -28,7 +28,7 @@ func (u *voteUpdates) track(v votes.BallotView) {
 		u.trackedVotes = map[agenda.VoteRef]trackedVote{}
 	}
 	if _, ok := u.trackedVotes[v.VoteRef]; !ok {
-		u.trackedVotes[v.VoteRef] = trackedVote{len(u.trackedVotes), v.State, v.Check}
+		u.trackedVotes[v.VoteRef] = trackedVote{len(u.trackedVotes), v.State, v.BallotListCheck}
 	}
 }
 
@@ -38,12 +38,12 @@ func (u *voteUpdates) update(actions BallotActions) {
 	newest := -1
 	for at, p := range u.trackedVotes {
 		v, ok := actions.Ballot(at)
-		if !ok || v.State == p.state && v.Check == p.ballotListCheck {
+		if !ok || v.State == p.state && v.BallotListCheck == p.ballotListCheck {
 			continue
 		}
 		ended := v.State != p.state && (v.State == meeting.Announced || v.State == meeting.Cancelled)
-		wrong := v.Check != p.ballotListCheck && (v.Check == votes.ListMissing || v.Check == votes.ListInvalid)
-		u.trackedVotes[at] = trackedVote{p.firstShownOrder, v.State, v.Check}
+		wrong := v.BallotListCheck != p.ballotListCheck && (v.BallotListCheck == votes.BallotMissingFromList || v.BallotListCheck == votes.BallotListInvalid)
+		u.trackedVotes[at] = trackedVote{p.firstShownOrder, v.State, v.BallotListCheck}
 		if (ended || wrong) && p.firstShownOrder > newest {
 			newest, u.voteWithUnseenUpdate = p.firstShownOrder, at
 		}

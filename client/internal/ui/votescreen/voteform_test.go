@@ -21,8 +21,8 @@ import (
 // testItem returns the agenda item whose votes are prepared.
 func testItem() agenda.ItemRow {
 	return agenda.ItemRow{ID: "i2", Number: "2", Readable: true, Documents: []agenda.DocumentRow{
-		{Item: "i2", ID: "d1", Title: "Tờ trình về dự toán ngân sách địa phương năm 2027", Version: 2, Pages: 12},
-		{Item: "i2", ID: "d2", Title: "Dự thảo Nghị quyết", Version: 1, Pages: 4}}}
+		{Item: "i2", ID: "d1", Title: "Tờ trình về dự toán ngân sách địa phương năm 2027", Version: 2, PageCount: 12},
+		{Item: "i2", ID: "d2", Title: "Dự thảo Nghị quyết", Version: 1, PageCount: 4}}}
 }
 
 // testEligibleVoters returns the possible voters, including a guest, and one stand-in without a vote.

@@ -50,7 +50,7 @@ func (c *ChairPanel) openAllVotes() {
 
 // canStartVote reports whether this user can now show the question of a live vote or open the vote.
 func canStartVote(vote votes.VoteRow) bool {
-	return (vote.CanPose || vote.CanOpen) && !vote.IsWrittenOpinion
+	return (vote.CanShowQuestion || vote.CanOpen) && !vote.IsWrittenOpinion
 }
 
 // buildVoteList shows the votes in agenda order, grouped by item.
@@ -96,8 +96,8 @@ func (c *ChairPanel) voteListEntry(vote votes.VoteRow) fyne.CanvasObject {
 		b.SetEnabled(!vote.HasPendingCommand)
 		buttons = append(buttons, b)
 	}
-	if vote.CanPose {
-		add("vote.chair.pose", widget.Outlined, icons.Presentation, func() { c.showCommandResult(c.actions.PoseVote(vote.VoteRef)) })
+	if vote.CanShowQuestion {
+		add("vote.chair.pose", widget.Outlined, icons.Presentation, func() { c.showCommandResult(c.actions.ShowVoteQuestion(vote.VoteRef)) })
 	}
 	if vote.CanOpen {
 		kind := widget.Outlined

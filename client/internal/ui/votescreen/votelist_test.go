@@ -76,7 +76,7 @@ func TestVoteListOpensWithOneTap(t *testing.T) {
 func TestVoteListConfirmsOpeningUndecidableVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(voteRow(func(r *votes.VoteRow) {
-			r.State, r.CanOpen, r.Shortfall = meeting.Posed, true, poll.LiteralPhrase("too few")
+			r.State, r.CanOpen, r.CannotPassReason = meeting.Posed, true, poll.LiteralPhrase("too few")
 		}))}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.openAllVotes()
@@ -143,7 +143,7 @@ func TestListButtonsWorkWhileBallotsArrive(t *testing.T) {
 		c.openAllVotes()
 		for range 10 {
 			time.Sleep(widget.DoubleTapGuardDelay / 4)
-			running.Turnout++
+			running.VotedCount++
 			o.view = votesView(running, preparedVoteRow())
 			c.Refresh()
 			c.stack.Refresh()

@@ -48,10 +48,10 @@ func (d *Device) Wait() { d.wg.Wait() }
 
 // Enter simulates a sign-in.
 func (d *Device) Enter() {
-	login := &device.Login{Area: cache.NewMemory(1 << 20).Area("somebody"), Context: context.Background()}
+	login := &device.Login{UserCache: cache.NewMemory(1 << 20).Area("somebody"), Context: context.Background()}
 	for _, hooks := range d.hooks {
-		if hooks.OnEnter != nil {
-			hooks.OnEnter(login)
+		if hooks.OnLoginStart != nil {
+			hooks.OnLoginStart(login)
 		}
 	}
 	d.login = login

@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// Noon is the time of all test commands.
-var Noon = time.Date(2026, 11, 23, 5, 0, 0, 0, time.UTC)
+// CommandTime is the time of all test commands.
+var CommandTime = time.Date(2026, 11, 23, 5, 0, 0, 0, time.UTC)
 
 // Meeting builds a meeting state by applying commands.
 type Meeting struct {
@@ -22,7 +22,7 @@ type Meeting struct {
 // New creates a draft with secretary "van", chair "tuong" and member "ngan".
 func New(t testing.TB) *Meeting {
 	m := &Meeting{t: t}
-	m.MustExecute("van", meeting.Create{Description: meeting.Description{Title: "Phiên họp", Starts: Noon}, Creator: meeting.Participant{Person: "van", Name: "Vân"}})
+	m.MustExecute("van", meeting.Create{Description: meeting.Description{Title: "Phiên họp", Starts: CommandTime}, Creator: meeting.Participant{Person: "van", Name: "Vân"}})
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tuong", Name: "Tường", Order: 1, Roles: []meeting.Role{meeting.Chair}}})
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "ngan", Name: "Ngân", Order: 2, Member: true}})
 	return m
@@ -31,7 +31,7 @@ func New(t testing.TB) *Meeting {
 // MustExecute applies a command as the given person, and fails the test if it is rejected.
 func (m *Meeting) MustExecute(person meeting.PersonID, c meeting.Command) {
 	m.t.Helper()
-	events, err := meeting.Decide(m.State, meeting.Actor{Person: person, IsAdmin: person == "van"}, c, Noon)
+	events, err := meeting.Decide(m.State, meeting.Actor{Person: person, IsAdmin: person == "van"}, c, CommandTime)
 	if err != nil {
 		m.t.Fatalf("%s: %v", c.Kind(), err)
 	}
@@ -45,11 +45,11 @@ func (m *Meeting) AddItem(id meeting.ItemID, pages int) {
 	m.t.Helper()
 	m.MustExecute("van", meeting.AddItem{ID: id, Type: meeting.ItemReport, Minutes: 10, Details: meeting.ItemDetails{Title: "Mục " + string(id)}})
 	if pages > 0 {
-		m.MustExecute("van", meeting.AttachDocument{Item: id, Document: "doc", Title: "Báo cáo", Hash: hashOf(string(id)), Name: "a.pdf", Pages: pages, Bytes: 1})
+		m.MustExecute("van", meeting.AttachDocument{Item: id, Document: "doc", Title: "Báo cáo", Hash: fakeDocumentHash(string(id)), Name: "a.pdf", Pages: pages, Bytes: 1})
 	}
 }
 
-func hashOf(id string) string {
+func fakeDocumentHash(id string) string {
 	h := []byte("0000000000000000000000000000000000000000000000000000000000000000")
 	h[0] = id[len(id)-1]%10 + '0'
 	return string(h)

@@ -73,7 +73,7 @@ func (r *Fake) recordAsync(done func(error), format string, args ...any) {
 
 func (r *Fake) Meetings() agenda.MeetingsView { return r.MeetingList }
 
-func (r *Fake) MeetingEditor(string) admin.EditorView { return r.View }
+func (r *Fake) MeetingEditorView(string) admin.EditorView { return r.View }
 
 func (r *Fake) LeaveMeeting(id string) { r.record("leave %s", id) }
 
@@ -107,18 +107,18 @@ func (r *Fake) CreateMeeting(f admin.MeetingForm) (id string, err error) {
 }
 
 func (r *Fake) PreviewCopy(string) (admin.CopySummary, bool) {
-	return admin.CopySummary{People: 6, Items: 5, Documents: 4, SkippedCount: 1}, r.View.Exists
+	return admin.CopySummary{PersonCount: 6, ItemCount: 5, DocumentCount: 4, SkippedCount: 1}, r.View.Exists
 }
 
 func (r *Fake) CopyMeeting(sourceID string, f admin.MeetingForm, withDocuments bool) (id string, err error) {
 	return "new", r.recordCommand("copy %s as %s|%s|%s|%t", sourceID, f.Title, f.Kind, i18n.FormatTimeRange(f.Starts, f.Ends), withDocuments)
 }
 
-func (r *Fake) SetMeeting(_ string, f admin.MeetingForm) error {
+func (r *Fake) UpdateMeeting(_ string, f admin.MeetingForm) error {
 	if r.Err == nil {
 		r.View.Form = f
 	}
-	return r.recordCommand("describe %s|%s|%s|%s|%s", f.Title, f.Kind, f.Place, f.Address, i18n.FormatTimeRange(f.Starts, f.Ends))
+	return r.recordCommand("describe %s|%s|%s|%s|%s", f.Title, f.Kind, f.Place, f.FormOfAddress, i18n.FormatTimeRange(f.Starts, f.Ends))
 }
 
 func (r *Fake) AddItem(_ string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error) {
@@ -150,11 +150,11 @@ func (r *Fake) UpdateItem(id meeting.ItemID, change func(*agenda.ItemRow)) {
 	}
 }
 
-func (r *Fake) DocumentOf(_ string, i meeting.ItemID, d meeting.DocumentID) (meeting.Document, bool) {
+func (r *Fake) FindDocument(_ string, i meeting.ItemID, d meeting.DocumentID) (meeting.Document, bool) {
 	for _, item := range r.View.Items {
 		for _, x := range item.Documents {
 			if item.ID == i && x.ID == d {
-				return meeting.Document{ID: d, Title: x.Title, Kind: x.Kind, Versions: []meeting.Version{{Number: x.Version, Hash: x.Hash, Name: x.FileName, Pages: x.Pages}}}, true
+				return meeting.Document{ID: d, Title: x.Title, Kind: x.Kind, Versions: []meeting.Version{{Number: x.Version, Hash: x.Hash, Name: x.FileName, Pages: x.PageCount}}}, true
 			}
 		}
 	}
@@ -200,7 +200,7 @@ func (r *Fake) RotatePages(_ string, i meeting.ItemID, d meeting.DocumentID, pag
 	r.recordAsync(done, "rotate %v of %s of %s by %d", pages, d, i, degrees)
 }
 
-func (r *Fake) UseVersion(_ string, i meeting.ItemID, d meeting.DocumentID, v meeting.Version) error {
+func (r *Fake) SetLatestVersion(_ string, i meeting.ItemID, d meeting.DocumentID, v meeting.Version) error {
 	return r.recordCommand("version %d of %s of %s", v.Number, d, i)
 }
 
@@ -221,7 +221,7 @@ func (r *Fake) RemoveItem(_ string, i meeting.ItemID) error { return r.recordCom
 
 func (r *Fake) SetAudience(_ string, i meeting.ItemID, restricted bool, people []meeting.PersonID, widerThanParent bool) error {
 	r.UpdateItem(i, func(x *agenda.ItemRow) {
-		x.Restricted, x.Audience, x.WiderThanParent = restricted, people, widerThanParent
+		x.Restricted, x.Audience, x.AudienceWiderThanParent = restricted, people, widerThanParent
 	})
 	return r.recordCommand("audience %s: %t %v%s", i, restricted, people, map[bool]string{true: " wider"}[widerThanParent])
 }
@@ -244,7 +244,7 @@ func (r *Fake) AnswerInvitation(_ string, reply meeting.GiveRSVP) error {
 	return r.recordCommand("answer %s: %s|%s|%s|%s", reply.Person, reply.Reply, reply.Reason, reply.Name, reply.Position)
 }
 
-func (r *Fake) RemindInvited(string) error { return r.recordCommand("remind") }
+func (r *Fake) RemindUnansweredInvitees(string) error { return r.recordCommand("remind") }
 
 func (r *Fake) AddStandIn(_ string, principal meeting.PersonID, account roster.Person) error {
 	return r.recordCommand("%s (%s) stands in for %s", account.ID, account.Name, principal)
@@ -326,7 +326,7 @@ func (r *Fake) SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
 	r.recordAsync(done, "pin %s %q %s", id, oldPIN, pin)
 }
 
-func (r *Fake) SetList(list roster.ListName, entries []string, done func(error)) {
+func (r *Fake) SetSuggestionList(list roster.ListName, entries []string, done func(error)) {
 	r.recordAsync(wrapWithSuccessAction(done, func() {
 		r.Roster.SuggestionLists = maps.Clone(r.Roster.SuggestionLists)
 		if r.Roster.SuggestionLists == nil {
@@ -336,7 +336,7 @@ func (r *Fake) SetList(list roster.ListName, entries []string, done func(error))
 	}), "list %s %s", list, strings.Join(entries, "|"))
 }
 
-func (r *Fake) ResetList(list roster.ListName, done func(error)) {
+func (r *Fake) ResetSuggestionList(list roster.ListName, done func(error)) {
 	r.recordAsync(wrapWithSuccessAction(done, func() {
 		r.Roster.SuggestionLists = maps.Clone(r.Roster.SuggestionLists)
 		delete(r.Roster.SuggestionLists, list)
@@ -409,7 +409,7 @@ func (r *Fake) SetContact(person meeting.PersonID, contact roster.Contact, done 
 	r.recordAsync(done, "contact %s %s|%s", person, contact.Mail, contact.Phone)
 }
 
-func (r *Fake) Admit(person meeting.PersonID, done func(protocol.Admission, error)) {
+func (r *Fake) RequestAdmissionCode(person meeting.PersonID, done func(protocol.Admission, error)) {
 	r.recordAsync(func(err error) { done(protocol.Admission{Code: "480263917"}, err) }, "admit %s", person)
 }
 
@@ -439,7 +439,7 @@ func (r *Fake) SetPINs(people []meeting.PersonID, newPIN func() string, onProgre
 	r.record("pins %v %d digits", people, len(newPIN()))
 }
 
-func (r *Fake) PrintPINs(_ admin.PINBatch, onProgress func(admin.PINBatch)) {
+func (r *Fake) RetryPINHandouts(_ admin.PINBatch, onProgress func(admin.PINBatch)) {
 	r.OnPINProgress = onProgress
 }
 

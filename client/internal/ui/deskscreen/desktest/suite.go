@@ -50,7 +50,7 @@ func NewHost(f *Fake) *pane.Host {
 
 // NewSession opens the fake's meeting on a pane.Host whose bottom page is empty.
 func NewSession(f *Fake) *meetingedit.Session {
-	m := meetingedit.New(NewHost(f), "m", f.MeetingEditor)
+	m := meetingedit.New(NewHost(f), "m", f.MeetingEditorView)
 	m.Host.Refresh = func() { m.Reload(); m.Host.Stack.Refresh() }
 	m.Reload()
 	return m

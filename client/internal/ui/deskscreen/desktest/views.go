@@ -18,8 +18,8 @@ import (
 // DiscardedMeetingView returns a deleted draft.
 func DiscardedMeetingView() admin.EditorView {
 	v := DraftMeetingView()
-	v.CanEdit, v.CanAttach, v.CanPublish, v.PhaseKey, v.Checks = false, false, false, "meetings.discarded", nil
-	v.Discarded = admin.Discarded{Reason: "Lập trùng với phiên họp tháng 11", By: "Trần Thu Vân", At: time.Date(2026, 12, 18, 2, 30, 0, 0, time.UTC)}
+	v.CanEdit, v.CanAttachDocuments, v.CanPublish, v.PhaseKey, v.PublishProblems = false, false, false, "meetings.discarded", nil
+	v.DraftDeletion = admin.DraftDeletion{Reason: "Lập trùng với phiên họp tháng 11", By: "Trần Thu Vân", At: time.Date(2026, 12, 18, 2, 30, 0, 0, time.UTC)}
 	return v
 }
 
@@ -51,7 +51,7 @@ func SampleItem(id, number, title, unit string, minutes int, docs ...agenda.Docu
 }
 
 func sampleDocument(id, title, kind string, pages int, size int64) agenda.DocumentRow {
-	return agenda.DocumentRow{ID: meeting.DocumentID(id), Title: title, Kind: kind, FileName: title + ".pdf", Pages: pages, Bytes: size, Version: 1}
+	return agenda.DocumentRow{ID: meeting.DocumentID(id), Title: title, Kind: kind, FileName: title + ".pdf", PageCount: pages, SizeBytes: size, Version: 1}
 }
 
 func sampleParticipant(id, name, position, unit string, member bool, roles ...meeting.Role) admin.ParticipantRow {
@@ -62,8 +62,8 @@ func sampleParticipant(id, name, position, unit string, member bool, roles ...me
 // upload.
 func DraftMeetingView() admin.EditorView {
 	v := admin.EditorView{MeetingView: agenda.MeetingView{ID: "m", Exists: true, Title: "Phiên họp thường kỳ tháng 11", Phase: meeting.Draft, PhaseKey: "meetings.draft",
-		IsSecretary: true, Status: agenda.Status{ConnState: session.Live}}, CanEdit: true, CanAttach: true}
-	v.Form = admin.MeetingForm{Title: v.Title, Kind: "Phiên họp thường kỳ", Place: "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố", Starts: MeetingStart, Ends: MeetingStart.Add(210 * time.Minute), Address: meeting.SirMadam}
+		IsSecretary: true, Status: agenda.Status{ConnState: session.Live}}, CanEdit: true, CanAttachDocuments: true}
+	v.Form = admin.MeetingForm{Title: v.Title, Kind: "Phiên họp thường kỳ", Place: "Phòng họp A, Trụ sở Ủy ban nhân dân thành phố", Starts: MeetingStart, Ends: MeetingStart.Add(210 * time.Minute), FormOfAddress: meeting.SirMadam}
 	v.Items = []agenda.ItemRow{
 		SampleItem("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "Sở Tài chính", 40, sampleDocument("a", "Báo cáo kinh tế - xã hội", "Báo cáo", 64, 4_200_000)),
 		SampleItem("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", "Sở Tài chính", 30,
@@ -84,7 +84,7 @@ func DraftMeetingView() admin.EditorView {
 		sampleParticipant("screen", "Màn hình Phòng họp A", "", "", false, meeting.Projector),
 	}
 	v.NonParticipants = []device.PersonRow{{ID: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc", Unit: "Sở Y tế"}, {ID: "hung", Name: "Đỗ Văn Hưng", Position: "Giám đốc", Unit: "Sở Xây dựng"}}
-	v.Checks = []admin.PublishCheck{{MessageKey: "desk.lacking_uploads", Count: 1, Items: []meeting.ItemID{"i2"}, BlocksPublishing: true}, {MessageKey: "desk.lacking", Count: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
+	v.PublishProblems = []admin.PublishProblem{{MessageKey: "desk.lacking_uploads", Count: 1, Items: []meeting.ItemID{"i2"}, BlocksPublishing: true}, {MessageKey: "desk.lacking", Count: 3, Items: []meeting.ItemID{"i4", "i5", "i6"}},
 		{MessageKey: "desk.lacking_audience", Count: 1, Items: []meeting.ItemID{"i5"}},
 		{MessageKey: "desk.lacking_reporter", Count: 4, Items: []meeting.ItemID{"i1", "i3", "i4", "i5"}}, {MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"i2"}}}
 	v.DocumentDeadline, v.DeadlineWorkingDays = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local), 3
@@ -93,7 +93,7 @@ func DraftMeetingView() admin.EditorView {
 		{ID: "u2", Item: "i2", Name: "Dự thảo Nghị quyết.pdf", TotalBytes: 900_000, Stage: admin.UploadFailed, ErrorCode: "pdf_encrypted"},
 		{ID: "u3", Item: "i4", Name: "Đề án.pdf", TotalBytes: 900_000, Stage: admin.UploadFailed, ErrorCode: "network"},
 	}
-	v.Members, v.Delegates, v.Guests, v.DocumentCount, v.PlannedMinutes = 3, 1, 1, 4, 175
+	v.MemberCount, v.DelegateCount, v.GuestCount, v.DocumentCount, v.PlannedMinutes = 3, 1, 1, 4, 175
 	return v
 }
 
@@ -109,8 +109,8 @@ func EmptyMeetingView() admin.EditorView {
 	v := DraftMeetingView()
 	v.Items, v.Uploads, v.People = nil, nil, v.People[3:4]
 	v.Form.Place, v.Form.Starts, v.Form.Ends = "", time.Time{}, time.Time{}
-	v.Checks = []admin.PublishCheck{{MessageKey: "desk.lacking_chair", BlocksPublishing: true}, {MessageKey: "desk.lacking_items", BlocksPublishing: true}, {MessageKey: "desk.lacking_time"}, {MessageKey: "desk.lacking_people"}}
-	v.Members, v.Delegates, v.Guests, v.DocumentCount, v.PlannedMinutes, v.DocumentDeadline = 0, 1, 0, 0, 0, time.Time{}
+	v.PublishProblems = []admin.PublishProblem{{MessageKey: "desk.lacking_chair", BlocksPublishing: true}, {MessageKey: "desk.lacking_items", BlocksPublishing: true}, {MessageKey: "desk.lacking_time"}, {MessageKey: "desk.lacking_people"}}
+	v.MemberCount, v.DelegateCount, v.GuestCount, v.DocumentCount, v.PlannedMinutes, v.DocumentDeadline = 0, 1, 0, 0, 0, time.Time{}
 	return v
 }
 
@@ -146,7 +146,7 @@ func ViewWithSubItems() admin.EditorView {
 // ReadyToPublishView returns a draft that is ready to publish.
 func ReadyToPublishView() admin.EditorView {
 	v := DraftMeetingView()
-	v.Uploads, v.Checks, v.CanPublish, v.Overdue = nil, nil, true, true
+	v.Uploads, v.PublishProblems, v.CanPublish, v.DocumentDeadlinePassed = nil, nil, true, true
 	return v
 }
 
@@ -160,17 +160,17 @@ func PublishedMeetingView() admin.EditorView {
 // ViewWithInvitationReplies returns a meeting to which some invitees have replied.
 func ViewWithInvitationReplies() admin.EditorView {
 	v := PublishedMeetingView()
-	row := func(n int, a meeting.RSVP) admin.AnswerRow {
+	row := func(n int, a meeting.RSVP) admin.InviteeResponseRow {
 		p := v.People[n]
-		return admin.AnswerRow{PersonRow: device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit}, IsMember: p.Member, Answer: a}
+		return admin.InviteeResponseRow{PersonRow: device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit}, IsMember: p.Member, Answer: a}
 	}
-	v.Answers = admin.AnswersView{Coming: 1, Absent: 1, StandIns: 1, Unanswered: 1, CanRecord: true, RemindedAt: MeetingStart.AddDate(0, 0, -2), Rows: []admin.AnswerRow{
+	v.InvitationResponses = admin.InvitationResponsesView{AttendingCount: 1, AbsentCount: 1, StandInCount: 1, UnansweredCount: 1, CanRecordResponses: true, RemindedAt: MeetingStart.AddDate(0, 0, -2), Rows: []admin.InviteeResponseRow{
 		row(0, meeting.RSVP{Reply: meeting.Coming, By: "minh"}),
 		row(1, meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác", By: "tuan"}),
 		row(2, meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe", By: "lan"}),
 		row(4, meeting.RSVP{}),
 	}}
-	v.Answers.Rows[2].RecordedBy = "Đỗ Thị Lan"
+	v.InvitationResponses.Rows[2].RecordedBy = "Đỗ Thị Lan"
 	return v
 }
 
@@ -223,9 +223,9 @@ func SubmissionsView() admin.EditorView {
 	v.Uploads = nil
 	at := MeetingStart.AddDate(0, 0, -4)
 	v.Submissions = []admin.ItemSubmissionsRow{
-		{Item: "i4", Number: "4", Title: "Đề án chuyển đổi số", Submitter: "tuan", SubmitterName: "Trần Anh Tuấn", DueDate: "2026-11-18", Awaited: true, Overdue: true, RemindedAt: at},
+		{Item: "i4", Number: "4", Title: "Đề án chuyển đổi số", Submitter: "tuan", SubmitterName: "Trần Anh Tuấn", DueDate: "2026-11-18", SubmissionExpected: true, Overdue: true, RemindedAt: at},
 		{Item: "i2", Number: "2", Title: v.Items[1].Title, Submitter: "ha", SubmitterName: "Lê Thu Hà", DueDate: "2026-11-18", AwaitingReview: []admin.SubmissionRow{
-			{Submission: desks.Submission{ID: "h1", Hash: "h", Pages: 28, Bytes: 1_300_000, By: "ha", At: at}, FileName: "Tờ trình 12.TTr-STC.docx", SubmitterName: "Lê Thu Hà", Replaces: "b", ReplacesTitle: "Tờ trình 12/TTr-STC"}}},
+			{Submission: desks.Submission{ID: "h1", Hash: "h", Pages: 28, Bytes: 1_300_000, By: "ha", At: at}, FileName: "Tờ trình 12.TTr-STC.docx", SubmitterName: "Lê Thu Hà", ReplacedDocument: "b", ReplacedDocumentTitle: "Tờ trình 12/TTr-STC"}}},
 	}
 	return v
 }
@@ -237,13 +237,13 @@ var LongName = strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
 func fakeWithLongestTexts() *Fake {
 	word, name := strings.Repeat("ượng", 125), LongName
 	v := HugeMeetingView()
-	v.Answers = ViewWithInvitationReplies().Answers
+	v.InvitationResponses = ViewWithInvitationReplies().InvitationResponses
 	v.Title, v.Items[1].Title, v.Form.Place = word, word, word
 	for i := range v.People {
 		v.People[i].Name, v.People[i].Position, v.People[i].Unit = name, word, LongTitle
 	}
-	for i := range v.Answers.Rows {
-		v.Answers.Rows[i].Name, v.Answers.Rows[i].Answer.Reason, v.Answers.Rows[i].Answer.Name = name, word, name
+	for i := range v.InvitationResponses.Rows {
+		v.InvitationResponses.Rows[i].Name, v.InvitationResponses.Rows[i].Answer.Reason, v.InvitationResponses.Rows[i].Answer.Name = name, word, name
 	}
 	for i := range v.Uploads {
 		v.Uploads[i].Name, v.Uploads[i].Item = word+".pdf", "i1"

@@ -83,7 +83,7 @@ func (d *Section) openFileAssignmentPage(files []admin.File, fallbackItem meetin
 // matchFiles finds the item for each file. A file with the same name and size as an earlier one is not uploaded unless
 // the user assigns it.
 func (x *fileAssignmentPage) matchFiles(files []admin.File, fallbackItem meeting.ItemID) {
-	find := newFileMatcher(x.section.meeting.View.Items, x.section.services.RoomAdmin.People().Entries(roster.ListOfDocumentKinds))
+	find := newFileMatcher(x.section.meeting.View.Items, x.section.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
 	sizes := map[string][]int64{}
 	for _, f := range files {
 		p := fileAssignment{file: f, item: find.itemForFile(f)}

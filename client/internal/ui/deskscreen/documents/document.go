@@ -31,7 +31,7 @@ func documentDetails(doc agenda.DocumentRow) string {
 	if doc.AddedAfterClose {
 		after = i18n.T("agenda.afterwards")
 	}
-	return i18n.JoinWithDots(after, doc.Kind, i18n.T("desk.pages_size", i18n.FormatNumber(doc.Pages), i18n.FormatFileSize(doc.Bytes)), version)
+	return i18n.JoinWithDots(after, doc.Kind, i18n.T("desk.pages_size", i18n.FormatNumber(doc.PageCount), i18n.FormatFileSize(doc.SizeBytes)), version)
 }
 
 func (d *Section) findDocument(item meeting.ItemID, id meeting.DocumentID) (agenda.ItemRow, agenda.DocumentRow, bool) {
@@ -89,7 +89,7 @@ func (d *Section) documentButtons(i agenda.ItemRow, doc agenda.DocumentRow) []fy
 	if d.options.OnOpenDocument != nil {
 		add(i18n.T("chair.read"), widget.Outlined, icons.BookOpen, true, func() { d.options.OnOpenDocument(d.meeting.ID, i.ID, doc.ID) })
 	}
-	if !d.meeting.View.CanEdit && !(d.meeting.View.CanAttach && doc.AddedAfterClose) {
+	if !d.meeting.View.CanEdit && !(d.meeting.View.CanAttachDocuments && doc.AddedAfterClose) {
 		return out
 	}
 	add(i18n.T("desk.rename"), widget.Outlined, icons.Pencil, true, func() { d.renameDocument(i.ID, doc) })
@@ -152,7 +152,7 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	f := form.New(d.host, "document", d.meeting.ID, string(item), string(doc.ID))
 	title := f.AddInput(i18n.T("desk.document_title"), "", doc.Title, true, meeting.MaxTitle)
 	kind := f.AddInput(i18n.T("desk.document_kind"), i18n.T("desk.document_kind_hint"), doc.Kind, false, meeting.MaxKind)
-	f.AddSuggestions(kind, d.services.RoomAdmin.People().Entries(roster.ListOfDocumentKinds))
+	f.AddSuggestions(kind, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
 	e := &meetingedit.FormEdit[documentTitleAndKind]{Session: d.meeting, BaseValue: documentTitleAndKind{doc.Title, doc.Kind}, Merge: mergeTitleAndKind, Equal: sameTitleAndKind,
 		Current: func() (documentTitleAndKind, bool) {
 			_, now, ok := d.findDocument(item, doc.ID)

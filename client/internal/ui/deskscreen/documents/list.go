@@ -77,7 +77,7 @@ func (d *Section) removeDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	svc := d.services.MeetingAdmin
 	i, _ := d.meeting.FindItem(item)
 	before := meeting.DocumentID(sortable.PositionOf(documentNodes(i.Documents), string(doc.ID)).BeforeID)
-	whole, known := svc.DocumentOf(d.meeting.ID, item, doc.ID)
+	whole, known := svc.FindDocument(d.meeting.ID, item, doc.ID)
 	remove := func() error { return svc.RemoveDocument(d.meeting.ID, item, doc.ID) }
 	err := remove()
 	if err == nil {

@@ -18,8 +18,8 @@ func (d *Section) openRotateForm(item meeting.ItemID, doc agenda.DocumentRow) {
 	f := form.New(d.host, "turn", d.meeting.ID, string(item), string(doc.ID))
 	pages := f.AddInput(i18n.T("desk.turn_pages"), i18n.T("desk.turn_pages_hint"), "", false, 200)
 	pages.Validate = func(s string) string {
-		if _, ok := parsePageList(s, doc.Pages); !ok {
-			return i18n.T("desk.turn_pages_bad", doc.Pages)
+		if _, ok := parsePageList(s, doc.PageCount); !ok {
+			return i18n.T("desk.turn_pages_bad", doc.PageCount)
 		}
 		return ""
 	}
@@ -27,7 +27,7 @@ func (d *Section) openRotateForm(item meeting.ItemID, doc agenda.DocumentRow) {
 	way := form.NewOptionGroup(false, []string{i18n.T("desk.turn_left"), i18n.T("desk.turn_right"), i18n.T("desk.turn_over")}, 1)
 	f.NonTextValues = func() any { return way.SelectedIndex() }
 	f.Save = func() error {
-		list, _ := parsePageList(pages.Value(), doc.Pages)
+		list, _ := parsePageList(pages.Value(), doc.PageCount)
 		d.rotatePages(f, item, doc, list, ways[max(way.SelectedIndex(), 0)])
 		return nil
 	}
@@ -38,7 +38,7 @@ func (d *Section) openRotateForm(item meeting.ItemID, doc agenda.DocumentRow) {
 // rotatePages asks the server to rotate pages and records an undo step once the new version exists.
 func (d *Section) rotatePages(f *form.Form, item meeting.ItemID, doc agenda.DocumentRow, pages []int, degrees int) {
 	svc := d.services.MeetingAdmin
-	before, _ := svc.DocumentOf(d.meeting.ID, item, doc.ID)
+	before, _ := svc.FindDocument(d.meeting.ID, item, doc.ID)
 	f.SetBusy(true)
 	svc.RotatePages(d.meeting.ID, item, doc.ID, pages, degrees, d.host.Lifecycle.Callback(func(err error) {
 		f.SetBusy(false)
@@ -46,9 +46,9 @@ func (d *Section) rotatePages(f *form.Form, item meeting.ItemID, doc agenda.Docu
 			f.ShowRefusal(err)
 			return
 		}
-		now, _ := svc.DocumentOf(d.meeting.ID, item, doc.ID)
+		now, _ := svc.FindDocument(d.meeting.ID, item, doc.ID)
 		use := func(v meeting.Version) func() error {
-			return func() error { return svc.UseVersion(d.meeting.ID, item, doc.ID, v) }
+			return func() error { return svc.SetLatestVersion(d.meeting.ID, item, doc.ID, v) }
 		}
 		d.meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_turn", doc.Title), Undo: use(before.LatestVersion()), Redo: use(now.LatestVersion())})
 		if !f.IsClosed {

@@ -41,11 +41,11 @@ type MeetingAdmin interface {
 	ReturnSubmission(meetingID string, item meeting.ItemID, submission desks.SubmissionID, comment string) error
 	SubmissionPageImage(meetingID string, item meeting.ItemID, hash string, page int, done func(picture []byte, err error))
 	RemoveDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID) error
-	DocumentOf(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (meeting.Document, bool)
+	FindDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID) (meeting.Document, bool)
 	RestoreDocument(meetingID string, item meeting.ItemID, doc meeting.Document, before meeting.DocumentID) error
 	OriginalFile(meetingID string, item meeting.ItemID, doc meeting.DocumentID, done func(data []byte, err error))
 	RotatePages(meetingID string, item meeting.ItemID, doc meeting.DocumentID, pages []int, degrees int, done func(error))
-	UseVersion(meetingID string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) error
+	SetLatestVersion(meetingID string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) error
 	RenameDocument(meetingID string, item meeting.ItemID, doc meeting.DocumentID, title, kind string) error
 	MoveDocument(meetingID string, item meeting.ItemID, doc, before meeting.DocumentID) error
 }
@@ -126,7 +126,7 @@ func (d *Section) Objects(i agenda.ItemRow) (objects []fyne.CanvasObject) {
 	if len(i.Documents) == 0 && len(rows) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("agenda.no_documents"), widget.StyleSecondary))
 	}
-	if d.meeting.View.CanAttach {
+	if d.meeting.View.CanAttachDocuments {
 		objects = append(objects, d.buildAttachControls(i))
 	}
 	return objects

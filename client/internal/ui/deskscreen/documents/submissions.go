@@ -84,7 +84,7 @@ func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasO
 		return nil
 	}
 	out := []fyne.CanvasObject{deskui.IconLine(icons.UserCheck, i18n.T("approving.from", r.SubmitterName, dueDayText(r.DueDate)))}
-	if r.Awaited && d.meeting.View.CanEdit {
+	if r.SubmissionExpected && d.meeting.View.CanEdit {
 		out = append(out, d.remindButton(r))
 	}
 	return out
@@ -95,8 +95,8 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission admin.Submissi
 	at := submission.At.Local()
 	objects := []fyne.CanvasObject{widget.Flow(8, widget.NewChip(i18n.T("approving.waits"), widget.ChipNotice)), widget.NewText(submission.FileName, widget.StyleStrong),
 		widget.NewText(i18n.JoinWithDots(submission.SubmitterName, i18n.FormatTimeOfDay(at)+" "+i18n.FormatShortDate(at), i18n.T("desk.pages_size", i18n.FormatNumber(submission.Pages), i18n.FormatFileSize(submission.Bytes))), widget.StyleSecondary)}
-	if submission.ReplacesTitle != "" {
-		objects = append(objects, widget.NewText(i18n.T("approving.next", submission.ReplacesTitle), widget.StyleSecondary))
+	if submission.ReplacedDocumentTitle != "" {
+		objects = append(objects, widget.NewText(i18n.T("approving.next", submission.ReplacedDocumentTitle), widget.StyleSecondary))
 	}
 	if d.meeting.View.CanEdit {
 		objects = append(objects, widget.Flow(theme.Gap,
@@ -108,7 +108,7 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission admin.Submissi
 }
 
 func (d *Section) acceptSubmission(item meeting.ItemID, submission admin.SubmissionRow) {
-	kind := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListOfDocumentKinds)).guessKind(submission.FileName)
+	kind := newFileMatcher(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds)).guessKind(submission.FileName)
 	d.meeting.ShowCommandResult(d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, titleFromFileName(submission.FileName), kind))
 }
 

@@ -14,7 +14,7 @@ type harness = desktest.Harness[*Section]
 
 // suite shows the section on a page of its own, in place of the editor.
 var suite = desktest.Suite[*Section](func(f *desktest.Fake) (*Section, *pane.Host) {
-	m := meetingedit.New(pane.NewHost(f, nil), "m", f.MeetingEditor)
+	m := meetingedit.New(pane.NewHost(f, nil), "m", f.MeetingEditorView)
 	m.SelectedItemID = "i1"
 	d := New(m, Services{MeetingAdmin: f, Reader: f, RoomAdmin: f}, Options{Files: filepicker.New(m.Host, desktest.DialogWithTwoFiles), OnSelectItem: func(id meeting.ItemID) { m.SelectedItemID = id; m.Host.Refresh() }})
 	base := pane.NewFillComponent()

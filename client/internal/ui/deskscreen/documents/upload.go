@@ -26,7 +26,7 @@ func (d *Section) replaceDocument(item meeting.ItemID, doc agenda.DocumentRow, f
 // startNewVersionUpload uploads a new version of a document and returns the undo step.
 func (d *Section) startNewVersionUpload(item meeting.ItemID, id meeting.DocumentID, description string, send func() (uploadID string)) *meetingedit.UndoStep {
 	svc := d.services.MeetingAdmin
-	before, known := svc.DocumentOf(d.meeting.ID, item, id)
+	before, known := svc.FindDocument(d.meeting.ID, item, id)
 	upload := send()
 	var after meeting.Version
 	s := &meetingedit.UndoStep{Description: description}
@@ -34,20 +34,20 @@ func (d *Section) startNewVersionUpload(item meeting.ItemID, id meeting.Document
 		return s
 	}
 	s.Undo = func() error {
-		now, _ := svc.DocumentOf(d.meeting.ID, item, id)
+		now, _ := svc.FindDocument(d.meeting.ID, item, id)
 		if now.LatestVersion() == before.LatestVersion() { // the upload has not finished yet
 			svc.CancelUpload(upload)
 			return nil
 		}
 		after = now.LatestVersion()
-		return svc.UseVersion(d.meeting.ID, item, id, before.LatestVersion())
+		return svc.SetLatestVersion(d.meeting.ID, item, id, before.LatestVersion())
 	}
 	s.Redo = func() error {
 		if after.Hash == "" {
 			upload = send()
 			return nil
 		}
-		return svc.UseVersion(d.meeting.ID, item, id, after)
+		return svc.SetLatestVersion(d.meeting.ID, item, id, after)
 	}
 	return s
 }
@@ -94,7 +94,7 @@ func (d *Section) startNewDocumentUpload(item meeting.ItemID, f admin.File) *mee
 	var uploaded bool
 	return &meetingedit.UndoStep{Undo: func() error {
 		id := meeting.DocumentID(upload) // a document has the ID of its upload
-		whole, uploaded = svc.DocumentOf(d.meeting.ID, item, id)
+		whole, uploaded = svc.FindDocument(d.meeting.ID, item, id)
 		svc.CancelUpload(upload)
 		if !uploaded {
 			return nil
@@ -124,7 +124,7 @@ func undoOrRedoAllSteps(steps []*meetingedit.UndoStep, pickFunc func(*meetingedi
 // HandleDrop handles files dropped on the window. A single file goes to the selected item if it is visible; several
 // files open the assignment page. Unsupported files are rejected and listed.
 func (d *Section) HandleDrop(uris []fyne.URI, selectedIsVisible bool) {
-	if !d.meeting.View.CanAttach {
+	if !d.meeting.View.CanAttachDocuments {
 		return
 	}
 	var rejected []string
@@ -178,7 +178,7 @@ func (d *Section) attachFiles(item meeting.ItemID, files []admin.File) {
 		d.meeting.SetNotice(i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), i18n.FormatNumber(over)))
 	}
 	all := make([]fileAssignment, len(files))
-	find := newFileMatcher(nil, d.services.RoomAdmin.People().Entries(roster.ListOfDocumentKinds))
+	find := newFileMatcher(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
 	for n, f := range files {
 		f.Title, f.Kind = titleFromFileName(f.Name), find.guessKind(f.Name)
 		all[n] = fileAssignment{file: f, item: item}

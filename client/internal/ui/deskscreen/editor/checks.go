@@ -19,7 +19,7 @@ import (
 
 // openPageToFixPublishCheck opens the page on which the user can fix a failed pre-publication check. The screen always
 // changes visibly.
-func (ed *Editor) openPageToFixPublishCheck(c admin.PublishCheck) {
+func (ed *Editor) openPageToFixPublishCheck(c admin.PublishProblem) {
 	switch {
 	case c.MessageKey == "desk.lacking_audience" && len(c.Items) > 0:
 		ed.chooseAudience(c.Items[0])
@@ -95,7 +95,7 @@ func (ed *Editor) choosePresenter(id meeting.ItemID) {
 }
 
 // buildPublishCheckCards lists what is missing before the meeting can be published. A card opens the place to fix it.
-func (ed *Editor) buildPublishCheckCards(list []admin.PublishCheck) []fyne.CanvasObject {
+func (ed *Editor) buildPublishCheckCards(list []admin.PublishProblem) []fyne.CanvasObject {
 	if len(list) == 0 {
 		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: i18n.T("desk.complete"), Compact: true}, nil)}
 	}
@@ -110,7 +110,7 @@ func (ed *Editor) buildPublishCheckCards(list []admin.PublishCheck) []fyne.Canva
 	return objects
 }
 
-func publishCheckText(c admin.PublishCheck) string {
+func publishCheckText(c admin.PublishProblem) string {
 	if c.Count > 0 {
 		return i18n.N(c.MessageKey, c.Count)
 	}

@@ -115,7 +115,7 @@ func TestDropFiles(t *testing.T) {
 		b.AssertCalls("attach 3. Bao cao.pdf to i3")
 	})
 	closed := desktest.DraftMeetingView()
-	closed.CanEdit, closed.CanAttach = false, false
+	closed.CanEdit, closed.CanAttachDocuments = false, false
 	suite.Run(t, closed, func(b harness) {
 		b.UI.DropFiles(uris)
 		b.AssertCalls()

@@ -59,7 +59,7 @@ type Editor struct {
 
 // New creates the editor of the meeting with the given ID. Call Refresh before showing it.
 func New(host *pane.Host, id string, services Services, options Options) *Editor {
-	m := meetingedit.New(host, id, services.MeetingAdmin.MeetingEditor)
+	m := meetingedit.New(host, id, services.MeetingAdmin.MeetingEditorView)
 	ed := &Editor{Meeting: m, host: host, services: services, options: options, details: options.Forms.Details(m),
 		participants: participants.New(m, services.Participants), invitations: invitations.New(m, services.Invitations),
 		topBar: pane.NewComponent(), footer: pane.NewComponent(), overview: pane.NewComponent(), agenda: pane.NewComponent(), item: pane.NewComponent()}
@@ -99,9 +99,9 @@ func (ed *Editor) Refresh() {
 	ed.documents.UpdateUploads()
 	ed.invitations.ReloadEmailsIfChanged()
 	ed.taskReview.fetchIfNeeded()
-	changed := ed.topBar.RebuildIfChanged([]any{v.Exists, v.UnavailableCode, v.Title, v.PhaseKey, v.CanPublish, v.CanEdit, v.Checks, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), ed.isWide()}, ed.buildTopBar)
+	changed := ed.topBar.RebuildIfChanged([]any{v.Exists, v.UnavailableCode, v.Title, v.PhaseKey, v.CanPublish, v.CanEdit, v.PublishProblems, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), ed.isWide()}, ed.buildTopBar)
 	changed = ed.footer.RebuildIfChanged([]any{v.Status.ConnState, v.Status.EndErrorCode, ed.Meeting.RefusalCode, ed.Meeting.Notice, ed.documents.TotalProgressRow() != nil, ed.Meeting.History.Notice, ed.Meeting.History.CanUndo(), ed.Meeting.History.CanRedo(), v.CanEdit}, ed.buildFooter) || changed
-	changed = ed.overview.RebuildIfChanged([]any{v.Exists, v.Form, v.Checks, v.Phase, v.Members, v.Delegates, v.Guests, v.CanEdit, v.DocumentCount, v.PlannedMinutes, len(v.Items), v.UnavailableCode, v.DocumentDeadline, v.Overdue, v.DeadlineUncertain, v.Answers, v.Discarded, ed.invitations.EmailCardModel()}, ed.buildOverview) || changed
+	changed = ed.overview.RebuildIfChanged([]any{v.Exists, v.Form, v.PublishProblems, v.Phase, v.MemberCount, v.DelegateCount, v.GuestCount, v.CanEdit, v.DocumentCount, v.PlannedMinutes, len(v.Items), v.UnavailableCode, v.DocumentDeadline, v.DocumentDeadlinePassed, v.DeadlineUncertain, v.InvitationResponses, v.DraftDeletion, ed.invitations.EmailCardModel()}, ed.buildOverview) || changed
 	changed = ed.agenda.RebuildIfChanged([]any{v.Exists, len(v.Items) == 0, v.CanEdit, documents.UrgentSubmissions(v), ed.taskReview.model()}, ed.buildAgenda) || changed
 	changed = ed.refreshAgendaList() || changed
 	changed = ed.documents.RefreshList() || changed

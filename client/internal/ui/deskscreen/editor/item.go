@@ -35,7 +35,7 @@ func itemKindLabel(k meeting.ItemKind) string {
 func (ed *Editor) itemModel() any {
 	i, ok := ed.Meeting.FindItem(ed.Meeting.SelectedItemID)
 	documents := len(i.Documents)
-	i.UsedTime, i.Overtime, i.Documents = 0, false, nil // the document rows are refreshed separately
+	i.UsedTime, i.ExceedsPlannedTime, i.Documents = 0, false, nil // the document rows are refreshed separately
 	var moves [4]bool
 	for n := range moves {
 		moves[n] = ed.canMoveItemOneStep(i.ID, sortable.Direction(n))

@@ -51,14 +51,14 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values admin.ItemForm) *it
 		x.parent = &p
 	}
 	x.minutes.Validate = validateMinutes
-	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(ed.services.RoomAdmin.People().People, deskui.UnitOf, slices.Concat(ed.services.RoomAdmin.People().Entries(roster.ListOfUnits), ed.services.RoomAdmin.People().Entries(roster.ListOfIssuers))))
+	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(ed.services.RoomAdmin.People().People, deskui.UnitOf, slices.Concat(ed.services.RoomAdmin.People().SuggestionEntries(roster.ListOfUnits), ed.services.RoomAdmin.People().SuggestionEntries(roster.ListOfIssuers))))
 	x.kind = form.NewOptionGroup(false, itemKindLabels(), max(slices.Index(itemKinds, values.Kind), 0))
 	restricted := []int{}
 	if values.Restricted {
 		restricted = append(restricted, 0)
 	}
 	x.restrictedOption = form.NewOptionGroup(true, []string{i18n.T("desk.restrict")}, restricted...)
-	x.widerThanParentOption = form.NewOptionGroup(true, []string{i18n.T("desk.wider")}, map[bool]int{true: 0, false: -1}[values.WiderThanParent])
+	x.widerThanParentOption = form.NewOptionGroup(true, []string{i18n.T("desk.wider")}, map[bool]int{true: 0, false: -1}[values.AudienceWiderThanParent])
 	x.restrictedOption.OnChange = x.onSelectionChanged
 	x.widerThanParentOption.OnChange = x.onSelectionChanged
 	x.kind.OnChange = f.ScheduleAutosave
@@ -120,7 +120,7 @@ func (x *itemFields) objects() []fyne.CanvasObject {
 func (x *itemFields) readFormValues() admin.ItemForm {
 	minutes, _ := strconv.Atoi(x.minutes.Value())
 	return admin.ItemForm{Title: x.title.Value(), Unit: x.unit.Value(), Reporter: x.presenter, Kind: itemKinds[max(x.kind.SelectedIndex(), 0)], PlannedMinutes: minutes,
-		Restricted: x.restrictedOption.SelectedIndex() >= 0, Audience: x.audience, WiderThanParent: x.widerThanParentOption.SelectedIndex() >= 0, Parent: x.edit.BaseValue.Parent}
+		Restricted: x.restrictedOption.SelectedIndex() >= 0, Audience: x.audience, AudienceWiderThanParent: x.widerThanParentOption.SelectedIndex() >= 0, Parent: x.edit.BaseValue.Parent}
 }
 
 // save saves the valid changes.
@@ -147,7 +147,7 @@ func (x *itemFields) applyRemoteChanges() {
 	x.presenter, x.audience = shown.Reporter, slices.Clone(shown.Audience)
 	x.kind.Set(max(slices.Index(itemKinds, shown.Kind), 0), true)
 	x.restrictedOption.Set(0, shown.Restricted)
-	x.widerThanParentOption.Set(0, shown.WiderThanParent)
+	x.widerThanParentOption.Set(0, shown.AudienceWiderThanParent)
 	x.edit.BaseValue = now // the user's edits now count as changes to the current value
 	x.updateCards()
 }
@@ -226,7 +226,7 @@ func (ed *Editor) editItem(i agenda.ItemRow) {
 
 func sameItem(a, b admin.ItemForm) bool {
 	return a.Title == b.Title && a.Unit == b.Unit && a.Reporter == b.Reporter && a.Kind == b.Kind && a.PlannedMinutes == b.PlannedMinutes &&
-		a.Restricted == b.Restricted && a.WiderThanParent == b.WiderThanParent && slices.Equal(a.Audience, b.Audience)
+		a.Restricted == b.Restricted && a.AudienceWiderThanParent == b.AudienceWiderThanParent && slices.Equal(a.Audience, b.Audience)
 }
 
 func mergeItem(current, from, to admin.ItemForm, ifUnchanged bool) admin.ItemForm {
@@ -236,7 +236,7 @@ func mergeItem(current, from, to admin.ItemForm, ifUnchanged bool) admin.ItemFor
 	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
 	form.MergeField(&current.PlannedMinutes, from.PlannedMinutes, to.PlannedMinutes, ifUnchanged)
 	form.MergeField(&current.Restricted, from.Restricted, to.Restricted, ifUnchanged)
-	form.MergeField(&current.WiderThanParent, from.WiderThanParent, to.WiderThanParent, ifUnchanged)
+	form.MergeField(&current.AudienceWiderThanParent, from.AudienceWiderThanParent, to.AudienceWiderThanParent, ifUnchanged)
 	if !slices.Equal(from.Audience, to.Audience) && (!ifUnchanged || slices.Equal(current.Audience, from.Audience)) {
 		current.Audience = to.Audience
 	}
@@ -258,7 +258,7 @@ func (ed *Editor) setItem(id meeting.ItemID, current, want admin.ItemForm) error
 	svc := ed.services.MeetingAdmin
 	brief, audience := current, current
 	brief.Title, brief.Unit, brief.Reporter, brief.Kind, brief.PlannedMinutes = want.Title, want.Unit, want.Reporter, want.Kind, want.PlannedMinutes
-	audience.Restricted, audience.Audience, audience.WiderThanParent = want.Restricted, want.Audience, want.WiderThanParent
+	audience.Restricted, audience.Audience, audience.AudienceWiderThanParent = want.Restricted, want.Audience, want.AudienceWiderThanParent
 	same := sameItem(current, audience)
 	return runUntilRefused(func() error {
 		if sameItem(current, brief) {
@@ -269,6 +269,6 @@ func (ed *Editor) setItem(id meeting.ItemID, current, want admin.ItemForm) error
 		if same {
 			return nil
 		}
-		return svc.SetAudience(ed.Meeting.ID, id, want.Restricted, want.Audience, want.WiderThanParent)
+		return svc.SetAudience(ed.Meeting.ID, id, want.Restricted, want.Audience, want.AudienceWiderThanParent)
 	})
 }

@@ -42,23 +42,23 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 		facts = append(facts, widget.NewButton(i18n.T("desk.edit_details"), widget.Outlined, ed.details.Open).WithIcon(icons.Pencil))
 	}
 	var objects []fyne.CanvasObject
-	if !v.Discarded.At.IsZero() {
+	if !v.DraftDeletion.At.IsZero() {
 		objects = append(objects, ed.details.BuildDiscardedDraftPanel())
 	}
 	objects = append(objects, widget.NewPanel(widget.Column(10, facts...)),
 		widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.Users}, Title: i18n.T("desk.people"), Subtitle: ed.Meeting.ParticipantSummary(), ShowChevron: true}, ed.participants.OpenParticipantList))
-	if v.Phase != meeting.Draft && v.Answers.Total() > 0 {
-		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.InvitationReplySummary(v.Answers), ShowChevron: true}, ed.participants.OpenInvitationReplies))
+	if v.Phase != meeting.Draft && v.InvitationResponses.InviteeCount() > 0 {
+		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.UserCheck}, Title: i18n.T("answer.list"), Subtitle: participants.InvitationReplySummary(v.InvitationResponses), ShowChevron: true}, ed.participants.OpenInvitationReplies))
 	}
 	if v.CanEdit && v.Phase != meeting.Draft {
 		objects = append(objects, ed.invitations.EmailCard()...)
 	}
-	draft := v.Phase == meeting.Draft && v.Discarded.At.IsZero()
+	draft := v.Phase == meeting.Draft && v.DraftDeletion.At.IsZero()
 	if draft && !v.DocumentDeadline.IsZero() {
 		objects = append(objects, documentDeadlineLine(v))
 	}
 	if draft {
-		objects = append(objects, ed.buildPublishCheckCards(v.Checks)...)
+		objects = append(objects, ed.buildPublishCheckCards(v.PublishProblems)...)
 	}
 	row := func(title string, icon icons.Name, open func()) {
 		objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: title, ShowChevron: true, Compact: true}, open))
@@ -75,7 +75,7 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 // documentDeadlineLine shows the deadline for documents, with a warning if the days off of that year are unknown.
 func documentDeadlineLine(v admin.EditorView) fyne.CanvasObject {
 	text := i18n.T("desk.due", i18n.FormatShortDate(v.DocumentDeadline), v.DeadlineWorkingDays)
-	if v.Overdue {
+	if v.DocumentDeadlinePassed {
 		text = i18n.T("desk.overdue", i18n.FormatShortDate(v.DocumentDeadline), v.DeadlineWorkingDays)
 	}
 	if v.DeadlineUncertain {

@@ -15,7 +15,7 @@ import (
 
 func TestRepliesAreCountedAndRemindersSent(t *testing.T) {
 	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
-		if !b.ShowsText(participants.InvitationReplySummary(b.Fake.View.Answers)) {
+		if !b.ShowsText(participants.InvitationReplySummary(b.Fake.View.InvitationResponses)) {
 			t.Error("the overview does not count the replies")
 		}
 		b.TapCard(i18n.T("answer.list"))

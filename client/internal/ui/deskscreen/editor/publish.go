@@ -26,13 +26,13 @@ func (ed *Editor) openPublish() {
 	h := ed.host
 	h.Push(func() (any, bool) {
 		v := ed.Meeting.View
-		return []any{agendaRows(v), audiencesOfItems(v), v.People, v.Checks, v.CanPublish, v.DocumentCount}, v.Phase == meeting.Draft && v.CanEdit
+		return []any{agendaRows(v), audiencesOfItems(v), v.People, v.PublishProblems, v.CanPublish, v.DocumentCount}, v.Phase == meeting.Draft && v.CanEdit
 	}, func() fyne.CanvasObject {
 		v := ed.Meeting.View
 		send := widget.NewButton("", widget.Filled, func() {
 			err := ed.services.Chair.Publish(ed.Meeting.ID)
 			if err == nil {
-				ed.Meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T(ed.Meeting.View.Status.ConfirmationKey("desk.did_publish"))})
+				ed.Meeting.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T(ed.Meeting.View.Status.ConfirmationMessageKey("desk.did_publish"))})
 			}
 			h.Back()
 			ed.Meeting.ShowCommandResult(err)
@@ -41,7 +41,7 @@ func (ed *Editor) openPublish() {
 		send.SetEnabled(v.CanPublish)
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.publish_ask"), widget.StyleHeading),
 			widget.NewText(i18n.T("desk.publish_to", ed.Meeting.ParticipantSummary()), widget.StyleBody)}
-		objects = append(objects, ed.buildPublishCheckCards(v.Checks)...)
+		objects = append(objects, ed.buildPublishCheckCards(v.PublishProblems)...)
 		objects = append(objects, form.Label(i18n.T("desk.who_gets")))
 		for _, i := range v.Items {
 			objects = append(objects, widget.NewCard(widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i),
@@ -145,7 +145,7 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 	done := widget.NewButton(i18n.T("common.done"), widget.Filled, func() {
 		set := func(who []meeting.PersonID) func() error {
 			return func() error {
-				return ed.services.MeetingAdmin.SetAudience(ed.Meeting.ID, id, i.Restricted, who, i.WiderThanParent)
+				return ed.services.MeetingAdmin.SetAudience(ed.Meeting.ID, id, i.Restricted, who, i.AudienceWiderThanParent)
 			}
 		}
 		err := set(p.SelectedIDs())()

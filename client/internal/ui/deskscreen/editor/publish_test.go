@@ -33,7 +33,7 @@ func TestPublishPreviewListsGuestAccess(t *testing.T) {
 
 func TestPublishChecksOpenPersonPicker(t *testing.T) {
 	view := desktest.DraftMeetingView()
-	view.Checks = append(view.Checks, admin.PublishCheck{MessageKey: "desk.lacking_invitation", Count: 1})
+	view.PublishProblems = append(view.PublishProblems, admin.PublishProblem{MessageKey: "desk.lacking_invitation", Count: 1})
 	suite.Run(t, view, func(b harness) {
 		b.TapCard(i18n.N("desk.lacking_audience", 1))
 		b.TapCard("Trần Anh Tuấn")

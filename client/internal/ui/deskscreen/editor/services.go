@@ -32,7 +32,7 @@ type Chair interface{ Publish(meetingID string) error }
 
 // MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
-	MeetingEditor(meetingID string) admin.EditorView
+	MeetingEditorView(meetingID string) admin.EditorView
 	AddItem(meetingID string, f admin.ItemForm, before meeting.ItemID) (meeting.ItemID, error)
 	SetItem(meetingID string, item meeting.ItemID, f admin.ItemForm) error
 	MoveItem(meetingID string, item, parent, before meeting.ItemID) error

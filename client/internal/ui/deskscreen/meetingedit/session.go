@@ -68,7 +68,7 @@ func (m *Session) SetNotice(message string) {
 // ParticipantSummary returns the numbers of members, delegates and guests in one line.
 func (m *Session) ParticipantSummary() string {
 	v := m.View
-	return i18n.T("desk.who", v.Members, v.Delegates, v.Guests)
+	return i18n.T("desk.who", v.MemberCount, v.DelegateCount, v.GuestCount)
 }
 
 // Participant returns a participant and whether the person takes part in the meeting.

@@ -24,7 +24,7 @@ import (
 // next occurrence. If sourceIsOpen is set, the source is open in an editor and must stay loaded after the form closes.
 func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool) {
 	mf.services.Device.OpenMeeting(source.ID)
-	m := admin.MeetingForm{Kind: source.Kind, Place: source.Place, Address: mf.services.MeetingAdmin.MeetingEditor(source.ID).Form.Address}
+	m := admin.MeetingForm{Kind: source.Kind, Place: source.Place, FormOfAddress: mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress}
 	m.Title, m.Starts = guessNextTitleAndStart(source.Title, source.Starts, mf.host.Now())
 	if !source.Ends.IsZero() {
 		m.Ends = source.Ends.AddDate(0, 0, daysBetween(source.Starts, m.Starts))
@@ -75,7 +75,7 @@ func newCopySummary(mf *Forms, sourceID string) *copySummary {
 // refresh reports whether the meeting can be copied now and whether the summary was rebuilt.
 func (x *copySummary) refresh() (ready, rebuilt bool) {
 	n, ok := x.forms.services.MeetingAdmin.PreviewCopy(x.sourceID)
-	gone := x.forms.services.MeetingAdmin.MeetingEditor(x.sourceID).UnavailableCode
+	gone := x.forms.services.MeetingAdmin.MeetingEditorView(x.sourceID).UnavailableCode
 	rebuilt = x.component.RebuildIfChanged([]any{n, ok, gone}, func() fyne.CanvasObject {
 		switch {
 		case gone != "":
@@ -83,9 +83,9 @@ func (x *copySummary) refresh() (ready, rebuilt bool) {
 		case !ok:
 			return widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)
 		}
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.copy_count", n.People, n.Items), widget.StyleBody)}
-		if n.Documents > 0 {
-			x.copyDocuments.SetLabel(0, i18n.N("desk.copy_documents", n.Documents))
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.copy_count", n.PersonCount, n.ItemCount), widget.StyleBody)}
+		if n.DocumentCount > 0 {
+			x.copyDocuments.SetLabel(0, i18n.N("desk.copy_documents", n.DocumentCount))
 			objects = append(objects, widget.Flow(6, x.copyDocuments.Buttons[0]))
 		}
 		if n.SkippedCount > 0 {

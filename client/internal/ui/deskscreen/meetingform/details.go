@@ -39,7 +39,7 @@ func (d *DetailsForms) openDiscardForm() {
 
 // BuildDiscardedDraftPanel shows who deleted the draft and why, with a button to restore it.
 func (d *DetailsForms) BuildDiscardedDraftPanel() fyne.CanvasObject {
-	v := d.meeting.View.Discarded
+	v := d.meeting.View.DraftDeletion
 	at := v.At.Local()
 	return widget.NewPanel(widget.Column(theme.Gap, widget.NewText(i18n.T("discard.done"), widget.StyleHeading),
 		widget.NewText(v.Reason, widget.StyleBody), widget.NewText(i18n.JoinWithDots(v.By, i18n.FormatTimeOfDay(at)+" "+i18n.FormatShortDate(at)), widget.StyleSecondary),
@@ -47,14 +47,14 @@ func (d *DetailsForms) BuildDiscardedDraftPanel() fyne.CanvasObject {
 }
 
 func sameMeeting(a, b admin.MeetingForm) bool {
-	return a.Title == b.Title && a.Kind == b.Kind && a.Place == b.Place && a.Address == b.Address && a.Starts.Equal(b.Starts) && a.Ends.Equal(b.Ends)
+	return a.Title == b.Title && a.Kind == b.Kind && a.Place == b.Place && a.FormOfAddress == b.FormOfAddress && a.Starts.Equal(b.Starts) && a.Ends.Equal(b.Ends)
 }
 
 func mergeMeeting(current, from, to admin.MeetingForm, ifUnchanged bool) admin.MeetingForm {
 	form.MergeField(&current.Title, from.Title, to.Title, ifUnchanged)
 	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
 	form.MergeField(&current.Place, from.Place, to.Place, ifUnchanged)
-	form.MergeField(&current.Address, from.Address, to.Address, ifUnchanged)
+	form.MergeField(&current.FormOfAddress, from.FormOfAddress, to.FormOfAddress, ifUnchanged)
 	// Start and end are merged as one value.
 	times := !from.Starts.Equal(to.Starts) || !from.Ends.Equal(to.Ends)
 	if times && (!ifUnchanged || current.Starts.Equal(from.Starts) && current.Ends.Equal(from.Ends)) {
@@ -69,7 +69,7 @@ func (d *DetailsForms) Open() {
 	e := &meetingedit.FormEdit[admin.MeetingForm]{Session: d.meeting, BaseValue: d.meeting.View.Form, Merge: mergeMeeting, Equal: sameMeeting,
 		Current: func() (admin.MeetingForm, bool) { return d.meeting.View.Form, d.meeting.View.Exists },
 		Set: func(_, want admin.MeetingForm) error {
-			return d.forms.services.MeetingAdmin.SetMeeting(d.meeting.ID, want)
+			return d.forms.services.MeetingAdmin.UpdateMeeting(d.meeting.ID, want)
 		},
 		Describe: func() string { return i18n.T("desk.did_details") }}
 	x.form.Autosave = func() error { return e.Save(x.readValidValues(e.BaseValue)) }

@@ -41,12 +41,12 @@ func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFi
 		endTime:   f.AddInput(i18n.T("desk.to"), i18n.T("desk.time_hint"), form.FormatTimeOfDay(m.Ends), false, 20),
 	}
 	x.lastDay = f.AddInput(i18n.T("desk.last_day"), i18n.T("desk.last_day_hint"), lastDayText(m), false, 20)
-	f.AddSuggestions(x.kind, mf.services.RoomAdmin.People().Entries(roster.ListOfMeetingKinds))
-	f.AddSuggestions(x.place, mf.services.RoomAdmin.People().Entries(roster.ListOfPlaces))
+	f.AddSuggestions(x.kind, mf.services.RoomAdmin.People().SuggestionEntries(roster.ListOfMeetingKinds))
+	f.AddSuggestions(x.place, mf.services.RoomAdmin.People().SuggestionEntries(roster.ListOfPlaces))
 	f.MakeDateInput(x.firstDay)
 	f.MakeDateInput(x.lastDay)
 	x.startTime.Validate, x.endTime.Validate = form.ValidateTimeOfDay, form.ValidateTimeOfDay
-	x.formOfAddress = form.NewOptionGroup(false, formOfAddressLabels(), max(slices.Index(formsOfAddress, m.Address), 0))
+	x.formOfAddress = form.NewOptionGroup(false, formOfAddressLabels(), max(slices.Index(formsOfAddress, m.FormOfAddress), 0))
 	f.NonTextValues = func() any { return x.formOfAddress.SelectedIndex() }
 	return x
 }
@@ -58,7 +58,7 @@ func (x *meetingFields) objects() []fyne.CanvasObject {
 // readFormValues returns the form's values. If the times are inconsistent, it shows an error under the field and
 // returns false.
 func (x *meetingFields) readFormValues() (admin.MeetingForm, bool) {
-	m := admin.MeetingForm{Title: x.title.Value(), Kind: x.kind.Value(), Place: x.place.Value(), Address: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)]}
+	m := admin.MeetingForm{Title: x.title.Value(), Kind: x.kind.Value(), Place: x.place.Value(), FormOfAddress: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)]}
 	from, to, field, message := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
 	if message != "" {
 		x.form.ShowFieldError(map[string]*form.Input{"day": x.firstDay, "from": x.startTime, "to": x.endTime}[field], message)
@@ -102,7 +102,7 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 // readValidValues returns the values of the valid fields, and the values from base for the others. Inconsistent times
 // are reported only when the form is closed.
 func (x *meetingFields) readValidValues(base admin.MeetingForm) admin.MeetingForm {
-	m := admin.MeetingForm{Title: x.title.ValueOr(base.Title), Kind: x.kind.ValueOr(base.Kind), Place: x.place.ValueOr(base.Place), Address: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)],
+	m := admin.MeetingForm{Title: x.title.ValueOr(base.Title), Kind: x.kind.ValueOr(base.Kind), Place: x.place.ValueOr(base.Place), FormOfAddress: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)],
 		Starts: base.Starts, Ends: base.Ends}
 	for _, in := range []*form.Input{x.firstDay, x.startTime, x.lastDay, x.endTime} {
 		if in.ErrorText() != "" {
@@ -124,8 +124,8 @@ func (x *meetingFields) applyRemoteChanges(base, current admin.MeetingForm) {
 	x.startTime.ApplyRemoteChange(form.FormatTimeOfDay(base.Starts), form.FormatTimeOfDay(current.Starts))
 	x.lastDay.ApplyRemoteChange(lastDayText(base), lastDayText(current))
 	x.endTime.ApplyRemoteChange(form.FormatTimeOfDay(base.Ends), form.FormatTimeOfDay(current.Ends))
-	if formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)] == base.Address {
-		x.formOfAddress.Set(max(slices.Index(formsOfAddress, current.Address), 0), true)
+	if formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)] == base.FormOfAddress {
+		x.formOfAddress.Set(max(slices.Index(formsOfAddress, current.FormOfAddress), 0), true)
 	}
 }
 

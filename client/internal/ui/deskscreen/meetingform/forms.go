@@ -23,11 +23,11 @@ type Device interface {
 
 // MeetingAdmin is implemented by admin.MeetingService.
 type MeetingAdmin interface {
-	MeetingEditor(meetingID string) admin.EditorView
+	MeetingEditorView(meetingID string) admin.EditorView
 	PreviewCopy(meetingID string) (summary admin.CopySummary, ok bool)
 	CopyMeeting(meetingID string, f admin.MeetingForm, withDocuments bool) (id string, err error)
 	CreateMeeting(admin.MeetingForm) (id string, err error)
-	SetMeeting(meetingID string, f admin.MeetingForm) error
+	UpdateMeeting(meetingID string, f admin.MeetingForm) error
 	DiscardMeeting(meetingID, reason string, done func(error))
 	RestoreMeeting(meetingID string) error
 }

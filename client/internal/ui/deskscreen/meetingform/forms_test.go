@@ -144,7 +144,7 @@ func TestSuggestions(t *testing.T) {
 // Fields suggest only the room's entries. An empty list gives no suggestions.
 func TestFieldsSuggestRoomLists(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
-		if !slices.Equal(b.Fake.Roster.Entries(roster.ListOfMeetingKinds), lists.Meetings()) {
+		if !slices.Equal(b.Fake.Roster.SuggestionEntries(roster.ListOfMeetingKinds), lists.Meetings()) {
 			t.Error("a room without own lists does not use the built-in entries")
 		}
 		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfMeetingKinds: {"Họp giao ban Đảng ủy"}, roster.ListOfPlaces: {}}

@@ -241,7 +241,7 @@ func (pp *Pages) removeParticipant(p admin.ParticipantRow) error {
 			err := svc.SetParticipant(pp.meeting.ID, p.Participant)
 			for _, was := range named {
 				if i, ok := pp.meeting.FindItem(was.ID); ok && err == nil && !slices.Contains(i.Audience, p.Person) {
-					err = svc.SetAudience(pp.meeting.ID, i.ID, i.Restricted, append(slices.Clone(i.Audience), p.Person), i.WiderThanParent)
+					err = svc.SetAudience(pp.meeting.ID, i.ID, i.Restricted, append(slices.Clone(i.Audience), p.Person), i.AudienceWiderThanParent)
 				}
 			}
 			return err

@@ -29,7 +29,7 @@ type MeetingAdmin interface {
 	SetAudience(meetingID string, item meeting.ItemID, restricted bool, audience []meeting.PersonID, widerThanParent bool) error
 	SetParticipant(meetingID string, p meeting.Participant) error
 	RemoveParticipant(meetingID string, person meeting.PersonID) error
-	RemindInvited(meetingID string) error
+	RemindUnansweredInvitees(meetingID string) error
 	AddStandIn(meetingID string, principal meeting.PersonID, account roster.Person) error
 }
 

@@ -20,8 +20,8 @@ import (
 )
 
 // InvitationReplySummary returns a one-line summary of the replies to the invitation.
-func InvitationReplySummary(v admin.AnswersView) string {
-	return i18n.T("answer.counts", v.Coming, v.Absent, v.StandIns, v.Unanswered)
+func InvitationReplySummary(v admin.InvitationResponsesView) string {
+	return i18n.T("answer.counts", v.AttendingCount, v.AbsentCount, v.StandInCount, v.UnansweredCount)
 }
 
 // replyDisplayOrder is the order of the reply groups: those that need the secretary's attention come first.
@@ -45,9 +45,9 @@ func (pp *Pages) OpenInvitationReplies() {
 	h := pp.host
 	done := ""
 	h.Push(func() (any, bool) {
-		return []any{pp.meeting.View.Answers, pp.meeting.RefusalCode, done}, pp.meeting.View.Exists
+		return []any{pp.meeting.View.InvitationResponses, pp.meeting.RefusalCode, done}, pp.meeting.View.Exists
 	}, func() fyne.CanvasObject {
-		v := pp.meeting.View.Answers
+		v := pp.meeting.View.InvitationResponses
 		objects := []fyne.CanvasObject{widget.NewText(InvitationReplySummary(v), widget.StyleHeading)}
 		var notices []fyne.CanvasObject
 		switch {
@@ -55,24 +55,24 @@ func (pp *Pages) OpenInvitationReplies() {
 			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.Refusal(pp.meeting.RefusalCode), i18n.T("common.close"), func() { pp.meeting.ShowCommandResult(nil) }))
 		case done != "":
 			notices = append(notices, widget.NewBanner(widget.BannerNotice, done, "", nil))
-		case !v.RemindedAt.IsZero() && v.Unanswered > 0:
+		case !v.RemindedAt.IsZero() && v.UnansweredCount > 0:
 			objects = append(objects, widget.NewText(i18n.T("answer.reminded_at", i18n.FormatShortDate(v.RemindedAt.Local()), i18n.FormatTimeOfDay(v.RemindedAt.Local())), widget.StyleSecondary))
 		}
 		for _, r := range replyDisplayOrder {
 			objects = append(objects, pp.buildReplyCards(v, r)...)
 		}
 		var footer fyne.CanvasObject
-		if v.CanRecord && v.Unanswered > 0 {
+		if v.CanRecordResponses && v.UnansweredCount > 0 {
 			footer = widget.Flow(theme.Gap,
 				widget.NewButton(i18n.T("answer.copy_names"), widget.Outlined, func() {
 					fyne.CurrentApp().Clipboard().SetContent(peopleWithoutReplyText(v))
 					done = i18n.T("desk.copied")
 					h.Refresh()
 				}).WithIcon(icons.Copy),
-				widget.NewButton(i18n.N("answer.remind", v.Unanswered), widget.Filled, func() {
-					err := pp.services.MeetingAdmin.RemindInvited(pp.meeting.ID)
+				widget.NewButton(i18n.N("answer.remind", v.UnansweredCount), widget.Filled, func() {
+					err := pp.services.MeetingAdmin.RemindUnansweredInvitees(pp.meeting.ID)
 					if err == nil {
-						done = i18n.T(pp.meeting.View.Status.ConfirmationKey("answer.remind_done"))
+						done = i18n.T(pp.meeting.View.Status.ConfirmationMessageKey("answer.remind_done"))
 					}
 					pp.meeting.ShowCommandResult(err)
 				}).WithIcon(icons.Bell))
@@ -82,7 +82,7 @@ func (pp *Pages) OpenInvitationReplies() {
 }
 
 // buildReplyCards returns a heading and one card for each person who gave reply r.
-func (pp *Pages) buildReplyCards(v admin.AnswersView, r meeting.RSVPReply) []fyne.CanvasObject {
+func (pp *Pages) buildReplyCards(v admin.InvitationResponsesView, r meeting.RSVPReply) []fyne.CanvasObject {
 	label, icon := replyLabelAndIcon(r)
 	var out []fyne.CanvasObject
 	for _, row := range v.Rows {
@@ -90,10 +90,10 @@ func (pp *Pages) buildReplyCards(v admin.AnswersView, r meeting.RSVPReply) []fyn
 			continue
 		}
 		var open func()
-		if v.CanRecord {
+		if v.CanRecordResponses {
 			open = func() { pp.openReplyOfPerson(row.ID) }
 		}
-		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: row.Name, Subtitle: replyDetailsText(row), Chips: buildReplyChips(row), ShowChevron: v.CanRecord, Compact: true}, open))
+		out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: row.Name, Subtitle: replyDetailsText(row), Chips: buildReplyChips(row), ShowChevron: v.CanRecordResponses, Compact: true}, open))
 	}
 	if len(out) == 0 {
 		return nil
@@ -102,7 +102,7 @@ func (pp *Pages) buildReplyCards(v admin.AnswersView, r meeting.RSVPReply) []fyn
 }
 
 // replyDetailsText returns a person's position and unit and the details of their reply.
-func replyDetailsText(row admin.AnswerRow) string {
+func replyDetailsText(row admin.InviteeResponseRow) string {
 	a, said := row.Answer, ""
 	if a.Reply == meeting.StandsIn {
 		said = i18n.T("answer.said_stand_in", i18n.Join(", ", a.Name, a.Position))
@@ -116,7 +116,7 @@ func replyDetailsText(row admin.AnswerRow) string {
 	return i18n.Join("\n", i18n.JoinWithDots(row.Position, row.Unit), said)
 }
 
-func buildReplyChips(row admin.AnswerRow) (out []*widget.Chip) {
+func buildReplyChips(row admin.InviteeResponseRow) (out []*widget.Chip) {
 	if row.IsMember {
 		out = append(out, widget.NewChip(i18n.T("role.member"), widget.ChipNeutral))
 	}
@@ -128,7 +128,7 @@ func buildReplyChips(row admin.AnswerRow) (out []*widget.Chip) {
 
 // peopleWithoutReplyText lists the people who have not replied, one per line, so that they can be contacted by other
 // means.
-func peopleWithoutReplyText(v admin.AnswersView) string {
+func peopleWithoutReplyText(v admin.InvitationResponsesView) string {
 	var b strings.Builder
 	for _, row := range v.Rows {
 		if row.Answer.Reply == "" {
@@ -138,11 +138,11 @@ func peopleWithoutReplyText(v admin.AnswersView) string {
 	return b.String()
 }
 
-func (pp *Pages) findReplyOfPerson(id meeting.PersonID) (admin.AnswerRow, bool) {
-	rows := pp.meeting.View.Answers.Rows
-	at := slices.IndexFunc(rows, func(r admin.AnswerRow) bool { return r.ID == id })
+func (pp *Pages) findReplyOfPerson(id meeting.PersonID) (admin.InviteeResponseRow, bool) {
+	rows := pp.meeting.View.InvitationResponses.Rows
+	at := slices.IndexFunc(rows, func(r admin.InviteeResponseRow) bool { return r.ID == id })
 	if at < 0 {
-		return admin.AnswerRow{}, false
+		return admin.InviteeResponseRow{}, false
 	}
 	return rows[at], true
 }
@@ -179,7 +179,7 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 }
 
 // recordReplyForPerson records a reply on behalf of a person. Undo restores their earlier reply, if any.
-func (pp *Pages) recordReplyForPerson(row admin.AnswerRow, reply meeting.GiveRSVP) error {
+func (pp *Pages) recordReplyForPerson(row admin.InviteeResponseRow, reply meeting.GiveRSVP) error {
 	reply.Person = row.ID
 	err := pp.services.Agenda.AnswerInvitation(pp.meeting.ID, reply)
 	if err == nil && row.Answer.Reply != "" {
@@ -194,7 +194,7 @@ func (pp *Pages) recordReplyForPerson(row admin.AnswerRow, reply meeting.GiveRSV
 }
 
 // openReplyForm asks for the details of a reply that is recorded on behalf of a person.
-func (pp *Pages) openReplyForm(row admin.AnswerRow, r meeting.RSVPReply) {
+func (pp *Pages) openReplyForm(row admin.InviteeResponseRow, r meeting.RSVPReply) {
 	f := form.New(pp.host, "answer", pp.meeting.ID, string(row.ID), string(r))
 	var name, position *form.Input
 	objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading)}
@@ -223,7 +223,7 @@ func (pp *Pages) openReplyForm(row admin.AnswerRow, r meeting.RSVPReply) {
 
 // openStandInForm creates an account for a stand-in from a name and a position, adds it to the meeting and shows its
 // PIN once.
-func (pp *Pages) openStandInForm(row admin.AnswerRow) {
+func (pp *Pages) openStandInForm(row admin.InviteeResponseRow) {
 	h := pp.host
 	f := form.New(h, "stand-in", pp.meeting.ID, string(row.ID))
 	name := f.AddInput(i18n.T("answer.stand_in_name"), "", row.Answer.Name, true, roster.MaxName)

@@ -41,7 +41,7 @@ func TestCreateStandInAccount(t *testing.T) {
 
 func TestRepliesAreReadOnlyWithoutPermission(t *testing.T) {
 	v := desktest.ViewWithInvitationReplies()
-	v.Answers.CanRecord = false
+	v.InvitationResponses.CanRecordResponses = false
 	suite.Run(t, v, func(b harness) {
 		b.UI.OpenInvitationReplies()
 		for _, l := range desktest.ButtonLabels(b.Canvas) {

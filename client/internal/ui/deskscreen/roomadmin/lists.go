@@ -25,7 +25,7 @@ func suggestionListSummary(v admin.PeopleView, list roster.ListName) string {
 	if isListCustomised(v, list) {
 		origin = i18n.T("lists.own")
 	}
-	return i18n.JoinWithDots(i18n.N("lists.count", len(v.Entries(list))), origin)
+	return i18n.JoinWithDots(i18n.N("lists.count", len(v.SuggestionEntries(list))), origin)
 }
 
 // isListCustomised reports whether the room has replaced the built-in entries of a list.
@@ -57,7 +57,7 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 	}
 	rp.pushPageWithModel(func() (any, bool) {
 		v := rp.roster()
-		entries, own := v.Entries(list), isListCustomised(v, list)
+		entries, own := v.SuggestionEntries(list), isListCustomised(v, list)
 		cards := make([]sortable.Row, len(entries))
 		for n, e := range entries {
 			cards[n] = sortable.Row{ID: e, Card: widget.CardData{Badge: widget.Badge{Text: i18n.FormatNumber(n + 1)}, Title: e, ShowChevron: v.CanEdit, Compact: true}}
@@ -66,7 +66,7 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 		return []any{len(entries), own, v.CanEdit, rp.history.buttonsModel()}, true
 	}, func() fyne.CanvasObject {
 		v := rp.roster()
-		entries, own := v.Entries(list), isListCustomised(v, list)
+		entries, own := v.SuggestionEntries(list), isListCustomised(v, list)
 		objects := []fyne.CanvasObject{widget.NewText(suggestionListSummary(v, list), widget.StyleSecondary)}
 		if v.CanEdit {
 			buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("lists.add"), widget.Filled, func() { rp.addEntries(list) }).WithIcon(icons.Plus)}
@@ -85,10 +85,10 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 // resetList restores the default entries after a confirmation. It can be undone.
 func (rp *Pages) resetList(list roster.ListName) {
 	rp.host.Confirm(widget.Confirmation{Title: i18n.T("lists.back_ask", suggestionListTitle(list)), HelpText: i18n.T("lists.back_help"), YesLabel: i18n.T("lists.back"), NoLabel: i18n.T("common.cancel"), Destructive: true}, func() {
-		before := slices.Clone(rp.roster().Entries(list))
-		reset := func(done func(error)) { rp.services.RoomAdmin.ResetList(list, done) }
+		before := slices.Clone(rp.roster().SuggestionEntries(list))
+		reset := func(done func(error)) { rp.services.RoomAdmin.ResetSuggestionList(list, done) }
 		rp.runUndoableStep(&undoStep{description: i18n.T("lists.did_back", suggestionListTitle(list)), redo: reset,
-			undo: func(done func(error)) { rp.services.RoomAdmin.SetList(list, before, done) }}, rp.history.showRefusal)
+			undo: func(done func(error)) { rp.services.RoomAdmin.SetSuggestionList(list, before, done) }}, rp.history.showRefusal)
 	})
 }
 
@@ -109,7 +109,7 @@ func (rp *Pages) runUndoableStep(step *undoStep, onResult func(error)) {
 func (rp *Pages) changeList(list roster.ListName, description string, apply, revert func(entries []string) []string, onResult func(error)) {
 	set := func(change func([]string) []string) func(func(error)) {
 		return func(done func(error)) {
-			rp.services.RoomAdmin.SetList(list, change(slices.Clone(rp.roster().Entries(list))), done)
+			rp.services.RoomAdmin.SetSuggestionList(list, change(slices.Clone(rp.roster().SuggestionEntries(list))), done)
 		}
 	}
 	rp.runUndoableStep(&undoStep{description: description, redo: set(apply), undo: set(revert)}, onResult)
@@ -124,7 +124,7 @@ func (rp *Pages) addEntries(list roster.ListName) {
 	area.OnCancelled = f.Leave
 	f.TextArea, f.NonTextValues = area, func() any { return area.Text() }
 	f.Save = func() error {
-		known := rp.roster().Entries(list)
+		known := rp.roster().SuggestionEntries(list)
 		var added []string
 		for e := range strings.FieldsFuncSeq(area.Text(), func(r rune) bool { return r == '\n' || r == ';' }) {
 			if e = strings.TrimSpace(e); e != "" && !slices.Contains(known, e) && !slices.Contains(added, e) {
@@ -164,11 +164,11 @@ func (rp *Pages) editEntry(list roster.ListName, entry string) {
 			return now
 		}}
 	have := entry // the entry's saved text
-	e.current = func() (string, bool) { return have, slices.Contains(rp.roster().Entries(list), have) }
+	e.current = func() (string, bool) { return have, slices.Contains(rp.roster().SuggestionEntries(list), have) }
 	e.set = func(want string, done func(error)) {
-		entries := slices.Clone(rp.roster().Entries(list))
+		entries := slices.Clone(rp.roster().SuggestionEntries(list))
 		entries[slices.Index(entries, have)] = want
-		rp.services.RoomAdmin.SetList(list, entries, func(err error) {
+		rp.services.RoomAdmin.SetSuggestionList(list, entries, func(err error) {
 			rp.host.Lifecycle.Post(func() {
 				if err == nil {
 					have = want
@@ -178,7 +178,7 @@ func (rp *Pages) editEntry(list roster.ListName, entry string) {
 		})
 	}
 	line.Validate = func(text string) string {
-		if text != have && slices.Contains(rp.roster().Entries(list), text) {
+		if text != have && slices.Contains(rp.roster().SuggestionEntries(list), text) {
 			return i18n.T("lists.twice")
 		}
 		return ""
@@ -191,7 +191,7 @@ func (rp *Pages) editEntry(list roster.ListName, entry string) {
 func (rp *Pages) entryButtons(list roster.ListName, f *form.Form, savedText func() string) fyne.CanvasObject {
 	move := func(to func(at, last int) int) func() {
 		return func() {
-			rest := slices.Clone(rp.roster().Entries(list))
+			rest := slices.Clone(rp.roster().SuggestionEntries(list))
 			at := slices.Index(rest, savedText())
 			if at < 0 {
 				f.Close() // someone else removed it
@@ -207,7 +207,7 @@ func (rp *Pages) entryButtons(list roster.ListName, f *form.Form, savedText func
 	}
 	remove := func() {
 		entry := savedText()
-		at := slices.Index(rp.roster().Entries(list), entry)
+		at := slices.Index(rp.roster().SuggestionEntries(list), entry)
 		if at < 0 {
 			f.Close()
 			return
@@ -225,7 +225,7 @@ func (rp *Pages) entryButtons(list roster.ListName, f *form.Form, savedText func
 // moveEntry moves an entry before another one, or to the end if before is "".
 func (rp *Pages) moveEntry(list roster.ListName, entry, before string, onResult func(error)) {
 	was := ""
-	if entries := rp.roster().Entries(list); slices.Contains(entries, entry) {
+	if entries := rp.roster().SuggestionEntries(list); slices.Contains(entries, entry) {
 		if at := slices.Index(entries, entry) + 1; at < len(entries) {
 			was = entries[at]
 		}

@@ -34,11 +34,11 @@ type RoomAdmin interface {
 	SetPIN(id meeting.PersonID, oldPIN, pin string, done func(error))
 	SetRoomName(name string, done func(error))
 	SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(admin.PINBatch))
-	PrintPINs(p admin.PINBatch, onProgress func(admin.PINBatch))
-	SetList(list roster.ListName, entries []string, done func(error))
-	ResetList(list roster.ListName, done func(error))
+	RetryPINHandouts(p admin.PINBatch, onProgress func(admin.PINBatch))
+	SetSuggestionList(list roster.ListName, entries []string, done func(error))
+	ResetSuggestionList(list roster.ListName, done func(error))
 	Devices(person meeting.PersonID, done func(found []protocol.SignedInDevice, err error))
-	Admit(person meeting.PersonID, done func(admission protocol.Admission, err error))
+	RequestAdmissionCode(person meeting.PersonID, done func(admission protocol.Admission, err error))
 	ReportDeviceLost(person meeting.PersonID, device string, done func(error))
 }
 

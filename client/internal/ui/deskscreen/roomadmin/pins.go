@@ -64,7 +64,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 	}
 	part := pane.NewFillComponent()
 	leave := func() {
-		if at.Finished && (saved || at.Done == 0) {
+		if at.Finished && (saved || at.DoneCount == 0) {
 			rp.host.Back()
 			return
 		}
@@ -77,9 +77,9 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 		}))
 	}
 	build := func() fyne.CanvasObject {
-		objects := []fyne.CanvasObject{widget.NewText(i18n.T("pins.done", at.Done, at.Total), widget.StyleHeading)}
-		if len(at.Failed) > 0 {
-			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.N("pins.failed", len(at.Failed), rp.joinNames(at.Failed), i18n.Refusal(at.ErrorCode)), "", nil))
+		objects := []fyne.CanvasObject{widget.NewText(i18n.T("pins.done", at.DoneCount, at.Total), widget.StyleHeading)}
+		if len(at.FailedPeople) > 0 {
+			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.N("pins.failed", len(at.FailedPeople), rp.joinNames(at.FailedPeople), i18n.Refusal(at.ErrorCode)), "", nil))
 		}
 		var footer fyne.CanvasObject
 		switch {
@@ -88,9 +88,9 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 		case at.HandoutPDF != nil && rp.host.Save != nil:
 			objects = append(objects, widget.NewText(i18n.T("pins.once"), widget.StyleBody))
 			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("pins.save"), widget.Filled, save).WithIcon(icons.Download).WithHeight(widget.HeightLarge))
-		case at.Done > 0:
+		case at.DoneCount > 0:
 			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(at.ErrorCode), "", nil))
-			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.retry"), widget.Filled, func() { rp.services.RoomAdmin.PrintPINs(at, onProgress) }).WithHeight(widget.HeightLarge))
+			footer = widget.Flow(theme.Gap, widget.NewButton(i18n.T("common.retry"), widget.Filled, func() { rp.services.RoomAdmin.RetryPINHandouts(at, onProgress) }).WithHeight(widget.HeightLarge))
 		}
 		switch {
 		case failed != nil:
@@ -101,7 +101,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 		return pane.FormLayout(i18n.T("pins.title"), leave, footer, objects...)
 	}
 	refresh := func() bool {
-		part.RebuildIfChanged([]any{at.Done, len(at.Failed), at.ErrorCode, at.Finished, len(at.HandoutPDF), saved, device.ErrorCode(failed), i18n.CurrentLanguage()}, build)
+		part.RebuildIfChanged([]any{at.DoneCount, len(at.FailedPeople), at.ErrorCode, at.Finished, len(at.HandoutPDF), saved, device.ErrorCode(failed), i18n.CurrentLanguage()}, build)
 		return true
 	}
 	refresh()

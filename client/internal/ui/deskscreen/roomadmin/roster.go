@@ -119,7 +119,7 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 			rp.services.RoomAdmin.SetPIN(id, "", pin, onResult(func() { deskui.ShowPIN(rp.host, p.Name, pin) }))
 		}
 		admit := func() {
-			rp.services.RoomAdmin.Admit(id, func(a protocol.Admission, err error) { onResult(func() { rp.showAdmissionCode(p.Name, a.Code) })(err) })
+			rp.services.RoomAdmin.RequestAdmissionCode(id, func(a protocol.Admission, err error) { onResult(func() { rp.showAdmissionCode(p.Name, a.Code) })(err) })
 		}
 		return pane.FormLayout(i18n.T("desk.roster"), rp.host.Back, nil, widget.NewText(p.Name, widget.StyleHeading), widget.NewText(i18n.Join("\n", i18n.JoinWithDots(p.Position, p.Unit), i18n.JoinWithDots(rp.contactsByPerson[id].Mail, rp.contactsByPerson[id].Phone)), widget.StyleSecondary),
 			failure.Object(),
@@ -159,8 +159,8 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 		return ""
 	}
 	people := rp.roster().People
-	f.AddSuggestions(x.position, deskui.FieldValuesByFrequency(people, deskui.PositionOf, rp.roster().Entries(roster.ListOfPositions)))
-	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(people, deskui.UnitOf, rp.roster().Entries(roster.ListOfUnits)))
+	f.AddSuggestions(x.position, deskui.FieldValuesByFrequency(people, deskui.PositionOf, rp.roster().SuggestionEntries(roster.ListOfPositions)))
+	f.AddSuggestions(x.unit, deskui.FieldValuesByFrequency(people, deskui.UnitOf, rp.roster().SuggestionEntries(roster.ListOfUnits)))
 	x.accountKind = form.NewOptionGroup(false, []string{i18n.T("desk.kind_person"), i18n.T("role.projector")}, map[bool]int{true: 1}[p.IsProjector])
 	x.adminRight = form.NewOptionGroup(true, []string{i18n.T("desk.room_secretary")}, map[bool]int{true: 0, false: -1}[p.IsAdmin])
 	x.rightsSection = widget.Column(theme.Gap, x.adminRight.Object(i18n.T("desk.rights")), widget.NewText(i18n.T("desk.room_secretary_help"), widget.StyleSecondary))

@@ -31,7 +31,7 @@ func TestScreenshots(t *testing.T) {
 	suite.Screenshot(t, "pins-done-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.LightTheme, func(b harness) {
 		b.Host.Save = func(string, []byte, func(error)) {}
 		b.UI.resetPINs([]meeting.PersonID{"minh", "ha", "hung"})
-		b.Fake.OnPINProgress(admin.PINBatch{Done: 2, Total: 3, Failed: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true, HandoutPDF: []byte{1}})
+		b.Fake.OnPINProgress(admin.PINBatch{DoneCount: 2, Total: 3, FailedPeople: []meeting.PersonID{"hung"}, ErrorCode: "network", Finished: true, HandoutPDF: []byte{1}})
 	})
 	suite.Screenshot(t, "lists", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.OpenSuggestionLists() })
 	suite.Screenshot(t, "list-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme, func(b harness) { b.UI.openSuggestionList(roster.ListOfPositions) })

@@ -47,7 +47,7 @@ func (rp *Pages) buildDaysOffCardsByYear(v admin.RulesView) []fyne.CanvasObject 
 }
 
 // editDaysOff opens the form for a year's holiday decree, prefilled with the days currently in effect.
-func (rp *Pages) editDaysOff(y admin.YearRow) {
+func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 	f := form.New(rp.host, "days-off", strconv.Itoa(y.Year))
 	source := f.AddInput(i18n.T("days_off.source"), i18n.T("days_off.source_hint"), y.Source, true, roster.MaxRuleSource)
 	off := f.AddInput(i18n.T("days_off.off"), i18n.T("days_off.hint"), formatDays(y.Off), true, maxDaysTextLen)

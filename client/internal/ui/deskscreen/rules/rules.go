@@ -56,10 +56,10 @@ func (rp *Pages) Open() {
 			objects = append(objects, widget.Flow(theme.Gap, widget.NewButton(i18n.T("rules.add"), widget.Filled, func() { rp.editRule(defaultRule()) }).WithIcon(icons.Plus)))
 		}
 		objects = append(objects, widget.NewText(i18n.T("rules.own"), widget.StyleStrong.Colored(theme.Secondary)))
-		if len(v.Custom) == 0 {
+		if len(v.CustomRules) == 0 {
 			objects = append(objects, widget.NewText(i18n.T("rules.none"), widget.StyleBody))
 		}
-		for _, r := range v.Custom {
+		for _, r := range v.CustomRules {
 			var open func()
 			if v.CanEdit {
 				open = func() { rp.openRule(r.Rule.ID) }
@@ -68,7 +68,7 @@ func (rp *Pages) Open() {
 		}
 		objects = append(objects, rp.buildDaysOffCardsByYear(v)...)
 		objects = append(objects, widget.Divider(), widget.NewText(i18n.T("rules.built"), widget.StyleStrong.Colored(theme.Secondary)))
-		for _, r := range v.BuiltIn {
+		for _, r := range v.BuiltInRules {
 			objects = append(objects, widget.NewCard(ruleCard(r, false), nil))
 		}
 		return pane.FormLayout(i18n.T("rules.title"), rp.host.Back, pane.Footer(nil, deskui.ConnectionBanners(v.Status)...), objects...)
@@ -98,7 +98,7 @@ func defaultRule() roster.Rule {
 }
 
 func (rp *Pages) findRule(id roster.RuleID) (admin.RuleRow, bool) {
-	all := rp.service.Rules().Custom
+	all := rp.service.Rules().CustomRules
 	at := slices.IndexFunc(all, func(r admin.RuleRow) bool { return r.Rule.ID == id })
 	if at < 0 {
 		return admin.RuleRow{}, false

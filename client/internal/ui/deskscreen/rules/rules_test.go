@@ -16,11 +16,11 @@ func sampleRules() admin.RulesView {
 	r := defaultRule()
 	r.ID, r.Version, r.Name, r.Source, r.Date, r.StandIns = "r-1", 2, "Quy chế làm việc của Ủy ban nhân dân thành phố Hải Lam", "Quyết định số 12/2026/QĐ-UBND", "2026-09-05", true
 	off := workday.Calendar{2028: {Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25", "2028-01-26", "2028-01-27", "2028-04-04"}, Worked: []string{"2028-02-05"}}}
-	v := admin.RulesView{CanEdit: true, Custom: []admin.RuleRow{admin.RuleRowOf(r)}, Years: []admin.YearRow{
+	v := admin.RulesView{CanEdit: true, CustomRules: []admin.RuleRow{admin.RuleRowOf(r)}, Years: []admin.YearDaysOffRow{
 		{Year: 2027, Schedule: off.ScheduleFor(2027), DaysOffKnown: true}, {Year: 2028, Schedule: off[2028], DaysOffEntered: true, DaysOffKnown: true}, {Year: 2029, Schedule: off.ScheduleFor(2029)}}}
 	for _, p := range poll.BuiltinRules() {
 		if p.Need != (poll.Share{}) {
-			v.BuiltIn = append(v.BuiltIn, admin.RuleRow{Name: poll.Phrase{Key: "vote.set." + p.Set}, Source: p.SourceWithStatus(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(19, 20)})
+			v.BuiltInRules = append(v.BuiltInRules, admin.RuleRow{Name: poll.Phrase{Key: "vote.set." + p.Set}, Source: p.SourceWithStatus(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(19, 20)})
 		}
 	}
 	return v
@@ -56,9 +56,9 @@ func TestAddAndEditRule(t *testing.T) {
 	b := suite.Show(t, r, desktest.LightTheme, desktest.WideWindowSize)
 	b.UI.Open()
 	b.UI.editRule(defaultRule())
-	x := newRuleFields(b.UI, r.RoomRules.Custom[0].Rule)
-	got, problem, _ := x.readRule(r.RoomRules.Custom[0].Rule)
-	if problem != nil || got != r.RoomRules.Custom[0].Rule {
+	x := newRuleFields(b.UI, r.RoomRules.CustomRules[0].Rule)
+	got, problem, _ := x.readRule(r.RoomRules.CustomRules[0].Rule)
+	if problem != nil || got != r.RoomRules.CustomRules[0].Rule {
 		t.Errorf("the unchanged form reads as %+v", got)
 	}
 	x.name.Field.SetText("Quy chế mới")
@@ -66,7 +66,7 @@ func TestAddAndEditRule(t *testing.T) {
 	x.tieRule.Tap(1)
 	x.standInRule.Tap(0)
 	x.form.Save = func() error {
-		next, _, _ := x.readRule(r.RoomRules.Custom[0].Rule)
+		next, _, _ := x.readRule(r.RoomRules.CustomRules[0].Rule)
 		b.Fake.SetRule(next, x.form.BeginRequest(nil))
 		return nil
 	}

@@ -16,7 +16,7 @@ func TestScreenshots(t *testing.T) {
 	suite.Screenshot(t, "days-off", fakeWithRules, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.editDaysOff(sampleRules().Years[0]) })
 	suite.Screenshot(t, "days-off-200", fakeWithRules, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LargeTextTheme, func(b harness) { b.UI.editDaysOff(sampleRules().Years[1]) })
 	suite.Screenshot(t, "rule", fakeWithRules, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.openRule("r-1") })
-	suite.Screenshot(t, "rule-form", fakeWithRules, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.editRule(sampleRules().Custom[0].Rule) })
+	suite.Screenshot(t, "rule-form", fakeWithRules, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, func(b harness) { b.UI.editRule(sampleRules().CustomRules[0].Rule) })
 	suite.Screenshot(t, "rule-form-phone-200-en", fakeWithRules, desktest.PhoneWindowSize, i18n.English, desktest.LargeTextTheme, func(b harness) { b.UI.editRule(roster.Rule{Base: roster.OfCast, Need: roster.Share{Num: 3, Den: 5}}) })
 }
 

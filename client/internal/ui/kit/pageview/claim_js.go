@@ -10,7 +10,7 @@ import (
 
 // captureBrowserPointer routes the browser's events for the pointer that just went down directly to the view.
 func captureBrowserPointer(v *PageView, pos fyne.Position) bool {
-	return widget.BrowserPointers().Claim(pos.X, pos.Y, func(e pointer.Event) {
+	return widget.BrowserPointers().AttachReceiver(pos.X, pos.Y, func(e pointer.Event) {
 		mainthread.Do(func() {
 			e = v.toViewCoords(e)
 			if e.Phase == pointer.Down {
