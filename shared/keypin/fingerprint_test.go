@@ -44,12 +44,12 @@ func TestParseCode(t *testing.T) {
 		got, err := ParseShortCode(in)
 		if want == "" {
 			if !errors.Is(err, ErrInvalidShortCode) {
-				t.Errorf("ParseCode(%q) = %q, %v; want ErrCode", in, got, err)
+				t.Errorf("ParseShortCode(%q) = %q, %v; want ErrInvalidShortCode", in, got, err)
 			}
 			continue
 		}
 		if err != nil || got != want {
-			t.Errorf("ParseCode(%q) = %q, %v; want %q", in, got, err, want)
+			t.Errorf("ParseShortCode(%q) = %q, %v; want %q", in, got, err, want)
 		}
 	}
 }
@@ -65,7 +65,7 @@ func TestFingerprintRoundTrips(t *testing.T) {
 			t.Fatalf("code %q", f.ShortCode())
 		}
 		if c, err := ParseShortCode(strings.ToLower(f.ShortCode())); err != nil || c != f.ShortCode() {
-			t.Fatalf("ParseCode = %q, %v", c, err)
+			t.Fatalf("ParseShortCode = %q, %v", c, err)
 		}
 		b, err := json.Marshal(struct{ F Fingerprint }{f})
 		if err != nil {
@@ -86,7 +86,7 @@ func TestParseRejectsInvalidFingerprints(t *testing.T) {
 		good[:20] + "\n" + good[21:], strings.Repeat("é", 43),
 	} {
 		if _, err := Parse(s); !errors.Is(err, ErrInvalidFingerprint) {
-			t.Errorf("Parse(%q): %v, want ErrFingerprint", s, err)
+			t.Errorf("Parse(%q): %v, want ErrInvalidFingerprint", s, err)
 		}
 	}
 }
@@ -100,7 +100,7 @@ func FuzzParse(f *testing.F) {
 		}
 		if c, err := ParseShortCode(s); err == nil {
 			if again, err := ParseShortCode(c); err != nil || again != c {
-				t.Errorf("ParseCode(%q) = %q is not stable", s, c)
+				t.Errorf("ParseShortCode(%q) = %q is not stable", s, c)
 			}
 		}
 	})

@@ -172,7 +172,7 @@ func TestPeople(t *testing.T) {
 		t.Error("administrator cannot set the PIN")
 	}
 	if code := s.waitForClose(); code != protocol.CloseSignInRequired {
-		t.Errorf("close code after a PIN reset = %d, want CloseSignIn", code)
+		t.Errorf("close code after a PIN reset = %d, want CloseSignInRequired", code)
 	}
 }
 

@@ -110,7 +110,7 @@ func TestFileCertificate(t *testing.T) {
 		t.Error("another key is used without a restart")
 	}
 	if err := c.reload(); !errors.Is(err, errKeyChanged) {
-		t.Errorf("reload: %v, want errOtherKey", err)
+		t.Errorf("reload: %v, want the error for a changed key", err)
 	}
 	if err := os.WriteFile(certFile, []byte("half"), 0o600); err != nil {
 		t.Fatal(err)

@@ -146,7 +146,7 @@ func TestStalePartialUploadsAreRemoved(t *testing.T) {
 	}
 	files, _ := os.ReadDir(filepath.Join(dir, "partial"))
 	if len(files) > maxPartialUploads {
-		t.Errorf("%d partial files remain, want at most maxPartials", len(files))
+		t.Errorf("%d partial files remain, want at most maxPartialUploads", len(files))
 	}
 	old := time.Now().Add(-2 * partialUploadTTL)
 	if err := os.Chtimes(s.partialPath("70"), old, old); err != nil {

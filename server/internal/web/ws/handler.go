@@ -106,7 +106,7 @@ func upgrade(w http.ResponseWriter, r *http.Request) (*websocket.Conn, error) {
 	return ws, err
 }
 
-// ServeHTTP serves a WebSocket. Without a session it upgrades and then closes with CloseSignIn, because browser scripts
+// ServeHTTP serves a WebSocket. Without a session it upgrades and then closes with CloseSignInRequired, because browser scripts
 // can read a close code but not the status of a failed upgrade.
 func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	caller, err := h.authenticateSocket(r)
