@@ -95,7 +95,7 @@ func (d *testDevice) gotNotice(code string) bool {
 func (d *testDevice) signIn(r *servertest.Room, person meeting.PersonID, sharedDevice bool) {
 	d.t.Helper()
 	if err := d.Device.JoinRoomAtAddress(r.URL); err != nil {
-		d.t.Fatalf("EnterAddress: %s", err)
+		d.t.Fatalf("entering the address: %s", err)
 	}
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
 	d.Device.ConfirmKeyCode()
