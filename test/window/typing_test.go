@@ -25,9 +25,12 @@ func (c *scenario) typeTitlesWithInputMethod(k harness.InputMethod) (err error) 
 	s := c.secretary
 	defer func() { s.Client.Kill() }()
 	add := func() error { return s.Tap(c.ctx, c.label("common.add"), "widget.Button") }
-	seen := func() error { return nil }
-	if k == harness.IBus { // reports the word being composed
-		seen = c.waitForText(s, "Ủy ban nhân dân tỉnh "+string(k))
+	// IBus handles keys asynchronously, so a click could overtake them. It shows the word being composed; Fcitx does not.
+	waitForComposed := func(text string) func() error {
+		if k != harness.IBus {
+			return func() error { return nil }
+		}
+		return c.waitForText(s, text)
 	}
 	return runAll(
 		c.tap(s, c.meetingTitle),
@@ -37,12 +40,13 @@ func (c *scenario) typeTitlesWithInputMethod(k harness.InputMethod) (err error) 
 		c.typeText(s, "Uyr ban nhaan daam"),
 		c.pressKeys(s, "BackSpace"),
 		c.typeText(s, "n tirnh "+string(k)),
-		seen,
+		waitForComposed("Ủy ban nhân dân tỉnh "+string(k)),
 		add,
 		c.waitForText(s, "Ủy ban nhân dân tỉnh "+string(k)),
 		c.tap(s, c.label("desk.add_item")),
 		c.waitForText(s, c.label("desk.item_title")),
 		c.typeText(s, string(k)+" quoocs gia mowis"),
+		waitForComposed(string(k)+" quốc gia mới"),
 		add,
 		c.waitForText(s, string(k)+" quốc gia mới"),
 	)
