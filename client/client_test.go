@@ -49,7 +49,8 @@ func TestCheckDisplay(t *testing.T) {
 	}
 }
 
-// Preferences passed from another room apply until the user chooses different ones in this room.
+// When the user switches rooms, the display preferences of the previous room apply in the new room until the user
+// changes them there.
 func TestPreferencesCarryOverFromAnotherRoom(t *testing.T) {
 	prefs := test.NewTempApp(t).Preferences()
 	var s settings

@@ -74,8 +74,8 @@ func pickFiles(window fyne.Window, onChosen func([]admin.File)) {
 	filepicker.Dialogs{Window: window}.Pick(onChosen)
 }
 
-// dropTarget is a meeting editor that accepts files dropped on its window until it is closed. Close does not
-// unregister from the window, which may already be gone at exit.
+// dropTarget is a meeting editor that accepts files dropped on the window until the editor is closed. Close does not
+// remove the window's drop handler, because the window may already be destroyed when the program exits.
 type dropTarget struct {
 	*deskscreen.Screen
 	closed bool

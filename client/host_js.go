@@ -18,8 +18,8 @@ const inBrowser = true
 // pageOrigin returns the page's origin as "https://host:port".
 func pageOrigin() string { return js.Global().Get("location").Get("origin").String() }
 
-// loadSettings reads the settings from the URL query: "lang" and "projector", "here" and "as" from a QR code, and
-// "open", "look" and "shared" from roomPageOpener. Nothing else can be set there.
+// loadSettings reads the settings from the URL query. Only these parameters are supported: "lang" and "projector";
+// "here" and "as", which come from a QR code; and "open", "look" and "shared", which roomPageOpener sets.
 func loadSettings() (settings, error) {
 	query := js.Global().Get("URLSearchParams").New(js.Global().Get("location").Get("search"))
 	s := settings{Projector: query.Call("has", "projector").Bool()}
@@ -43,9 +43,9 @@ func loadSettings() (settings, error) {
 	return s, s.applyDefaults()
 }
 
-// roomPageOpener returns a function that navigates to a meeting on another room's page. The sign-in cookie is shared
-// across ports but browser storage is not, so the URL carries the display preferences and the shared-device flag. On a
-// shared device, this page's data is wiped the next time it opens, as if its tab had been closed.
+// roomPageOpener returns a function that opens a meeting on another room's web page. Rooms on different ports share the
+// sign-in cookie but not browser storage, so the URL carries the display preferences and the shared-device flag. On a
+// shared device, the current page's data is wiped the next time that page opens, as if its tab had been closed.
 func roomPageOpener(currentPrefs func() shell.Preferences) func(baseURL, meetingID string, shared bool) {
 	return func(base, meeting string, shared bool) {
 		p := currentPrefs()
@@ -87,8 +87,9 @@ func keepAwake() {
 	ask.Invoke()
 }
 
-// fullScreenToggler returns a function that toggles full screen, or nil if the browser does not support it (iPhone) or
-// the page is an installed app. Browsers allow it only shortly after a touch; Fyne delivers the touch in time.
+// fullScreenToggler returns a function that toggles full screen. It returns nil if the browser has no full-screen
+// support (iPhone) or the page is an installed app. Browsers allow the toggle only shortly after a touch, and Fyne
+// handles the touch within that time limit.
 func fullScreenToggler() func() {
 	page := js.Global().Get("document")
 	for _, n := range [][3]string{

@@ -28,7 +28,7 @@ import (
 // version is set at link time for releases.
 var version = "0.1.0-dev"
 
-// appID identifies the app to the system and is the key for its preferences.
+// appID identifies the app to the operating system. The app's preferences are also stored under this ID.
 const appID = "vn.phonghop.client"
 
 // programName returns the client name and version reported to the server. For browsers, the server detects the
@@ -50,7 +50,7 @@ func main() {
 		fmt.Fprintln(os.Stderr, "phonghop:", err)
 		os.Exit(2)
 	}
-	// Show times in the room's zone, because borrowed tablets may be set to any zone.
+	// Show all times in the meeting room's time zone (Vietnam), because a borrowed tablet may be set to any time zone.
 	time.Local = workday.VietnamTimeZone
 	if settings.Version {
 		fmt.Println("phonghop", version)
@@ -66,7 +66,8 @@ func main() {
 
 // run shows the window and returns when it is closed.
 func run(settings settings) {
-	// All UI updates go through the mainthread package, so Fyne need not check for other goroutines.
+	// All UI updates go through the mainthread package. Fyne therefore does not need to check whether it is called from
+	// the wrong goroutine.
 	fyneapp.SetMetadata(fyne.AppMetadata{ID: appID, Name: "phonghop", Version: "0.1.0", Migrations: map[string]bool{"fyneDo": true}})
 	a := fyneapp.NewWithID(appID)
 	if !inBrowser && !fyne.CurrentDevice().IsMobile() { // browsers and mobile apps end with their process
@@ -116,8 +117,9 @@ func run(settings settings) {
 	window.ShowAndRun()
 }
 
-// startWatchdog writes a goroutine dump to the data directory (or stderr) if the client hangs. It is disabled in
-// browsers, which have one thread, and on mobile, where background apps are suspended.
+// startWatchdog starts a watchdog that writes a goroutine dump to the data directory (or stderr) if the client hangs.
+// The watchdog is disabled in browsers, which have only one thread. It is also disabled on mobile, where a suspended
+// background app would look like a hang.
 func startWatchdog(settings settings, ctrl *controller.Controller, ui *shell.Shell) (stop func()) {
 	ctx, stop := context.WithCancel(context.Background())
 	if inBrowser || fyne.CurrentDevice().IsMobile() {
@@ -131,7 +133,8 @@ func startWatchdog(settings settings, ctrl *controller.Controller, ui *shell.She
 	return stop
 }
 
-// subscribeShell forwards changes and notices to the UI, and drives the automatic sign-in.
+// subscribeShell forwards the controller's state changes and notices to the UI. It also runs the steps of the automatic
+// sign-in.
 func subscribeShell(ctrl *controller.Controller, ui *shell.Shell, settings settings) (stop func()) {
 	auto := newAutoSignIn(settings)
 	changed := ctrl.Device.Subscribe(func() {

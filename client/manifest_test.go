@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// The manifest must match the app and request only the permissions that it needs.
+// The Android manifest must match the app, and must request only the permissions that the app needs.
 func TestAndroidManifest(t *testing.T) {
 	data, err := os.ReadFile("AndroidManifest.xml")
 	if err != nil {
@@ -63,7 +63,8 @@ func TestAndroidManifest(t *testing.T) {
 	}
 }
 
-// Fyne's packager rejects attributes for which it has no resource ID.
+// The Android manifest may use only attributes whose Android resource ID is known to Fyne's packaging tool. The tool
+// rejects any other attribute.
 func TestAndroidManifestUsesSupportedAttributes(t *testing.T) {
 	known := []string{"versionCode", "versionName", "label", "name", "value", "allowBackup", "configChanges", "exported", "launchMode",
 		"theme", "windowSoftInputMode"}

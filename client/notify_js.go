@@ -6,8 +6,9 @@ import (
 	"fyne.io/fyne/v2"
 )
 
-// newNotifier returns a function that shows a browser notification while the page has no focus, or nil if that is
-// unsupported. It asks for permission on first use and never again after a denial.
+// newNotifier returns a function that shows a browser notification while the page has no focus. It returns nil if the
+// browser does not support notifications. The function asks the user for permission on first use, and does not ask
+// again after a denial.
 func newNotifier(fyne.App, func() bool) func(title, text string) {
 	api, page := js.Global().Get("Notification"), js.Global().Get("document")
 	if api.Type() != js.TypeFunction {
@@ -27,7 +28,8 @@ func newNotifier(fyne.App, func() bool) func(title, text string) {
 	}
 }
 
-// showNotification shows a notification. On some tablets the API exists but throws an exception.
+// showNotification shows a browser notification. On some tablets, the browser's Notification API exists but throws an
+// exception when it is called.
 func showNotification(api js.Value, title, text string) {
 	defer func() { _ = recover() }()
 	api.New(title, map[string]any{"body": text, "tag": "phonghop"})

@@ -32,16 +32,16 @@ type settings struct {
 	Size string `hidden:"" help:"Size of the window, e.g. 1280x800." env:"PHONGHOP_SIZE"`
 
 	windowSize fyne.Size
-	// linkTarget holds the parameters of the QR code that opened the page.
+	// linkTarget holds the parameters in the link of the QR code that the user scanned to open the web client.
 	linkTarget shell.QRCodeTarget
-	// sharedDevice means that the referring page marked the device as shared.
+	// sharedDevice is true if the web page that linked to this client said that several people share the device.
 	sharedDevice bool
-	// initialPrefs applies until the user chooses their own preferences.
+	// initialPrefs holds the display preferences that are used until the user chooses different ones.
 	initialPrefs shell.Preferences
 }
 
-// parseInitialPrefs parses the language, theme mode and font percentage passed by another room's page. The preferences
-// method corrects invalid values.
+// parseInitialPrefs parses the language, theme mode and font percentage that the web client of another room passed to
+// this client. Invalid values are corrected later, by the settings.preferences method.
 func (s *settings) parseInitialPrefs(text string) {
 	var language string
 	var mode, percent int
@@ -77,7 +77,8 @@ func (s *settings) applyDefaults() error {
 	return nil
 }
 
-// checkDisplay returns an error if no window can be opened, where Fyne would crash with a stack trace.
+// checkDisplay returns an error if there is no display on which to open a window. Without this check, Fyne would crash
+// with a stack trace.
 func checkDisplay(goos string, getenv func(string) string) error {
 	if goos == "linux" && getenv("DISPLAY") == "" && getenv("WAYLAND_DISPLAY") == "" {
 		return errors.New("no display: neither DISPLAY nor WAYLAND_DISPLAY is set")
@@ -85,10 +86,12 @@ func checkDisplay(goos string, getenv func(string) string) error {
 	return nil
 }
 
-// homeURL returns the web client's only room, or "" for a native client.
+// homeURL returns the URL of the server that served the web client. That server is the only room that the web client
+// can join. In a native client, homeURL returns "".
 func (s *settings) homeURL() string { return pageOrigin() }
 
-// defaultDataDir returns the user's data directory, or "" if there is none; nothing is then saved to disk.
+// defaultDataDir returns the user's data directory. It returns "" if there is no such directory, and in that case the
+// client saves nothing to disk.
 func defaultDataDir() string {
 	dir, err := os.UserConfigDir()
 	if runtime.GOOS == "windows" { // the config directory roams between computers and would take the documents along
@@ -121,8 +124,8 @@ const (
 	keyContrast     = "contrast"
 )
 
-// scopedPrefs scopes preferences to one data directory, so that instances with different directories do not share
-// settings such as language and font size.
+// scopedPrefs keeps a separate set of preferences for each data directory. Client instances with different data
+// directories therefore do not share settings such as language and font size.
 type scopedPrefs struct {
 	fyne.Preferences
 	keySuffix string
@@ -136,7 +139,7 @@ func (s *settings) scopedPrefs(appPrefs fyne.Preferences) scopedPrefs {
 	return scopedPrefs{appPrefs, "@" + hex.EncodeToString(sum[:6])}
 }
 
-// preferences loads the saved preferences. A language given at startup takes priority.
+// preferences loads the saved preferences. A language given at startup overrides the saved language.
 func (s *settings) preferences(appPrefs fyne.Preferences) shell.Preferences {
 	prefs, first := s.scopedPrefs(appPrefs), s.initialPrefs
 	if first == (shell.Preferences{}) {

@@ -36,7 +36,7 @@ func newAutoSignIn(s settings) *autoSignIn {
 	return &autoSignIn{server: s.Server, idOrName: s.As, pin: s.PIN}
 }
 
-// step performs the next step, if any. It is safe for concurrent use.
+// step performs the next step of the automatic sign-in, if a step remains. It is safe for concurrent use.
 func (a *autoSignIn) step(flow signInFlow) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -75,7 +75,7 @@ func (a *autoSignIn) signIn(flow signInFlow) {
 	}
 }
 
-// findPerson finds a person by ID, or by full name if it is unique.
+// findPerson finds a person by ID or by full name. A full name matches only if exactly one person has that name.
 func findPerson(people []device.PersonRow, idOrName string) (meeting.PersonID, bool) {
 	var found meeting.PersonID
 	count := 0

@@ -12,14 +12,16 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
-// Keys in sessionStorage, which is private to a tab, survives reloads and ends with the tab.
+// These are keys in the browser's sessionStorage. Each tab has its own sessionStorage, which survives page reloads and
+// is deleted when the tab closes.
 const (
 	tabKeyStarted    = "phonghop-tab"
 	tabKeyRoute      = "phonghop-stay"
 	tabKeyReloadedAt = "phonghop-loaded"
 )
 
-// getTabItem reads from sessionStorage. Like setTabItem, it fails silently if the browser has none.
+// getTabItem reads a value from the browser's sessionStorage. Like setTabItem, it fails silently if the browser has no
+// sessionStorage.
 func getTabItem(name string) (text string) {
 	defer func() { _ = recover() }()
 	if v := js.Global().Get("sessionStorage").Call("getItem", name); v.Type() == js.TypeString {
@@ -45,7 +47,7 @@ func isResumed() bool {
 	return was
 }
 
-// tabRouteStore saves the user's current screen in the tab.
+// tabRouteStore saves which screen the user is on. It uses the sessionStorage of the browser tab.
 type tabRouteStore struct{}
 
 func routeStore() shell.RouteStore { return tabRouteStore{} }
@@ -62,11 +64,12 @@ func (tabRouteStore) Save(route shell.Route) {
 	}
 }
 
-// minReloadInterval prevents reload loops after a version mismatch.
+// minReloadInterval is the shortest time between two automatic page reloads. It prevents endless reloading when the
+// client and server versions keep differing.
 const minReloadInterval = time.Minute
 
-// reloadOnVersionMismatch reloads the page if the server has another version, which fetches the matching client.
-// Pending commands are saved and sent after the reload.
+// reloadOnVersionMismatch reloads the page if the server's version differs from the client's version. The reload
+// downloads the client that matches the server. Pending commands are saved and sent after the reload.
 func reloadOnVersionMismatch(ctrl *controller.Controller) {
 	why := ctrl.Device.SignIn().ErrorCode
 	if ctrl.Device.Stage() == device.StageSignedIn {

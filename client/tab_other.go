@@ -7,11 +7,13 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
-// isResumed returns false, because every native start is a fresh one.
+// isResumed always returns false. Only the web client can resume an earlier run, after a page reload; a native client
+// always starts afresh.
 func isResumed() bool { return false }
 
 // routeStore returns nil, because a native client always starts at the meeting list.
 func routeStore() shell.RouteStore { return nil }
 
-// reloadOnVersionMismatch does nothing, because only the web client is delivered by the server.
+// reloadOnVersionMismatch does nothing in a native client. Only the web client can get a matching version from the
+// server by reloading.
 func reloadOnVersionMismatch(*controller.Controller) {}

@@ -20,7 +20,8 @@ type acmeFlags struct {
 	ChallengeAddr string `name:"acme-http" help:"Listen address for the HTTP-01 challenge, which the CA sends to port 80. TLS-ALPN-01 is tried first if --listen uses port 443." default:":80" placeholder:"ADDR" env:"PHONGHOP_ACME_HTTP" group:"acme"`
 }
 
-// acmeConfig returns the ACME issuer for the first host name in names, or nil if --acme is not set.
+// acmeConfig returns the settings for obtaining a certificate over ACME for the first of the given host names. It
+// returns nil if --acme is not set.
 func (f acmeFlags) acmeConfig(names []string) (*pki.ACMEConfig, error) {
 	if f.DirectoryURL == "" {
 		return nil, nil //nolint:nilnil // ACME is optional

@@ -77,7 +77,7 @@ type recoveryKeyFlag struct {
 	RecoveryKey string `help:"A file with the key from the recovery sheet, or the key itself (then better by environment). In a terminal it is asked for." placeholder:"FILE" env:"PHONGHOP_RECOVERY_KEY"`
 }
 
-// readKey returns nil if the flag is not set.
+// readKey reads the recovery key that the flag specifies. It returns nil if the flag is not set.
 func (f recoveryKeyFlag) readKey() (*backup.RecoveryKey, error) {
 	if f.RecoveryKey == "" {
 		return nil, nil
@@ -120,7 +120,8 @@ func (f recoveryKeyFlag) openBackupWithKey(path string, out io.Writer) (b *backu
 	return b, true, err
 }
 
-// withExtractedBackup calls use with a temporary data folder that holds a backup's content.
+// withExtractedBackup extracts a backup into a temporary data folder. It then calls the given function with that
+// folder.
 func (f recoveryKeyFlag) withExtractedBackup(ctx context.Context, path string, out io.Writer, use func(dir string) error) error {
 	b, _, err := f.openBackupWithKey(path, out)
 	if err != nil {
@@ -210,7 +211,7 @@ func (c restoreCommand) askForConfirmation(out io.Writer) error {
 	return nil
 }
 
-// describeBackup states the result of Verify and the age of the backup.
+// describeBackup returns a message for the operator with the result of verifying the backup and the backup's age.
 func describeBackup(b *backup.Backup, locked bool, now time.Time) string {
 	var s strings.Builder
 	switch {

@@ -170,7 +170,7 @@ func TestBackupRunsAtMeetingBreakAndClose(t *testing.T) {
 	}
 }
 
-// writeOldFormat writes a backup as earlier versions did.
+// writeOldFormat writes a backup in the file format that earlier versions of the server used.
 func writeOldFormat(t *testing.T, dir, file string) {
 	t.Helper()
 	if err := sqlite.Copy(t.Context(), dir, file); err != nil {

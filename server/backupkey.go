@@ -20,9 +20,9 @@ Chưa xác nhận đã cất phiếu khôi phục (the recovery sheet is not con
   Xác nhận (then confirm): phonghop-server backup-key confirm
 `
 
-// printRecoverySheetOrReminder prints the recovery sheet (the backup key on a page to print) for a new key if a person
-// is at the terminal. Otherwise it prints only a reminder, because the output of a service is logged. A container's
-// terminal is logged too; process ID 1 identifies a container.
+// printRecoverySheetOrReminder prints the recovery sheet, a printable page with the new backup key, if a person is at
+// the terminal. Otherwise it prints only a reminder, so that the key does not end up in a service's log. It also prints
+// only the reminder in a container (process ID 1), because a container's terminal is logged.
 func printRecoverySheetOrReminder(out io.Writer, dataDir, roomName string, isNewKey bool) {
 	key, err := backup.LoadUnconfirmedKey(dataDir)
 	if err != nil {

@@ -49,7 +49,8 @@ func parseListenAddress(listen string) (host string, port uint16, err error) {
 	return host, uint16(number), nil
 }
 
-// clusterConfig validates the flags, and fills in the settings that follow from them.
+// clusterConfig validates the command-line flags and returns the cluster configuration, including the settings that are
+// derived from the flags.
 func (c serveCommand) clusterConfig(options app.Options) (config cluster.Config, err error) {
 	if c.DatabaseURL == "" || c.PlainHTTPAddr != "" || c.MetricsAddr != "" || options.ACME != nil {
 		return config, errClusterFlags
@@ -111,7 +112,8 @@ func (c serveCommand) serveCluster(ctx context.Context, options app.Options, out
 	return errors.Join(err, node.Run(ctx))
 }
 
-// newNode returns a cluster node. The node derives the storage location of each room from at.
+// newNode returns a cluster node. The "at" argument is the base storage location, from which the node derives the
+// location of each room.
 func newNode(config cluster.Config, at app.Location, options app.Options) (node *cluster.Node) {
 	config.OpenTenant = func(ctx context.Context, r cluster.Room, l net.Listener, lease *cluster.Lease) (cluster.Tenant, error) {
 		location, err := at.ForRoom(r.Name, &r)
@@ -133,7 +135,7 @@ func newNode(config cluster.Config, at app.Location, options app.Options) (node 
 	return cluster.New(config)
 }
 
-// runInBackground starts f in the background. The returned function cancels it and waits.
+// runInBackground starts f in the background. The returned function cancels f's context and waits until f returns.
 func runInBackground(ctx context.Context, f func(context.Context)) (stop func()) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	ended := make(chan struct{})
@@ -175,7 +177,7 @@ type addRoomCommand struct {
 	PIN           string `name:"pin" help:"The secretary's PIN. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN"`
 }
 
-// Run adds a room to the cluster. It can be repeated after an interruption.
+// Run adds a room to the cluster. If the command is interrupted, it is safe to run it again.
 func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (err error) {
 	host, port, err := c.joinLinkHostAndPort()
 	if err != nil {
@@ -216,7 +218,8 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 	return err
 }
 
-// createSecretaryAndKeys creates the room's first secretary and keys, and returns its id and fingerprint.
+// createSecretaryAndKeys creates the room's first secretary and the room's keys. It returns the room's ID and key
+// fingerprint.
 func (c addRoomCommand) createSecretaryAndKeys(ctx context.Context, location app.Location, log *slog.Logger) (address discovery.Address, err error) {
 	f, err := app.Open(ctx, location, log)
 	if err != nil {

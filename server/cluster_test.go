@@ -17,8 +17,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// lastTriedPort is the port that freePortOnBothIPs tried last. It stays below the ephemeral range, so that no other
-// test's listener or connection takes a port before the server has bound it.
+// lastTriedPort is the port that freePortOnBothIPs tried last. The ports are below the range that the system assigns
+// automatically. Another test therefore cannot get a chosen port by chance before the server binds it.
 var lastTriedPort = 20_000 + os.Getpid()%100*100
 
 // freePortOnBothIPs returns a new port that is free on both 127.0.0.1 and 127.0.0.2.
@@ -43,8 +43,8 @@ func freePortOnBothIPs(t *testing.T) string {
 	return ""
 }
 
-// The node that owns a room is killed while commands run. The client continues on the other node with the same session
-// and resends the unanswered command; each command is applied once.
+// The test kills the node that serves a room while a client is sending commands. The client connects to the second
+// node, keeps its session and resends the unanswered command. Each command must be applied exactly once.
 func TestClusterFailoverMidCommand(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("each node needs its own loopback address")

@@ -113,7 +113,8 @@ func (a *apiClient) waitAndSignIn(t *testing.T, person string) *apiClient {
 	return a
 }
 
-// openSocket returns a socket and its welcome message, or nil if it is refused.
+// openSocket opens a WebSocket and returns it with the server's welcome message. It returns nil if the server refuses
+// the connection.
 func (a *apiClient) openSocket(t *testing.T, header http.Header) (ws *websocket.Conn, welcome protocol.Message) {
 	tr, _ := a.http.Transport.(*http.Transport)
 	header.Set("Authorization", "Bearer "+a.token)
@@ -129,8 +130,8 @@ func (a *apiClient) openSocket(t *testing.T, header http.Header) (ws *websocket.
 	return ws, welcome
 }
 
-// attachDocument creates meeting m with item i and a PDF, padded by the given number of
-// bytes. It returns the document's path.
+// attachDocument creates a meeting with ID "m" and an agenda item with ID "i", and attaches a PDF. The padding argument
+// is the number of extra bytes in the PDF. It returns the document's path.
 func (a *apiClient) attachDocument(t *testing.T, padding int) string {
 	t.Helper()
 	var file bytes.Buffer

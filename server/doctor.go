@@ -31,7 +31,8 @@ type doctorCommand struct {
 	PrintJSON bool   `name:"json" help:"Print JSON, in the format of GET /v1/health-report."`
 }
 
-// errChecksFailed sets the exit status after the failed checks have been printed.
+// errChecksFailed is returned after the failed checks have been printed, so that the program exits with a failure
+// status.
 var errChecksFailed = errors.New("a check failed")
 
 // Run checks the server and its host, and prints the results.
@@ -74,8 +75,8 @@ func terminalWidth(out io.Writer) int {
 	return defaultWidth
 }
 
-// resolveFromServiceEnv resolves unset flags of the doctor and backup-key commands from the environment file of the
-// installed systemd service.
+// resolveFromServiceEnv supplies a value for a flag that the user did not set. It reads the value from the environment
+// file of the installed systemd service. It applies to the doctor and backup-key commands.
 func resolveFromServiceEnv(c *kong.Context, _ *kong.Path, f *kong.Flag) (any, error) {
 	if c.Selected() == nil || c.Selected().Name != "doctor" && !strings.HasPrefix(c.Command(), "backup-key") || slices.ContainsFunc(f.Envs, func(name string) bool { return os.Getenv(name) != "" }) {
 		return nil, nil
@@ -88,7 +89,8 @@ func resolveFromServiceEnv(c *kong.Context, _ *kong.Path, f *kong.Flag) (any, er
 	return lookupEnvFile(file, f.Envs), nil
 }
 
-// lookupEnvFile returns the last value that an environment file gives to any of names, or nil.
+// lookupEnvFile searches an environment file for assignments to any of the given variable names. It returns the value
+// of the last such assignment, or nil if there is none.
 func lookupEnvFile(file io.Reader, names []string) (value any) {
 	for lines := bufio.NewScanner(file); lines.Scan(); {
 		name, v, ok := strings.Cut(strings.TrimSpace(lines.Text()), "=")

@@ -23,8 +23,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// BenchmarkFirstPage measures the time from uploading a 300-page file until another device, notified over its socket,
-// has the first page at 1,600 px. The baseline writes the same bytes to disk over plain HTTP.
+// BenchmarkFirstPage measures the time from the upload of a 300-page file until a second device has the first page at
+// 1,600 px. The second device learns of the upload over its WebSocket. For comparison, a baseline sends the same file
+// over plain HTTP and only writes it to disk.
 func BenchmarkFirstPage(b *testing.B) {
 	file := largeSampleDocument(b)
 	dir := filepath.Join(b.TempDir(), "data")
@@ -89,7 +90,7 @@ func largeSampleDocument(b *testing.B) []byte {
 	return nil
 }
 
-// subscribe opens a socket on a stream and returns its messages.
+// subscribe opens a WebSocket, subscribes to the given event stream and returns the messages that the socket receives.
 func subscribe(b *testing.B, p *process, client *apiClient, stream string) <-chan string {
 	b.Helper()
 	want, err := keypin.Parse(p.fingerprint)

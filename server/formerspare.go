@@ -19,7 +19,8 @@ import (
 const (
 	spareUnsupportedMessage = "the spare machine is no longer supported; use backups, or PostgreSQL replication (docs/admin/high-availability.md)"
 
-	// successorDialTimeout limits the connection attempt to the spare machine that replaced this server.
+	// successorDialTimeout limits the attempt to connect to the successor, which is the standby machine that took over
+	// from this server.
 	successorDialTimeout = 3 * time.Second
 )
 

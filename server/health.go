@@ -20,8 +20,8 @@ const healthTimeout = 5 * time.Second
 
 var errUnhealthy = errors.New("the server is unhealthy")
 
-// Run checks that the local server responds. A server that is waiting for setup counts as healthy; it listens only on
-// the loopback address.
+// Run checks that the local server responds. A server that is still waiting for its first-time setup also counts as
+// healthy. Such a server listens only on the loopback address.
 func (c healthCommand) Run(ctx context.Context, out io.Writer) error {
 	host, port, err := net.SplitHostPort(c.ListenAddr)
 	if err != nil {
@@ -43,7 +43,8 @@ func (c healthCommand) Run(ctx context.Context, out io.Writer) error {
 // checkHealth requests /healthz over plain HTTP. The setup page answers directly, and a running room redirects to
 // HTTPS.
 func checkHealth(ctx context.Context, address string) (output string, err error) {
-	// Verification is skipped because nothing secret is sent and the certificate may not name this host.
+	// Skip certificate verification. The request contains nothing secret, and the certificate may not be valid for the
+	// host name used here.
 	client := http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // see above
 	defer client.CloseIdleConnections()
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+address+"/healthz", nil)

@@ -40,7 +40,8 @@ const (
 	remoteIP = "127.0.0.77"
 )
 
-// nginx runs the shipped configuration, with only its ports and paths changed.
+// nginx is a test nginx process. It uses the configuration file that is shipped with the server, with only the ports
+// and paths changed.
 type nginx struct {
 	t         *testing.T
 	dir, port string
@@ -119,7 +120,7 @@ func (n *nginx) newClient(host string) *apiClient {
 	return v
 }
 
-// startServer starts a room with the flags that the configuration asks for.
+// startServer starts a room server with the command-line flags that the shipped nginx configuration requires.
 func (n *nginx) startServer(flags ...string) *process {
 	return startServer(n.t, n.t.TempDir(), append(flags, "--room", "R", "--secretary", firstSecretary, "--pin", firstPIN,
 		"--cert", filepath.Join(n.dir, "fullchain.pem"), "--key", filepath.Join(n.dir, "key.pem"))...)
@@ -139,7 +140,8 @@ func (n *nginx) checkLocalOnlyPathsAreDenied(paths ...string) {
 	}
 }
 
-// obtainSignedBallot opens a secret vote in the meeting of attachDocument, and returns a ballot for it.
+// obtainSignedBallot opens a secret vote in the meeting that attachDocument created, and returns a signed ballot for
+// that vote.
 func (a *apiClient) obtainSignedBallot(t *testing.T) protocol.SecretBallot {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	for i, c := range []meeting.Command{

@@ -129,7 +129,8 @@ type apiClient struct {
 	token string
 }
 
-// anonymousClient returns a client that pins the room's key but is not signed in.
+// anonymousClient returns an HTTP client that is not signed in. It accepts only a TLS certificate that matches the
+// room's key.
 func (p *process) anonymousClient() *http.Client {
 	p.t.Helper()
 	want, err := keypin.Parse(p.fingerprint)

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// A rejected PIN is explained and asked for again; the server does not exit.
+// When the user enters a weak PIN, the prompt explains the problem and asks for another PIN. The server does not exit.
 func TestWeakPINPromptsAgain(t *testing.T) {
 	for _, p := range []struct {
 		typed        []string

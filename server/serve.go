@@ -62,7 +62,8 @@ type serveCommand struct {
 	PIN            string `name:"pin" help:"The secretary's PIN: at least 6 digits or 8 characters. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN" group:"first"`
 }
 
-// newBackupScheduler returns nil if scheduled backups are off or left to PostgreSQL's tools.
+// newBackupScheduler creates the scheduler of automatic backups. It returns nil if these backups are disabled, or if
+// the data is in PostgreSQL, which has its own backup tools.
 func (c serveCommand) newBackupScheduler(log *slog.Logger) *backup.Scheduler {
 	folder := backupDir(c.BackupDir, c.DataDir)
 	if folder == "" || c.DatabaseURL != "" {
@@ -149,8 +150,8 @@ func (c serveCommand) serve(ctx context.Context, options app.Options, out io.Wri
 	return s.Run(ctx)
 }
 
-// setUpRoom creates the room from the flags, terminal prompts or the setup page. If ctx ends first, it may return nil
-// without a room.
+// setUpRoom creates the room, using values from the flags, terminal prompts or the setup page. If ctx is canceled
+// first, setUpRoom may return a nil error although no room was created.
 func (c serveCommand) setUpRoom(ctx context.Context, f *app.DataDir, options app.Options, out io.Writer) error {
 	if c.ServeSetupPage && (c.RoomName == "" || c.SecretaryName == "" || c.PIN == "") {
 		return app.RunSetupPage(ctx, f, options, func(url string) {
@@ -165,7 +166,7 @@ func (c serveCommand) setUpRoom(ctx context.Context, f *app.DataDir, options app
 	return err
 }
 
-// promptFirstStart prompts in the terminal for the missing first-start values.
+// promptFirstStart asks in the terminal for the values that are needed to create the room and are still empty in setup.
 func promptFirstStart(setup app.RoomSetup, out io.Writer) (app.RoomSetup, error) {
 	if setup.RoomName != "" && setup.SecretaryName != "" && setup.PIN != "" {
 		return setup, nil
@@ -269,7 +270,7 @@ func errorWithHint(err error) string {
 
 const useOriginalStoresHint = "give the folder, --database (PHONGHOP_DATABASE) and --files (PHONGHOP_FILES) as they were when the room was created"
 
-// errorHints lists what to do about each error. The first match is used.
+// errorHints pairs known errors with advice for the administrator. The first entry that matches an error is used.
 var errorHints = []struct {
 	err  error
 	text string

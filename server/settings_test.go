@@ -8,7 +8,8 @@ import (
 	"testing"
 )
 
-// The server reads the file given by --config. The file has a weak PIN, so the server exits with an error.
+// The server reads the settings file given by --config. The test puts a weak PIN in the file, so an error about that
+// PIN proves that the file was read.
 func TestSettingsFile(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "server.json")

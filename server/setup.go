@@ -20,7 +20,8 @@ type setupCommand struct {
 	PIN           string `name:"pin" help:"The secretary's PIN. Prefer the environment variable." placeholder:"PIN" env:"PHONGHOP_PIN"`
 }
 
-// setupTimeout bounds each request. Hashing and saving the PIN can be slow.
+// setupTimeout limits each request to the setup page. It is long because the server can be slow to hash and save the
+// PIN.
 const setupTimeout = time.Minute
 
 var errNotAwaitingSetup = errors.New("no server is waiting for setup at this address: either the room exists already, or the service is not running")

@@ -11,8 +11,8 @@ import (
 	"testing"
 )
 
-// A service has no terminal. It waits on the loopback address for setup by browser or by the setup command, and then
-// serves the room.
+// A server that runs as a system service cannot prompt in a terminal. It listens on the loopback address until a
+// browser or the setup command creates the room, and then serves that room.
 func TestSetupPageCreatesRoom(t *testing.T) {
 	cmd := serverCommand(t, "serve", "--data", filepath.Join(t.TempDir(), "data"), "--listen", "127.0.0.1:0", "--no-mdns", "--first-page")
 	out, err := cmd.StdoutPipe()

@@ -101,7 +101,8 @@ func (p *verifyLogPrinter) printChain(name string, c codec.ChainReport) {
 	p.printLine("          head %s\n", c.HeadHash)
 }
 
-// maxPrintedProblems limits the output when a whole table was changed.
+// maxPrintedProblems is the maximum number of problems that verify-log prints. It keeps the output short even if every
+// row of a table was altered.
 const maxPrintedProblems = 50
 
 func (p *verifyLogPrinter) printReport(r verifylog.Report) {

@@ -37,8 +37,8 @@ func noError(t *testing.T, err error) {
 	}
 }
 
-// newRoomWithAllDataKinds builds a closed room that has every kind of stream, record and list row, and returns its
-// data folder. database is a PostgreSQL URL, or "" for SQLite.
+// newRoomWithAllDataKinds creates a room that contains every kind of stored data, shuts the room down, and returns its
+// data folder. The database argument is a PostgreSQL URL, or "" for SQLite.
 func newRoomWithAllDataKinds(t *testing.T, database string) (dir string) {
 	t.Helper()
 	dir = filepath.Join(t.TempDir(), "data")
@@ -60,7 +60,8 @@ func newRoomWithAllDataKinds(t *testing.T, database string) (dir string) {
 	return dir
 }
 
-// putDocument stores a document directly, which avoids compiling the PDF renderer.
+// putDocument writes a document directly to the store instead of uploading it. An upload would first have to compile
+// the PDF renderer.
 func putDocument(t *testing.T, location app.Location) (hash string) {
 	t.Helper()
 	ctx := t.Context()
@@ -190,7 +191,8 @@ func (f *verifyLogFixture) runSecretVote() {
 	f.mustDo(meeting.AnnounceVote{Item: "i", Vote: "secret"})
 }
 
-// writePrivateNotes writes private notes and turns pages, so that the store deletes entries which newer ones replace.
+// writePrivateNotes writes private notes and turns pages. Some of the new log entries replace older ones, so the store
+// deletes the older entries.
 func (f *verifyLogFixture) writePrivateNotes() {
 	cmds := []meeting.Command{meeting.AddStroke{Item: "i", Document: "d", Stroke: textNoteStroke()}}
 	for n := range 6 {
@@ -202,7 +204,7 @@ func (f *verifyLogFixture) writePrivateNotes() {
 	}
 }
 
-// createTasks assigns so many tasks that the person's stream gets a snapshot.
+// createTasks assigns enough tasks to one person that the server saves a snapshot of that person's task events.
 func (f *verifyLogFixture) createTasks() {
 	for n := range 300 {
 		send := task.Assign{Ref: task.Ref{Task: task.ID(fmt.Sprint("t", n))}, Description: "cấp 2 tỷ", Assigner: task.Party{Person: firstSecretaryID}, Assignee: task.Party{Person: firstSecretaryID}}

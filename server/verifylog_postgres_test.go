@@ -18,7 +18,8 @@ import (
 
 const postgresReplaceSQL = "convert_to(replace(convert_from(%s, 'UTF8'), '%s', '%s'), 'UTF8')"
 
-// checkTamperingIsDetected applies each statement to a fresh copy of a database.
+// checkTamperingIsDetected runs each tampering SQL statement on a fresh copy of a database, and checks that verify-log
+// reports the change.
 func checkTamperingIsDetected(t *testing.T, server *pgtest.Server, original, schema string, cases []tamperCase, args ...string) {
 	t.Helper()
 	args = append(args, "--seen", verifyAndReturnHeadHash(t, append(args, "--database", original)...))
@@ -54,7 +55,8 @@ func TestVerifyLogFindsTamperingInPostgreSQL(t *testing.T) {
 	}
 }
 
-// The room is moved from SQLite, so this also shows that digests survive the move.
+// The test room is created in SQLite and then moved to PostgreSQL, so this test also shows that the stored hashes stay
+// valid after the move.
 func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 	server := pgtest.Start(t, "fsync=off")
 	database := server.Database(t)

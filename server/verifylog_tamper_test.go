@@ -45,11 +45,12 @@ func wantMismatch(t *testing.T, want string, args ...string) {
 	}
 }
 
-// tamperCase is one SQL statement, and what verify-log must print after it.
+// tamperCase is an SQL statement that alters stored data, and the text that verify-log must print after that change.
 type tamperCase struct{ sql, want string }
 
-// tamperCases returns statements that both databases accept. replace is the format of an expression that replaces text
-// in a blob column: column, old, new.
+// tamperCases returns test cases whose SQL works in both SQLite and PostgreSQL. The replace argument is a format string
+// for an SQL expression that replaces text in a blob column. Its operands are the column, the old text and the new
+// text.
 func tamperCases(replace string) []tamperCase {
 	edit := func(table, column, old, with string) string {
 		return fmt.Sprintf("UPDATE %s SET %s = "+replace, table, column, column, old, with)
@@ -187,7 +188,8 @@ func TestVerifyLogChecksFilesInABucket(t *testing.T) {
 	wantMismatch(t, "does not have that hash", "--data", dir, "--files", bucket.Address)
 }
 
-// In a room of the previous version, some stored data is not in the hash chain, and list rows lack newer fields.
+// A room created by the previous program version has data that the hash chain does not cover, and rows that lack newer
+// fields. The first start of the new version adds that data to the chain.
 func TestFirstStartAddsOldDataToHashChain(t *testing.T) {
 	dir := newRoomWithAllDataKinds(t, "")
 	sqlitetest.Alter(t, dir, `DELETE FROM entry WHERE stream IN (SELECT id FROM stream WHERE name LIKE 'records/%');

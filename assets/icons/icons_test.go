@@ -118,7 +118,8 @@ func TestFlattenPath(t *testing.T) {
 	}
 }
 
-// A half circle is on the side given by its sweep flag and keeps its radius.
+// An SVG arc that forms a half circle bends to the side that its sweep flag selects. All points of the arc lie on the
+// circle.
 func TestArcFollowsSweepFlag(t *testing.T) {
 	for data, y := range map[string]float64{"M0 5A5 5 0 0 1 10 5": 0, "M0 5A5 5 0 0 0 10 5": 10} {
 		s, err := flattenPath(data)

@@ -16,8 +16,8 @@ type userAction struct {
 	body       json.RawMessage
 }
 
-// simulatedUser generates the random actions of one person. No two people change the same value, so the ledger can
-// predict the final state.
+// simulatedUser generates the random actions of one person. No two people change the same value, so the order of their
+// actions does not matter. This lets the ledger (the test's record of all commands) predict the final state.
 type simulatedUser struct {
 	room      *testRoom
 	user      person

@@ -75,8 +75,8 @@ func (tr *testRoom) fetchServerState() (*ledger.State, error) {
 	return s, nil
 }
 
-// diffWithServer compares the device's replica with the server's snapshots for the same person, and describes each
-// stream that still differs after 20 s.
+// diffWithServer compares the device's local copy of each stream with the snapshot that the server sends to the
+// device's user. It describes each stream that still differs after 20 s.
 func (d *device) diffWithServer() ([]string, error) {
 	var out []string
 	for until := time.Now().Add(20 * time.Second); ; { // the last events may still be in flight
@@ -111,8 +111,8 @@ func (d *device) diffWithServer() ([]string, error) {
 	}
 }
 
-// resendAnsweredCommands resends the client's commands that have a final answer, and returns their number. The ledger
-// checks that the answers do not change.
+// resendAnsweredCommands resends the client's commands that already have a final answer, and returns how many it
+// resent. The ledger checks that each new answer equals the original answer.
 func (tr *testRoom) resendAnsweredCommands(p person, clientID string, backupTime time.Time) (int, error) {
 	all := tr.ledger.CommandIDsWithFinalAnswer(clientID, backupTime)
 	if len(all) == 0 {

@@ -51,8 +51,9 @@ func (f *clusterFaultInjector) inject(ctx context.Context, deadline time.Time) e
 	return err
 }
 
-// watchRoomOwner watches which server owns the room. It records each change in the ledger as a server kill, because
-// the new owner knows only what is in the database.
+// watchRoomOwner watches which server of the cluster runs the room. When another server takes over, the previous
+// server's unsaved state is lost, as after a kill. watchRoomOwner therefore records each takeover in the ledger as a
+// server kill.
 func (f *clusterFaultInjector) watchRoomOwner(ctx context.Context) {
 	last := ""
 	for ctx.Err() == nil {
@@ -115,8 +116,8 @@ func (f *clusterFaultInjector) killServer() error {
 	return nil
 }
 
-// measureFailover records how soon the room answers after its owner was killed. It discards the sample if the database
-// stopped or restarted meanwhile.
+// measureFailover records how soon the room answers again after the server that ran the room was killed. It discards
+// the measurement if the database stopped or restarted during that time.
 func (f *clusterFaultInjector) measureFailover() {
 	away, began := f.databaseChangeCount(), time.Now()
 	if err := f.room.waitHealthy(); err != nil {

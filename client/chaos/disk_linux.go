@@ -45,7 +45,8 @@ func (d *tmpfsDisk) restoreFreeSpace() error {
 }
 
 func (d *tmpfsDisk) close() error {
-	// Unmount lazily: the page renderers of a killed server exit a moment later.
+	// Unmount lazily, because the file system may still be in use: the page renderer processes of a killed server exit
+	// a moment after the server.
 	return exec.Command("umount", "-l", d.dir).Run() //nolint:noctx,gosec // returns immediately
 }
 

@@ -65,8 +65,9 @@ func (t *failoverRun) powerOffPrimary(ctx context.Context) error {
 	return t.awaitFailover(ctx)
 }
 
-// reportAcksAsViolations reports a violation for each write that was sent after since and was acknowledged. It checks
-// only the writes of the given client and of the given host's database. An empty client or host matches any.
+// reportAcksAsViolations reports a violation for each acknowledged write that was sent after the given time. It checks
+// only the writes of the given client and of the given host's database. An empty client matches all clients, and an
+// empty host matches all hosts.
 func (t *failoverRun) reportAcksAsViolations(since time.Time, client, host, reason string) {
 	now := time.Now()
 	for _, a := range append(acksBetween(t.room.ledger.Acks(), since, now, client), acksBetween(t.probe.copyConfirmedCommits(), since, now, host)...) {
@@ -93,8 +94,8 @@ func (t *failoverRun) injectNetworkPartition(ctx context.Context) error {
 	return nil
 }
 
-// blockReplication blocks only the replication traffic. Patroni then knows of no synchronous
-// standby and promotes none, so the case ends with the documented manual step.
+// blockReplication blocks only the database replication traffic. Patroni (the PostgreSQL failover manager) then has no
+// synchronous standby to promote. The test case therefore ends with the manual recovery step from the documentation.
 func (t *failoverRun) blockReplication(ctx context.Context) error {
 	ports, err := t.primary.database.query(ctx, "postgres", "SELECT string_agg(DISTINCT client_port::text, ',') FROM pg_stat_replication")
 	standbys := t.otherHosts(t.primary)
@@ -216,8 +217,8 @@ func (t *failoverRun) download(ctx context.Context, path string) ([]byte, error)
 	return io.ReadAll(resp.Body)
 }
 
-// failOverDuringSecretVote checks that the server that takes over the room has the secret vote's key, while the
-// previous server is still off.
+// failOverDuringSecretVote causes a failover during a secret vote. It checks that the server that takes over the room
+// has the vote's key, even though the failed server is still off.
 func (t *failoverRun) failOverDuringSecretVote(ctx context.Context) error {
 	key, err := t.room.secretVoteKey()
 	if err != nil {

@@ -116,8 +116,8 @@ func (d *deployment) installPatroni(ctx context.Context) error {
 	}
 	for _, path := range []string{":2379/version", ":2380/version", ":8008/patroni"} {
 		url := "https://" + d.hosts[0].address + path
-		// etcd's peer port also requires the client to have the address of one of the hosts. The test process has no
-		// such address.
+		// etcd's peer port also checks that the client's IP address belongs to one of the deployment's hosts. The test
+		// process does not have such an address.
 		if err := getJSON(ctx, d.patroniClient, url, new(any)); err != nil && !strings.HasPrefix(path, ":2380") {
 			return err
 		}
@@ -171,7 +171,7 @@ func (d *deployment) otherHosts(except *testHost) []*testHost {
 	return slices.DeleteFunc(slices.Clone(d.hosts), func(o *testHost) bool { return o == except })
 }
 
-// nextReachableHost returns the reachable hosts in turn.
+// nextReachableHost returns the next reachable host in round-robin order.
 func (d *deployment) nextReachableHost() (h *testHost) {
 	for range d.hosts {
 		if h = d.hosts[int(d.nextHostIndex.Add(1))%len(d.hosts)]; h.reachable.Load() {
@@ -266,8 +266,9 @@ func (d *deployment) undoFaults(ctx context.Context) error {
 	return d.awaitServers(ctx)
 }
 
-// moveRoom makes the server on the primary database's host own the room; if onPrimary is false, another server must own
-// it. It does so by pausing the servers that must not own the room.
+// moveRoom controls which server runs the room. If onPrimary is true, the server on the primary database's host must
+// run it; otherwise a server on another host must. moveRoom forces the move by pausing the servers that must not run
+// the room.
 func (d *deployment) moveRoom(ctx context.Context, primary *testHost, onPrimary bool) error {
 	placed := func() bool {
 		owner, err := primary.database.query(ctx, "phonghop", "SELECT owner FROM phonghop.room")

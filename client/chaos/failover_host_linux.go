@@ -40,7 +40,7 @@ func runShell(ctx context.Context, script string, args ...string) error {
 	return err
 }
 
-// prepareSandbox creates the network, which has no route to anywhere else.
+// prepareSandbox creates the virtual network for the simulated hosts. This network has no route to any outside network.
 func prepareSandbox(ctx context.Context, logDir string) error {
 	// The log folder may be under /run, and the sandbox is about to mount an empty file system there.
 	if strings.HasPrefix(logDir, "/run/") {
@@ -124,7 +124,8 @@ func (h *testHost) boot(ctx context.Context, program string) error {
 	if _, err := out.Read(make([]byte, 16)); err != nil {
 		return fmt.Errorf("boot %s: %w", h.name, err)
 	}
-	// The server stays in the test's PID namespace, where it can be paused and waited for.
+	// The server process stays in the test's PID namespace, so that the test can pause the process and wait for its
+	// exit.
 	wrapper := fmt.Sprintf(`#!/bin/sh
 		exec nsenter -t %d -n -m unshare --mount-proc sh -ec 'set -a; . /etc/phonghop/server.env; exec "$@"' sh '%s' "$@"
 		`, cmd.Process.Pid, program)
@@ -146,7 +147,7 @@ func (h *testHost) runHAScript(ctx context.Context, script string, args ...strin
 	return runCommand(ctx, h.commandLineOnHost(append([]string{path}, args...)...)...)
 }
 
-// startPatroni does what Debian's etcd.service and patroni.service do.
+// startPatroni starts etcd and Patroni on the host in the same way as Debian's etcd.service and patroni.service.
 func (h *testHost) startPatroni(ctx context.Context) error {
 	const script = `(set -a; . /etc/default/etcd; exec setpriv --reuid etcd --regid etcd --init-groups etcd) >>"$1-etcd.log" 2>&1 &
 		HOME=/var/lib/postgresql setpriv --reuid postgres --regid postgres --init-groups patroni /etc/patroni/config.yml >>"$1-patroni.log" 2>&1 &`

@@ -38,8 +38,8 @@ func (cfg config) runFailoverTest() int {
 	return 0
 }
 
-// runInSandbox runs this program again as the first process of new PID, network and mount
-// namespaces. However it ends, the kernel removes every process, link and mount of the test.
+// runInSandbox runs this program again as the first process of new PID, network and mount namespaces. When that process
+// ends for any reason, the kernel removes all processes, network links and mounts of the test.
 func (cfg config) runInSandbox() error {
 	if _, err := selectCases(cfg.failoverCaseNames); err != nil {
 		return err
@@ -252,7 +252,8 @@ func (t *failoverRun) connectDevices(p config, baseRoom *testRoom) (r *testRun, 
 	return r, closeNetworks, nil
 }
 
-// roomConnectedThrough returns a testRoom with the same ledger that connects through the given servers and proxy.
+// roomConnectedThrough returns a testRoom that connects through the given servers and proxy. The returned room records
+// its traffic in the ledger of the current test case.
 func (t *failoverRun) roomConnectedThrough(servers backend, via *proxy) *testRoom {
 	return &testRoom{backend: servers, proxy: via, ledger: t.room.ledger, serverKeyPin: t.room.serverKeyPin, people: t.room.people, http: t.room.http}
 }
@@ -300,8 +301,8 @@ func (t *failoverRun) awaitWrites(ctx context.Context, primary *testHost) error 
 	})
 }
 
-// undoFaultsAndWait undoes every fault. Devices then go on writing for a few cycles of Patroni, because a returning
-// old primary can also cause violations.
+// undoFaultsAndWait undoes every fault and then lets the devices write for a few more Patroni cycles. The wait is
+// needed because the old primary database can also cause violations when it rejoins the cluster.
 func (t *failoverRun) undoFaultsAndWait(ctx context.Context) error {
 	t.logEvent("healing")
 	if err := t.undoFaults(ctx); err != nil {
@@ -315,7 +316,8 @@ func (t *failoverRun) undoFaultsAndWait(ctx context.Context) error {
 	return t.awaitWrites(ctx, primary)
 }
 
-// audit compares devices, ledger and probe with what the servers and the database hold now.
+// audit checks that the servers and the database now contain the data that the devices, the ledger and the commit probe
+// have recorded.
 func (t *failoverRun) audit(ctx context.Context, r *testRun) error {
 	for _, s := range append(ledger.FindSplitBrain(t.room.ledger.Acks()), ledger.FindSplitBrain(t.probe.copyConfirmedCommits())...) {
 		t.fail(splitBrain, "%s", s)
@@ -351,7 +353,8 @@ func (t *failoverRun) audit(ctx context.Context, r *testRun) error {
 // splitBrain is the violation in which a node acknowledges a write that it is not allowed to accept.
 const splitBrain ledger.Kind = "split brain"
 
-// acksBetween returns the writes of a client (any if "") that were both sent and acknowledged in a period.
+// acksBetween returns the client's writes that were both sent and acknowledged between the two given times. An empty
+// client selects the writes of all clients.
 func acksBetween(acks []ledger.Ack, from, to time.Time, client string) []ledger.Ack {
 	return slices.DeleteFunc(acks, func(a ledger.Ack) bool {
 		return a.SentAt.Before(from) || a.ReceivedAt.After(to) || client != "" && a.Client != client
@@ -399,7 +402,7 @@ func printResults(results []caseResult) (passed int) {
 	return passed
 }
 
-// waitFor polls a condition. Its deadline is reached only if the test hangs.
+// waitFor polls until the condition is true. Its timeout is long enough to expire only if the test hangs.
 func waitFor(ctx context.Context, description string, condition func() bool) error {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()

@@ -24,8 +24,8 @@ const probeSchema = `CREATE TABLE probe (id text PRIMARY KEY);
 		RETURN left(pg_walfile_name(pg_current_wal_lsn()), 8);
 	END $$`
 
-// commitProbe tries to commit on every host four times a second, with psql and without any code of the product. It
-// shows when the database itself is back, and whether two hosts confirm commits.
+// commitProbe tries to commit a row on every host four times a second. It uses psql and no code of the product. The
+// results show when the database accepts writes again, and whether two hosts confirm commits at the same time.
 type commitProbe struct {
 	attempts atomic.Uint64
 
@@ -42,8 +42,8 @@ func (p *commitProbe) run(ctx context.Context, h *testHost) {
 	}
 }
 
-// commitUntilDisconnected writes over one connection until it ends. A commit is never cancelled, because PostgreSQL
-// reports a cancelled wait for the standby as a success.
+// commitUntilDisconnected commits rows over one database connection until the connection ends. It never cancels a
+// commit: if a commit is cancelled while it waits for the standby, PostgreSQL still reports success.
 func (p *commitProbe) commitUntilDisconnected(ctx context.Context, h *testHost) {
 	cmd := h.database.newCommand(ctx, "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-h", h.database.dir, "-U", "postgres")
 	in, err := cmd.StdinPipe()

@@ -121,8 +121,8 @@ func (pc *proxyConn) reset() {
 	}
 }
 
-// scheduleResets picks each connection with the given probability, schedules its reset after a random number of bytes,
-// and returns how many it picked.
+// scheduleResets selects each open connection with the given probability. Each selected connection is reset after a
+// random number of further bytes. scheduleResets returns the number of selected connections.
 func (px *proxy) scheduleResets(random *rand.Rand, probability float64) (count int) {
 	px.mu.Lock()
 	defer px.mu.Unlock()

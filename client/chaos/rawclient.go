@@ -12,8 +12,8 @@ import (
 	"github.com/gorilla/websocket"
 )
 
-// rawClient is a client written only from the protocol specification. At random it ignores the answers, sends more
-// commands, drops the connection and resends everything pending [C9].
+// rawClient is a test client that follows only the protocol specification. At random moments it starts to ignore the
+// server's answers, sends more commands and drops the connection. It then resends all unanswered commands [C9].
 type rawClient struct {
 	simulatedUser
 	clientID string
@@ -104,7 +104,8 @@ func (rc *rawClient) enqueue(a userAction) []byte {
 	return rc.encode(w)
 }
 
-// encode returns the message for a command, with "after" set to the previous pending one [C6].
+// encode returns the message for a command. The message's "after" field contains the ID of the previous unanswered
+// command [C6].
 func (rc *rawClient) encode(cmd pendingCommand) []byte {
 	m := jsonObject{"type": "command", "command": cmd.id, "stream": cmd.streamName, "body": cmd.body}
 	private := func(o pendingCommand) bool { return strings.HasPrefix(o.streamName, "person/") }
@@ -131,8 +132,8 @@ func (rc *rawClient) send(ws *websocket.Conn, data []byte) error {
 	return ws.WriteMessage(websocket.TextMessage, data)
 }
 
-// readLoop reads until the connection ends. The ledger gets every message; the client ignores them once ignoreAnswers
-// is closed.
+// readLoop reads messages until the connection ends, and records every message in the ledger. After the ignoreAnswers
+// channel is closed, the client no longer processes the messages.
 func (rc *rawClient) readLoop(ws *websocket.Conn, welcome, ignoreAnswers chan struct{}) {
 	for {
 		_ = ws.SetReadDeadline(time.Now().Add(12 * time.Second))

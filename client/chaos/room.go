@@ -37,8 +37,8 @@ type backend interface {
 	logTail() string     // returns the end of the servers' logs
 }
 
-// waitSocketsClosed waits, for at most a minute, until all messages of a killed server have been read. The ledger would
-// attribute messages that are read later to the restarted server.
+// waitSocketsClosed waits, for at most a minute, until the clients have read all messages of a killed server. Without
+// this wait, the ledger would treat a late message as a message from the restarted server.
 func (tr *testRoom) waitSocketsClosed() {
 	for until := time.Now().Add(time.Minute); tr.openSocketCount.Load() > 0 && time.Now().Before(until); {
 		time.Sleep(10 * time.Millisecond)
@@ -251,7 +251,8 @@ func samplePDF() ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// dial opens a WebSocket and sends hello. The first message to read is the welcome.
+// dial opens a WebSocket and sends the "hello" message. The first message that the caller reads from the socket is the
+// server's "welcome" message.
 func (tr *testRoom) dial(p person, client, url string, streams ...string) (*websocket.Conn, error) {
 	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(tr.serverKeyPin), HandshakeTimeout: 3 * time.Second}
 	ws, resp, err := d.Dial(strings.Replace(url, "https:", "wss:", 1)+"/v1/socket", http.Header{"Authorization": {"Bearer " + p.token}})

@@ -102,7 +102,7 @@ func (r *testRun) runWithFaults(ctx context.Context, inject func(context.Context
 	return r.runClients(ctx, func(ctx context.Context) error { return inject(ctx, time.Now().Add(r.duration)) })
 }
 
-// runClients runs all clients until the given function returns, then waits until every command is answered.
+// runClients runs all clients until the callback returns. It then waits until the server has answered every command.
 func (r *testRun) runClients(ctx context.Context, during func(context.Context) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -196,8 +196,8 @@ func (r *testRun) audit(v *violationSummary) error {
 	return nil
 }
 
-// resendAnsweredCommands resends all commands that have a final answer. A non-zero backupTime limits them to those in
-// the backup.
+// resendAnsweredCommands resends all commands that have a final answer. If backupTime is not zero, it resends only the
+// commands contained in the backup that began at that time.
 func (r *testRun) resendAnsweredCommands(backupTime time.Time) (count int, err error) {
 	each := func(p simulatedUser, client string) {
 		n, failed := r.room.resendAnsweredCommands(p.user, client, backupTime)
@@ -212,9 +212,9 @@ func (r *testRun) resendAnsweredCommands(backupTime time.Time) (count int, err e
 	return count, err
 }
 
-// verifyRestore restores the backup and resends the commands that were answered before the backup began. They must get
-// the same answers. The devices have newer data than the backup; they must converge to the restored state and keep
-// working.
+// verifyRestore restores the backup and resends the commands that were answered before the backup began. Each command
+// must get its original answer. The devices have newer data than the backup, and they must adopt the restored state and
+// keep working.
 func (r *testRun) verifyRestore(ctx context.Context, v *violationSummary) error {
 	s := r.server
 	s.kill()
@@ -253,7 +253,7 @@ func (r *testRun) verifyRestore(ctx context.Context, v *violationSummary) error 
 	return r.audit(v)
 }
 
-// signInAgain replaces all tokens, because a restore ends every sign-in.
+// signInAgain signs everybody in again to get new tokens, because restoring a backup invalidates all existing tokens.
 func (r *testRun) signInAgain() (err error) {
 	byID := map[string]person{}
 	for i, p := range r.room.people {

@@ -71,7 +71,8 @@ func (sched *faultSchedule) injectNext() error {
 	return next()
 }
 
-// skewClock shifts a server's clock by up to an hour, if it has a skewed clock.
+// skewClock shifts a server's clock by up to an hour. It does nothing if the server was not built with the adjustable
+// test clock.
 func (sched *faultSchedule) skewClock(s *server) error {
 	by := time.Duration(sched.random.IntN(2*3600)-3600) * time.Second
 	if s.clock == nil {

@@ -39,7 +39,8 @@ func main() {
 	}
 }
 
-// writeWebClientFiles writes built.json last, so that an interrupted build does not look complete.
+// writeWebClientFiles writes the files of the web client to outputDir. It writes built.json last, so that an
+// interrupted build does not look complete.
 func writeWebClientFiles(wasmPath, wasmExecPath, outputDir string, quality int) error {
 	data, err := os.ReadFile(wasmPath) //nolint:gosec // the path comes from the command line
 	if err != nil {

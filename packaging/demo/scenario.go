@@ -120,8 +120,8 @@ func (s *scenario) openMeeting(ctx context.Context) error {
 	return s.waitForFollowerCount(ctx, 1)
 }
 
-// openPresentedPage taps the primary button on every screen except the projector, which shows the presented page by
-// itself.
+// openPresentedPage opens the page that is being presented, by tapping the primary button on each screen. It skips the
+// projector, which shows that page automatically.
 func (s *scenario) openPresentedPage(ctx context.Context) error {
 	for _, sc := range s.screens {
 		if sc.Spec.Role == "projector" {
@@ -200,14 +200,16 @@ func (s *scenario) closeMeeting(ctx context.Context) error {
 	return s.saveScreenshots(ctx, "-closed")
 }
 
-// waitForFollowerCount waits until at least minFollowers people follow the presenter.
+// waitForFollowerCount waits until at least minFollowers people follow the presenter, that is, their screens show the
+// presenter's page.
 func (s *scenario) waitForFollowerCount(ctx context.Context, minFollowers int64) error {
 	return s.WaitFor(ctx, fmt.Sprintf("%d people follow the presenter", minFollowers), func(context.Context) (bool, error) {
 		return s.followers.Count.Load() >= minFollowers, nil
 	})
 }
 
-// doAndWaitForChange calls do and waits until every screen has changed and is stable.
+// doAndWaitForChange runs the given action. Then it waits until each of the given screens has changed and has stopped
+// changing.
 func (s *scenario) doAndWaitForChange(ctx context.Context, screens []*harness.Screen, do func() error) error {
 	if err := do(); err != nil {
 		return err
@@ -230,7 +232,7 @@ func (s *scenario) doAndWaitForChange(ctx context.Context, screens []*harness.Sc
 	return nil
 }
 
-// waitForContent waits until a screen has content and is stable.
+// waitForContent waits until the screen shows content and its image has stopped changing.
 func (s *scenario) waitForContent(ctx context.Context, sc *harness.Screen) error {
 	return s.WaitFor(ctx, sc.Spec.Name+" shows something", func(ctx context.Context) (bool, error) {
 		now, err := sc.Screenshot(ctx)

@@ -8,7 +8,8 @@ import (
 	"testing"
 )
 
-// The notices also cover code bundled inside dependencies.
+// Every third-party component must have a licence notice. This includes third-party code that is bundled inside our
+// dependencies.
 func TestEveryComponentHasNotice(t *testing.T) {
 	linked, err := allLinkedPackages()
 	if err != nil {

@@ -36,7 +36,8 @@ type thirdPartyComponent struct {
 	noticeTexts []string
 }
 
-// writeNotices writes the notices of all linked packages, or returns an error that lists those without one.
+// writeNotices writes the licence notices of all linked packages. If some packages have no notice, it returns an error
+// that lists these packages.
 func writeNotices(out io.Writer, linked []goListPackage) error {
 	own, err := goStdlibComponent()
 	parts, missing := []thirdPartyComponent{own}, []error{err}
@@ -83,9 +84,9 @@ func goStdlibComponent() (thirdPartyComponent, error) {
 	return readComponent("Go "+version, []string{root})
 }
 
-// licenceDirs returns the directories to search for the licences of p: those from the module root down to p, and
-// subdirectories with licensed C sources. For a package of this project, it returns only p's directory, and only if
-// that directory has its own licence.
+// licenceDirs returns the directories to search for the licences of package p. They are the directories from the module
+// root down to p, and the subdirectories that contain licensed C sources. For a package of this project, it returns
+// only p's directory, and only if that directory has its own licence.
 func licenceDirs(p goListPackage) []string {
 	if p.Module.Main {
 		if _, err := readComponent("", []string{p.Dir}); err != nil || p.Dir == p.Module.Dir {
@@ -106,7 +107,8 @@ func licenceDirs(p goListPackage) []string {
 	return out
 }
 
-// readComponent collects the notice files in the directories. It fails if none is a licence.
+// readComponent collects the notice files in the given directories. It returns an error if none of the files is a
+// licence.
 func readComponent(name string, folders []string) (thirdPartyComponent, error) {
 	p, ok := thirdPartyComponent{name: name}, false
 	slices.Sort(folders)

@@ -29,7 +29,8 @@ const (
 //go:embed known-differences.txt
 var knownDifferencesFile string
 
-// knownDifferences returns the reasons in known-differences.txt, by file name.
+// knownDifferences reads known-differences.txt. It returns a map from a PDF file name to the reason why our output for
+// that file differs from Poppler's.
 func knownDifferences() map[string]string {
 	out := map[string]string{}
 	for line := range strings.Lines(knownDifferencesFile) {
@@ -51,7 +52,7 @@ type comparison struct {
 	comparedPageCount, differingPageCount, knownDifferencePageCount int
 }
 
-// compareFile compares the first pages of a file.
+// compareFile compares our output with Poppler's output for the first pages of a PDF file.
 func (c *comparison) compareFile(ctx context.Context, path string) error {
 	info, err := c.ourRenderer.Inspect(ctx, path)
 	var refusal *document.Refusal
@@ -82,7 +83,8 @@ func (c *comparison) compareFile(ctx context.Context, path string) error {
 	return nil
 }
 
-// comparePage describes the differences on a page, or returns "".
+// comparePage describes how our output for one page differs from Poppler's output. It returns "" if there is no
+// difference.
 func (c *comparison) comparePage(ctx context.Context, path string, page int) (string, error) {
 	var out []string
 	read, err := c.ourRenderer.Text(ctx, path, page)

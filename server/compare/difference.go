@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// compareWords compares two texts regardless of word order, which is ambiguous for columns and tables. similarity is 1 if
-// all words match.
+// compareWords compares the words of two texts. It ignores word order, because columns and tables have no single
+// correct reading order. The similarity result is 1 if all words match.
 func compareWords(ours, theirs string) (similarity float64, onlyOurs, onlyTheirs []string) {
 	a, b := splitWords(ours), splitWords(theirs)
 	counts := map[string]int{}
@@ -40,13 +40,13 @@ func compareWords(ours, theirs string) (similarity float64, onlyOurs, onlyTheirs
 // dehyphenate joins words that are hyphenated at the end of a line, as Poppler does.
 var dehyphenate = strings.NewReplacer("-\n", "", "\u00ad\n", "", "\u00ad", "")
 
-// splitWords splits a page into words the way search does.
+// splitWords splits the text of a page into words, using the same rules as the server's document search.
 func splitWords(page string) []string {
 	return text.Tokens(text.Canonical(norm.NFKC.String(dehyphenate.Replace(page))))
 }
 
-// tileSizePixels is the side of the compared tiles, in pixels. Two renderers never produce the same pixels, but they
-// do produce the same mean colour per tile.
+// tileSizePixels is the width and height, in pixels, of the square tiles into which page images are divided for
+// comparison. Two renderers never produce identical pixels, so the comparison uses the mean colour of each tile.
 const tileSizePixels = 16
 
 // imageDiffRatio returns the share of tiles whose colour differs between two renderings of a page.

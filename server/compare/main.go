@@ -79,7 +79,7 @@ func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args
 	return c.differingPageCount - c.knownDifferencePageCount, err
 }
 
-// codeCacheDir returns the directory that caches pdfium's compiled code between runs.
+// codeCacheDir returns the directory in which the compiled code of pdfium, the PDF engine, is cached between runs.
 func codeCacheDir(fallback string) string {
 	dir, err := os.UserCacheDir()
 	if err != nil {
@@ -109,7 +109,8 @@ func writeSamples(dir string) (files []string, err error) {
 	return append(files, filepath.Join(dir, "samples")), os.CopyFS(dir, samplePDFs)
 }
 
-// findPDFs returns the named files and the PDF files in the named directories, in order.
+// findPDFs returns the files to compare, in order. Each argument is a file, which is returned as it is, or a directory,
+// whose PDF files are returned.
 func findPDFs(args []string) (files []string, err error) {
 	for _, a := range args {
 		err := filepath.WalkDir(a, func(path string, d fs.DirEntry, err error) error {

@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// SendReminders runs one round of task reminders. It returns the emails by person ID, each with its subject on the
-// first line. Everyone has an email address.
+// SendReminders runs one round of task reminders and returns a map from person ID to the email sent to that person. The
+// first line of each email is its subject. Every person is treated as having an email address.
 func (r *Room) SendReminders() map[string]string {
 	r.t.Helper()
 	sent := mailRecorder{r, map[string]string{}}

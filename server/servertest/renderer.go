@@ -22,11 +22,12 @@ import (
 // TitlePrefixNoText is the title prefix for documents whose pages have no text.
 const TitlePrefixNoText = "scan"
 
-// TitlePrefixLargeImages is the title prefix for documents with realistic image sizes: about 120 kB at 1600 pixels.
+// TitlePrefixLargeImages is a title prefix for fake documents. With this prefix, page images have a realistic size:
+// about 120 kB at a width of 1600 pixels.
 const TitlePrefixLargeImages = "dense"
 
-// TitlePrefixLimitedZoom is the title prefix for documents whose tiles are rendered only up to protocol.TileWidthXL,
-// as for scans or on old servers.
+// TitlePrefixLimitedZoom is a title prefix for fake documents. With this prefix, zoomed page tiles are rendered only up
+// to the width protocol.TileWidthXL. Scanned documents and old servers have this limit too.
 const TitlePrefixLimitedZoom = "plain"
 
 // TitlePrefixTopicPerPage is the title prefix for documents in which page n is about word n of the title: "paged cover
@@ -36,7 +37,8 @@ const TitlePrefixTopicPerPage = "paged"
 // TitlePrefixMissingGlyphs is the title prefix for documents with glyphs that cannot be rendered.
 const TitlePrefixMissingGlyphs = "unset"
 
-// A document whose title contains TitleSigned has a signature by SignerName.
+// If the title of a fake document contains TitleSigned, the fake renderer reports that SignerName has digitally signed
+// the document.
 const (
 	TitleSigned = "signed"
 	SignerName  = "Nguyễn Thị Ánh Tuyết"
@@ -88,7 +90,7 @@ func (Renderer) Inspect(_ context.Context, file string) (document.Info, error) {
 	return info, nil
 }
 
-// Annotate implements api.Annotator. It appends a newline and the strokes as JSON.
+// Annotate implements api.Annotator. The output is the input file followed by a newline and the strokes as JSON.
 func (r Renderer) Annotate(_ context.Context, file, out string, strokes []annotate.Stroke) error {
 	if r.BeforeAnnotate != nil {
 		r.BeforeAnnotate()
@@ -107,7 +109,7 @@ func (r Renderer) Annotate(_ context.Context, file, out string, strokes []annota
 	return os.WriteFile(out, append(append(data, '\n'), more...), 0o600) //nolint:gosec // a test file
 }
 
-// Rotate implements api.Annotator. It appends the rotation as a comment.
+// Rotate implements api.Annotator. The output is the input file followed by a comment that describes the rotation.
 func (Renderer) Rotate(_ context.Context, file, out string, pages []int, degrees int) error {
 	if _, _, err := parseFakePDF(file); err != nil {
 		return document.Refuse(document.CodeNoExport, "%v", err)
@@ -142,7 +144,7 @@ type imageKey struct {
 	isLargeImage        bool
 }
 
-// imageCache caches rendered images, as most tests request the same ones.
+// imageCache maps an imageKey to its rendered image. It saves time, because most tests request the same few images.
 var imageCache sync.Map
 
 func (s imageKey) encodeImage() ([]byte, error) {

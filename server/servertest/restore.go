@@ -33,8 +33,8 @@ func (r *Room) restore(ctx context.Context, file, dir string) error {
 	return errors.Join(b.Restore(ctx, dir), b.Close())
 }
 
-// RestoreBackup stops the server and starts it again, at the same address, from a backup. Like every restore, it ends
-// all sign-ins.
+// RestoreBackup stops the server, restores a backup and starts the server again at its previous address. As with every
+// restore, all users are signed out.
 func (r *Room) RestoreBackup(file string) {
 	r.t.Helper()
 	r.Stop()

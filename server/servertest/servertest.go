@@ -49,9 +49,11 @@ type Room struct {
 	AdvertisedAddress string
 	// Health, if set, supplies the health report in language "vi" or "en".
 	Health func(language string) protocol.HealthReport
-	// FallbackAddr is the host:port that the server advertises as another cluster node, from the next Start on.
+	// FallbackAddr is the host:port of another cluster node, which the server tells clients to try when it is
+	// unreachable. A change takes effect at the next Start.
 	FallbackAddr string
-	// SMTPServer is the fake SMTP server. WithoutMail disables it from the next Start on.
+	// SMTPServer is the fake SMTP server. If WithoutMail is set, the room runs without a mail server after the next
+	// Start.
 	SMTPServer  smtptest.Server
 	WithoutMail bool
 
@@ -96,7 +98,7 @@ func New(t testing.TB) *Room {
 	return newRoom(t, t.TempDir(), memlog.New("test-epoch"), memstore.NewAccounts(), memstore.NewDocuments(), memstore.NewNotes(), memstore.NewAuditLog(), memstore.NewMailQueue(), memstore.NewKVStore())
 }
 
-// NewRoomSharingAccounts starts another room that shares this one's accounts and sessions.
+// NewRoomSharingAccounts starts a second room that uses the same accounts and sessions as r.
 func (r *Room) NewRoomSharingAccounts() *Room {
 	r.t.Helper()
 	return newRoom(r.t, r.t.TempDir(), memlog.New("epoch-beside"), r.deps.Accounts, memstore.NewDocuments(), memstore.NewNotes(), memstore.NewAuditLog(), memstore.NewMailQueue(), memstore.NewKVStore())
@@ -280,7 +282,7 @@ func (r *Room) AccountStore() *memstore.Accounts {
 // DocumentStore returns the store of document metadata.
 func (r *Room) DocumentStore() document.Store { return r.deps.Documents }
 
-// Handler returns the server's handler, for requests without a network.
+// Handler returns the server's HTTP handler, so that tests can call it directly without a network connection.
 func (r *Room) Handler() http.Handler { return r.web }
 
 // SignIn signs a person in and returns the session token.

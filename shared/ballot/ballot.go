@@ -35,7 +35,8 @@ const (
 // ErrForgedSignature means that a signature does not match the vote's key and the token.
 var ErrForgedSignature = errors.New("ballot signature is not valid for this vote")
 
-// signedMessage returns the bytes to sign. They bind the signature to this vote and to its use as a ballot.
+// signedMessage returns the bytes that the server signs for a token. They include the vote's name, so the signature is
+// valid only as a ballot in that vote.
 func signedMessage(voteName string, token Token) []byte {
 	m := make([]byte, 0, 20+len(voteName)+len(token))
 	m = append(m, "phonghop ballot 1\n"...)
@@ -66,9 +67,9 @@ type Request struct {
 	state        blindrsa.State
 }
 
-// NewRequest creates a request from a vote's name, its key and a seed. The seed must be fresh for each vote and kept
-// secret. The same seed yields the same request, so a device that stores it can resume after a restart and gets the
-// same signature.
+// NewRequest creates a signing request from a vote's name, the vote's public key and a random seed. Each vote needs a
+// new seed, which must stay secret. Equal inputs produce equal requests, so a device that saves the seed can repeat its
+// request after a restart.
 func NewRequest(voteName string, key, seed []byte) (*Request, error) {
 	if len(seed) != SeedSize {
 		return nil, fmt.Errorf("seed must have %d bytes, got %d", SeedSize, len(seed))
@@ -93,8 +94,9 @@ func NewRequest(voteName string, key, seed []byte) (*Request, error) {
 	return r, nil
 }
 
-// seededReader derives all random bytes of one request from the seed and the vote's key. If a server changes its key
-// between attempts, the token changes too, so the server never sees one token blinded in two ways.
+// seededReader returns the source of random bytes for one request. The bytes are derived from the seed and the vote's
+// key, so a different key also gives a different token. A server therefore cannot change its key to obtain two blinded
+// forms of one token.
 func seededReader(voteName string, key, seed []byte) io.Reader {
 	h := sha3.NewCSHAKE256(nil, []byte("phonghop ballot 1"))
 	for _, part := range [][]byte{seed, []byte(voteName), key} {

@@ -86,7 +86,8 @@ func TestBlindSignatureVerifies(t *testing.T) {
 	}
 }
 
-// The same seed gives the same request after a restart, and a different one for another vote.
+// For one vote, a seed always produces an identical request, even after a restart. For another vote, that seed produces
+// a different request.
 func TestRequestIsDeterministic(t *testing.T) {
 	pub := publicKeyDER(t, &testKey().PublicKey)
 	make := func(vote string, k []byte, s []byte) string {
@@ -144,8 +145,8 @@ func TestInvalidKeysAreRejected(t *testing.T) {
 	}
 }
 
-// BenchmarkKeySizes measures each key size: generation, blinding and finishing on a device, and signing and verifying
-// on the server.
+// BenchmarkKeySizes measures the ballot operations for each RSA key size: key generation, blinding and unblinding on a
+// device, and signing and verifying on the server.
 func BenchmarkKeySizes(b *testing.B) {
 	for _, bits := range []int{2048, 3072, 4096} {
 		k := generateKey(bits)

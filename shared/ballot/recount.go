@@ -16,9 +16,9 @@ import (
 // maxRecountBallots is the largest ballot list that Recount accepts.
 const maxRecountBallots = 100_000
 
-// Recount verifies a ballot list and tallies it again. The error describes the first problem found. It needs only the
-// list; to confirm that this is the vote's real list, compare its digest and key with those that the participants
-// received.
+// Recount verifies a published ballot list and counts the ballots again. The error describes the first problem found.
+// Recount cannot tell whether the list is authentic; for that, compare the list's digest and key with the values that
+// participants received during the vote.
 func Recount(ballotList protocol.BallotList) (poll.Result, error) {
 	var none poll.Result
 	if ballotList.Format != protocol.BallotFormat {
@@ -103,8 +103,8 @@ func sameJSON(a, b any) (bool, error) {
 	return bytes.Equal(x, y), err
 }
 
-// ListContainsBallot reports whether the list has a ballot with this token and these marks. A device uses it to check
-// its own ballot.
+// ListContainsBallot reports whether ballotList contains a ballot with the given token and marks (the voter's choices).
+// A device uses it to check that its own ballot was counted.
 func ListContainsBallot(ballotList protocol.BallotList, token Token, marks []int) bool {
 	name := hex.EncodeToString(token[:])
 	for _, b := range ballotList.Ballots {

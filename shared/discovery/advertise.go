@@ -98,9 +98,10 @@ func (a *announcer) stopAnnouncing() {
 	}
 }
 
-// register registers the service with zeroconf. It normally passes no addresses, so that zeroconf answers each query
-// with the addresses of the interface that received it. It passes all addresses in two cases: on Windows, where
-// zeroconf does not know that interface, and on loopback, whose address zeroconf would omit.
+// register registers the service with the zeroconf library. It normally passes no IP addresses, so zeroconf answers
+// each query with the addresses of the interface that received the query. There are two exceptions, where it passes all
+// addresses: on Windows, zeroconf cannot tell which interface received a query, and on loopback, zeroconf would omit
+// the address.
 func (a *announcer) register(ifaces []net.Interface) (*zeroconf.Server, error) {
 	if len(ifaces) == 0 {
 		return nil, errNoInterface
@@ -118,8 +119,8 @@ func (a *announcer) register(ifaces []net.Interface) (*zeroconf.Server, error) {
 	return server, err
 }
 
-// recordTTLSeconds is how long, in seconds, others cache the announcement; zeroconf's default is 53 minutes. Browsers
-// query again before it expires.
+// recordTTLSeconds is how many seconds other devices cache the room's mDNS announcement; zeroconf's default is 53
+// minutes. Devices that search for rooms query again before this time expires.
 const recordTTLSeconds = 120
 
 // setTTL sets the TTL of the server's records. zeroconf is already announcing and reads the value without a lock, so
@@ -146,8 +147,9 @@ func (a *announcer) detectNameConflict(ctx context.Context) bool {
 	return len(found) > 0
 }
 
-// HostName returns the room's mDNS host name in the local domain, without a trailing dot. It is derived from the
-// room's ID, because cloned machines share a host name and both rooms would then resolve to one of them (RFC 6762, 9).
+// HostName returns the room's mDNS host name in the local domain, without a trailing dot. The name is derived from the
+// room's ID and not from the machine's host name. Cloned machines share a host name, so their rooms would otherwise
+// resolve to a single machine (RFC 6762, 9).
 func HostName(roomID string) string {
 	sum := sha256.Sum256([]byte(roomID))
 	return "phonghop-" + hex.EncodeToString(sum[:5]) + "." + mdnsDomain

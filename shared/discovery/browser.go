@@ -8,8 +8,9 @@ import (
 	"time"
 )
 
-// Prober checks whether the room responds at an address, for example by GET /healthz with its key pinned. It returns
-// nil if the right room responds. It must return when ctx ends, and is called concurrently.
+// Prober checks whether the given room responds at addr, for example by requesting /healthz and verifying the room's
+// TLS key. It returns nil if that room responds. A Prober must return when ctx ends and must be safe for concurrent
+// use.
 type Prober func(ctx context.Context, room Room, addr netip.AddrPort) error
 
 // Options configures a Browser. Zero durations select the defaults.
@@ -39,8 +40,8 @@ func (o Options) withDefaults() Options {
 // maxConcurrentProbes is the maximum number of concurrent probes.
 const maxConcurrentProbes = 32
 
-// announcementSource reports announcements until ctx ends, and leaves no goroutine running. It calls its second
-// callback with an error when it cannot listen, and with nil when it recovers.
+// announcementSource calls found for each room announcement until ctx ends, and leaves no goroutine running. It calls
+// its second callback with an error when it cannot listen on the network, and with nil when listening works again.
 type announcementSource func(ctx context.Context, found func(announcement), report func(error))
 
 type probe struct {
@@ -104,7 +105,8 @@ func (b *Browser) Rooms() []Room {
 	return out
 }
 
-// Err returns why discovery is currently failing, for example without a network, or nil.
+// Err returns the reason why discovery is currently failing, such as a missing network connection. It returns nil if
+// discovery is working.
 func (b *Browser) Err() error {
 	b.mu.Lock()
 	defer b.mu.Unlock()

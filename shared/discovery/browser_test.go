@@ -119,7 +119,8 @@ func TestRoomsAreAddedAndRemoved(t *testing.T) {
 
 func TestRoomExpiresWithin60Seconds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		// Remove the room at each possible time offset from the periodic queries and probes.
+		// Repeat the test with the room removed at different moments, so that the result does not depend on the timing
+		// of the periodic queries and probes.
 		for offset := range 20 {
 			w := &fakeNetwork{rooms: map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")}, reachableHosts: map[string]bool{"192.168.1.10": true}}
 			b := w.browse(t)
@@ -190,7 +191,8 @@ func TestOneRoomOnManyAddresses(t *testing.T) {
 		}
 		kept := r[0].Addr
 
-		// A better address becomes reachable. Addr must not change while the old address still responds.
+		// A higher-ranked address of the room becomes reachable. Room.Addr must keep the old address as long as that
+		// address still responds.
 		w.update(func() { w.reachableHosts["192.168.1.10"] = true })
 		time.Sleep(15 * time.Second)
 		if r := b.Rooms(); r[0].Addr != kept {

@@ -19,12 +19,13 @@ const MaxAddressBytes = 512
 // joinLinkPath is the URL path of a join link.
 const joinLinkPath = "/join"
 
-// Address is a room's network address and, if it came from a link or QR code, its expected identity.
+// Address is a room's network address. If the address came from a link or QR code, it also holds the room's expected ID
+// and key fingerprint.
 type Address struct {
 	// Host is a lower-case DNS name, an IPv4 address, or an IPv6 address without brackets and with an optional zone.
 	Host string
 	Port uint16
-	// Fingerprint is the key to pin, or zero.
+	// Fingerprint is the hash of the public key that the server must present. It is zero if the key is unknown.
 	Fingerprint keypin.Fingerprint
 	// Room is the room's ID, or empty.
 	Room string
@@ -36,8 +37,9 @@ func (a Address) URL() string { return "https://" + strings.Replace(a.HostPort()
 // HostPort returns "host:port".
 func (a Address) HostPort() string { return net.JoinHostPort(a.Host, strconv.Itoa(int(a.Port))) }
 
-// JoinURL returns the join link, "https://host:port/join?fp=...&id=...", which the QR code also holds. A device opens
-// it in the client if installed, and otherwise in its browser. Unknown fields are omitted.
+// JoinURL returns the join link "https://host:port/join?fp=...&id=...", which is also the content of the QR code. A
+// device opens the link in the client app if it is installed, and otherwise in a browser. The fp and id parameters are
+// omitted if their values are empty.
 func (a Address) JoinURL() string {
 	q := url.Values{}
 	if !a.Fingerprint.IsZero() {

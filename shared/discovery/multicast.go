@@ -42,8 +42,8 @@ func multicastSource(interval time.Duration) announcementSource {
 	}
 }
 
-// runQueryRound sends a query and returns after wait, while responses are accepted for queryListenOverlap longer. It
-// returns false if ctx has ended.
+// runQueryRound sends an mDNS query and returns after the duration wait. Responses are still accepted in the background
+// for a further queryListenOverlap. It returns false if ctx has ended.
 func runQueryRound(ctx context.Context, rounds *sync.WaitGroup, wait time.Duration, onAdvert func(announcement), onError func(error)) bool {
 	limited, cancel := context.WithTimeout(ctx, wait+queryListenOverlap)
 	ifaces := multicastInterfaces()
@@ -111,8 +111,8 @@ func parseEntry(e *zeroconf.ServiceEntry) (announcement, bool) {
 	return a, len(a.addrs) > 0
 }
 
-// multicastInterfaces returns the active multicast interfaces or, if there are none, the loopback interface, so that a
-// server and its clients on one offline machine still find each other.
+// multicastInterfaces returns the active network interfaces that support multicast. If there are none, it returns the
+// loopback interface, so that clients on an offline machine still find a server on that machine.
 func multicastInterfaces() []net.Interface {
 	all, err := net.Interfaces()
 	if err != nil {

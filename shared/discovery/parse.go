@@ -191,9 +191,9 @@ func isAlphanumeric(c byte) bool {
 	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9'
 }
 
-// parsePathAndQuery parses what follows the host and port: nothing, or the path and query of a join link. Keys other
-// than fp and id are ignored for forward compatibility. A malformed fingerprint is an error, since the device would
-// otherwise trust the first server it sees.
+// parsePathAndQuery parses the optional path and query of a join link. Query keys other than fp and id are ignored for
+// forward compatibility. A malformed fingerprint is an error and is not ignored, because a device without a fingerprint
+// trusts the first server that answers.
 func (a *Address) parsePathAndQuery(s string) error {
 	s, _, _ = strings.Cut(s, "#")
 	path, query, _ := strings.Cut(s, "?")

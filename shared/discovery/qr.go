@@ -11,7 +11,8 @@ import (
 	"rsc.io/qr"
 )
 
-// qrBorderModules is the width of the empty border around a QR code, in modules (ISO/IEC 18004, 9.1).
+// qrBorderModules is the width of the empty border around a QR code, measured in modules, the small squares of the code
+// (ISO/IEC 18004, 9.1).
 const qrBorderModules = 4
 
 // QRStyle selects the kind of terminal that a QR code is drawn for.
@@ -21,9 +22,10 @@ type QRStyle int
 const (
 	// Colored sets black and white with escape sequences, and works on any colour terminal.
 	Colored QRStyle = iota
-	// OnDark is plain text for light text on a dark background.
+	// OnDark draws the QR code without escape sequences, for a terminal with light text on a dark background.
 	OnDark
-	// OnLight is plain text for dark text on a light background, such as a log opened in an editor.
+	// OnLight draws the QR code without escape sequences, for dark text on a light background, such as a log opened in
+	// an editor.
 	OnLight
 )
 

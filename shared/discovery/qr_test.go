@@ -67,7 +67,8 @@ func TestTerminalQR(t *testing.T) {
 				}
 			}
 		}
-		// Expect a four-module quiet zone, then the finder pattern in the corner.
+		// The QR code must have an empty border that is four squares wide. The corner marker (finder pattern) must
+		// start just inside that border.
 		if rows[3][4] || rows[4][3] || !rows[4][4] || !rows[4][10] || rows[5][5] || !rows[6][6] {
 			t.Errorf("style %d: no finder pattern in the corner", style)
 		}

@@ -9,8 +9,8 @@ import (
 	"golang.org/x/net/ipv4"
 )
 
-// queryEachInterface sends the mDNS query over IPv4 on every interface, each from its own socket. It is best effort:
-// responses arrive at the sockets in the multicast group, and send errors are ignored.
+// queryEachInterface sends the mDNS query over IPv4 on every interface, using one socket per interface. It ignores send
+// errors. It does not read responses; they arrive at the sockets that have joined the multicast group.
 func queryEachInterface(ifaces []net.Interface) {
 	packet, err := encodeDNSQuery()
 	if err != nil {

@@ -32,10 +32,11 @@ const (
 
 // Service is what a room announces about itself.
 type Service struct {
-	// ID is the room's ID: 1 to 64 characters from [A-Za-z0-9_-]. It distinguishes rooms with the same name and groups
-	// the addresses of one room.
+	// ID is the room's ID: 1 to 64 characters from [A-Za-z0-9_-]. Clients use it to tell apart rooms that share a name,
+	// and to recognize that several addresses belong to one room.
 	ID string
-	// Name is the display name, 1 to MaxNameRunes runes. It is announced in NFC.
+	// Name is the room's display name, 1 to MaxNameRunes runes long. It is converted to Unicode normalization form NFC
+	// before it is announced.
 	Name string
 	// Version is the room's protocol version, 1 to 9999.
 	Version int
@@ -108,7 +109,8 @@ func (s Service) instanceName(addIDSuffix bool) string {
 	return name + suffix
 }
 
-// txtRecords returns the strings of the TXT record. They include the name only if it differs from the instance name.
+// txtRecords returns the strings of the room's DNS TXT record. They include the room's display name only if that name
+// differs from the DNS-SD instance name.
 func (s Service) txtRecords(instance string) []string {
 	txt := []string{
 		"v=" + strconv.Itoa(s.Version),
@@ -169,8 +171,8 @@ func truncate(s string, maxBytes int) string {
 	return strings.TrimRight(s[:maxBytes], " ")
 }
 
-// escapeDNSName escapes s exactly as the DNS library does for names read from the wire, because that library compares
-// names as strings.
+// escapeDNSName escapes s exactly as the DNS library escapes names in received packets. The library compares the
+// escaped strings, so a name that is escaped differently would not match.
 func escapeDNSName(s string) string {
 	var b strings.Builder
 	for i := range len(s) {

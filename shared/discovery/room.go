@@ -39,10 +39,10 @@ func (s Status) String() string {
 type Room struct {
 	Service
 	Status Status
-	// Addr is the address to connect to. It is a reachable address, and does not change while that address responds. If
-	// no address is reachable, it is the one most likely to work.
+	// Addr is the address that clients should connect to. Once a reachable address is chosen, Addr keeps it for as long
+	// as it responds. If no address is reachable, Addr is the address most likely to work.
 	Addr netip.AddrPort
-	// Addrs lists up to 16 known addresses, most likely first.
+	// Addrs lists up to 16 known addresses of the room. The addresses most likely to be reachable come first.
 	Addrs []netip.AddrPort
 }
 
@@ -90,8 +90,9 @@ func localNetwork() network {
 	return n
 }
 
-// candidateAddrs returns the addresses at which this device may reach a room. zeroconf does not report which interface
-// a response came from, so a link-local address is tried on each.
+// candidateAddrs returns the addresses at which this device may reach a room. A link-local address works only on one
+// interface, but zeroconf does not report which interface received the response. Such an address is therefore returned
+// once for each interface.
 func (n network) candidateAddrs(addrs []netip.Addr, port uint16) []netip.AddrPort {
 	var out []netip.AddrPort
 	add := func(a netip.Addr) {

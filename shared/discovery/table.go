@@ -10,14 +10,14 @@ import (
 	"phonghop/shared/keypin"
 )
 
-// Limits on the list of discovered rooms, so that a flood of announcements is cheap to handle.
+// These limits bound the list of discovered rooms, so that a flood of announcements cannot use much memory or CPU time.
 const (
 	maxDiscoveredRooms = 128
 	maxAddrsPerRoom    = 16
 )
 
-// roomKey identifies a room. It includes the fingerprint, so that a spoofed ID gets its own entry and cannot alter the
-// real room's.
+// roomKey identifies a discovered room. It includes the key fingerprint, so an attacker who announces a real room's ID
+// with another key creates a separate entry and cannot change the real room's entry.
 type roomKey struct {
 	id          string
 	fingerprint keypin.Fingerprint
@@ -116,7 +116,8 @@ func (t *roomTable) removeExpired(now time.Time) bool {
 	return changed
 }
 
-// startDueProbes returns the probes that are due and marks them as in progress, keeping at most limit in progress.
+// startDueProbes returns the reachability checks (probes) that should run now, and marks them as in progress. The
+// number of probes in progress never exceeds the limit argument.
 func (t *roomTable) startDueProbes(now time.Time, limit int) []probe {
 	var out []probe
 	for _, e := range t.rooms {

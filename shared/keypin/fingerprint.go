@@ -93,8 +93,9 @@ const ShortCodeBits = 60
 // shortCodeAlphabet is Crockford's base 32, which omits I, L, O and U to avoid misreading.
 const shortCodeAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 
-// ShortCode returns the first ShortCodeBits bits as three groups of four characters, such as "KH7Q-2M4T-XW9P", for
-// people to compare. Devices always compare the whole fingerprint.
+// ShortCode returns a short form of the fingerprint that people can compare by eye, such as "KH7Q-2M4T-XW9P". It
+// encodes the first ShortCodeBits bits as three groups of four characters. Devices always compare the whole
+// fingerprint.
 func (f Fingerprint) ShortCode() string {
 	var b strings.Builder
 	var acc, have uint

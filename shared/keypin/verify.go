@@ -15,15 +15,15 @@ import (
 const RoomCAOrganizationalUnit = "phonghop room authority"
 
 // ALPNProtocol is the ALPN name that a device offers to signal that it pins the room's key. The server never selects
-// this protocol. It only presents the room's own certificate to such a device, and the institution's certificate to
-// browsers.
+// this protocol and uses it only to choose a certificate. Devices that offer it get the room's own certificate;
+// browsers get the institution's certificate.
 const ALPNProtocol = "phonghop"
 
 // ErrNoCertificate means that the server presented no certificate.
 var ErrNoCertificate = errors.New("the server presented no certificate")
 
-// KeyChangedError means that the server is not the expected one: it is another room, a reinstalled room, or a man in
-// the middle. No data was sent to it.
+// KeyChangedError means that the server's key does not match the pinned key. The server is another room, a reinstalled
+// room, or a man in the middle. No data was sent to that server.
 type KeyChangedError struct {
 	Want Fingerprint // the pinned fingerprint
 	Got  Fingerprint // the server's fingerprint, as returned by FingerprintOfChain
@@ -33,7 +33,8 @@ func (e *KeyChangedError) Error() string {
 	return fmt.Sprintf("the server's key has changed: expected %s, got %s", e.Want.ShortCode(), e.Got.ShortCode())
 }
 
-// ChainError means that the server presented the pinned CA, but no valid certificate issued by it.
+// ChainError means that the server presented the pinned CA certificate, but no valid server certificate issued by that
+// CA.
 type ChainError struct{ Err error }
 
 func (e *ChainError) Error() string {
@@ -57,8 +58,9 @@ func IsRoomCA(cert *x509.Certificate) bool {
 	return false
 }
 
-// FingerprintOfChain returns the fingerprint to pin for a certificate chain: that of the room's CA if one in the chain
-// issued the leaf, and otherwise the leaf's. It returns ErrNoCertificate for an empty chain.
+// FingerprintOfChain returns the fingerprint to pin for a certificate chain. If the chain contains a room CA that
+// issued the leaf certificate, the result is the CA's fingerprint. Otherwise it is the leaf's fingerprint. The error
+// for an empty chain is ErrNoCertificate.
 func FingerprintOfChain(chain []*x509.Certificate) (Fingerprint, error) {
 	if len(chain) == 0 {
 		return Fingerprint{}, ErrNoCertificate
@@ -113,8 +115,8 @@ func VerifyChain(want Fingerprint, chain []*x509.Certificate) error {
 	return &KeyChangedError{Want: want, Got: got}
 }
 
-// verifyIssuedBy checks that ca issued leaf as a server certificate, within its name constraints. It verifies at a
-// time when both are valid, regardless of the local clock.
+// verifyIssuedBy checks that ca issued leaf as a server certificate and that leaf satisfies the name constraints of ca.
+// It ignores the local clock and uses a time at which both certificates are valid.
 func verifyIssuedBy(ca, leaf *x509.Certificate) error {
 	at := laterTime(ca.NotBefore, leaf.NotBefore)
 	if at.After(ca.NotAfter) || at.After(leaf.NotAfter) {

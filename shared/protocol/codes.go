@@ -1,7 +1,7 @@
 package protocol
 
-// Refusal codes in addition to those of package meeting. They appear in WebSocket messages of the types "refused",
-// "dropped" and "stream", and in the "code" field of every HTTP error.
+// These refusal codes supplement the codes defined in package meeting. Refusal codes appear in WebSocket messages of
+// the types "refused", "dropped" and "stream", and in the "code" field of every HTTP error.
 const (
 	CodeNotAllowed        = "not_allowed"
 	CodeNotFound          = "not_found"
@@ -24,7 +24,7 @@ func IsTransient(code string) bool {
 	return code == CodeUnavailable || code == CodeStorageFull || code == CodeSlowDown
 }
 
-// WebSocket close codes. The range determines how the client reacts.
+// These are the WebSocket close codes. The numeric range of a code determines whether and when the client reconnects.
 const (
 	// After codes 4000-4099, clients reconnect immediately and resume.
 	CloseClientTooSlow = 4000 // the client read too slowly
@@ -65,8 +65,8 @@ const (
 	WipeAll    = "all"  // everything: the device is lost
 )
 
-// RemovedFromRoom is the value of the "what" field in a CodeSignInRequired refusal for someone removed from this room.
-// Their session may still be valid in other rooms.
+// RemovedFromRoom is the value of the "what" field in a CodeSignInRequired refusal when the user was removed from this
+// room's roster. The user's session may still be valid in other rooms.
 const RemovedFromRoom = "room"
 
 // Network locations from which a device signed in.
@@ -101,14 +101,14 @@ func ReconnectPolicyAfterClose(code int) ReconnectPolicy {
 // Kinds of presence message. A presence message carries short-lived status. It has no sequence number and may be lost;
 // only the latest value matters.
 const (
-	// PresenceReading reports whether the user follows the presenter. It goes from client to server, on an item's
-	// stream.
+	// PresenceReading is the kind of message in which a client tells the server whether its user follows the
+	// presenter's page. It is sent on the event stream of an agenda item.
 	PresenceReading = "reading"
-	// PresenceFollowers counts who follows the presenter and who reads independently. It goes from the server to the
-	// item's audience.
+	// PresenceFollowers is the kind of message that reports how many people follow the presenter and how many read
+	// independently. The server sends it to everyone who may see the agenda item.
 	PresenceFollowers = "followers"
-	// PresenceView is the part of the page that the presenter sees. The server relays it from the presenter to the
-	// item's audience.
+	// PresenceView is the kind of message that reports which part of the page the presenter sees. The server relays it
+	// from the presenter to everyone who may see the agenda item.
 	PresenceView = "view"
 	// PresenceInk carries strokes that are still being drawn. A client sends its current stroke at most 30 times a
 	// second. The server forwards the strokes of all authors to the layer's subscribers. A finished stroke is sent as
@@ -155,7 +155,8 @@ type LiveStroke struct {
 	Tool    string `json:"tool"`
 	Colour  int    `json:"colour"`
 	Width   int    `json:"width"`
-	// From is the number of points before this segment. Earlier segments may have been lost.
+	// From is the number of points of the stroke that precede this segment. The receiver needs this offset because
+	// earlier segments may have been lost.
 	From int `json:"from,omitempty"`
 	// Ink holds at most MaxLivePoints points, packed by package ink.
 	Ink string `json:"ink"`

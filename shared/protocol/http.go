@@ -65,15 +65,15 @@ type (
 		Contact roster.Contact `json:"contact,omitzero"`
 	}
 
-	// SuggestionList is the body of PUT /v1/lists/{list}. It sets the list's entries or, with Defaults, restores the
-	// built-in ones.
+	// SuggestionList is the body of PUT /v1/lists/{list}. It sets the entries of an autocomplete list. If Defaults is
+	// true, it restores the built-in entries instead.
 	SuggestionList struct {
 		Entries  []string `json:"entries,omitempty"`
 		Defaults bool     `json:"defaults,omitempty"`
 	}
 
-	// PINHandoutRequest is the body of POST /v1/slips: newly set PINs to print and hand out. Address is the host:port
-	// that people type to reach the room; it defaults to that of the request.
+	// PINHandoutRequest is the body of POST /v1/slips. It lists newly set PINs to print and hand out. Address is the
+	// host:port that people type to reach the room. It defaults to the address to which the HTTP request was sent.
 	PINHandoutRequest struct {
 		Address  string       `json:"address,omitempty"`
 		Handouts []PINHandout `json:"slips"`
@@ -191,32 +191,34 @@ type (
 		Meetings           []MeetingSummary    `json:"meetings"`
 		SubmissionRequests []SubmissionRequest `json:"to_hand_in,omitempty"`
 		TakeoverCandidates []TakeoverCandidate `json:"others,omitempty"`
-		// OtherRooms lists the caller's unfinished meetings in other rooms of the installation, earliest first, at most
-		// MaxOtherRoomMeetings.
+		// OtherRooms lists the caller's unfinished meetings in the installation's other rooms, earliest first. It has
+		// at most MaxOtherRoomMeetings entries.
 		OtherRooms  []OtherRoomMeeting `json:"elsewhere,omitempty"`
 		Epoch       string             `json:"epoch,omitempty"`
 		Maintenance *MaintenanceAlerts `json:"upkeep,omitempty"`
 	}
 
-	// OtherRoomMeeting is a meeting of another room, as that room lists it.
+	// OtherRoomMeeting describes a meeting that takes place in another room of the installation. The data comes from
+	// that room's meeting list.
 	OtherRoomMeeting struct {
 		Room    OtherRoom      `json:"room"`
 		Meeting MeetingSummary `json:"meeting"`
 	}
 
-	// OtherRoom is the address of another room on the same installation. It consists of the current host and that
-	// room's port, unless Host is set.
+	// OtherRoom is the address of another room of this installation. Unless Host is set, the client reaches that room
+	// at Port on the host to which it is already connected.
 	OtherRoom struct {
 		ID          string `json:"id"`
 		Name        string `json:"name"`
 		Port        uint16 `json:"port"`        // 0 if the room has no dedicated port
 		Fingerprint string `json:"fingerprint"` // fingerprint of the key that clients pin
-		// Host and HostPort are the other room's address, if that room is not reachable at the current host and Port.
+		// Host and HostPort are the other room's host and port. They are set only if the client cannot reach that room
+		// at Port on the host to which it is already connected.
 		Host     string `json:"host,omitempty"`
 		HostPort uint16 `json:"host_port,omitempty"`
 	}
 
-	// TakeoverCandidate is a meeting that one of the room's administrators may take over.
+	// TakeoverCandidate is a meeting that an administrator of the room may take over, that is, become a secretary of.
 	TakeoverCandidate struct {
 		ID          string    `json:"id"`
 		Title       string    `json:"title"`
@@ -232,15 +234,15 @@ type (
 		LastBackup time.Time `json:"last_backup,omitzero"` // last successful backup, if any
 		Damaged    []string  `json:"damaged,omitempty"`    // hashes of corrupt documents that must be uploaded again
 		Ballots    bool      `json:"ballots,omitempty"`    // an interrupted secret vote must be repeated
-		// Certificate is when the institution's certificate expires, if that is soon. Browsers cannot open the room
-		// afterwards.
+		// Certificate is the expiry time of the institution's TLS certificate. It is set only if the certificate
+		// expires soon. After that time, browsers cannot open the room.
 		Certificate time.Time `json:"certificate,omitzero"`
 		// Guessing is true if someone tried to guess PINs in the last hour. Guessed lists the sorted IDs of the
 		// attacked accounts; it is empty if the guesses were spread over many accounts.
 		Guessing bool     `json:"guessing,omitempty"`
 		Guessed  []string `json:"guessed,omitempty"`
-		// RecoverySheet is true until somebody confirms, on the page /recovery, that
-		// the key to the backups is stored away from the server.
+		// RecoverySheet is true until somebody confirms on the web page /recovery that a copy of the backup encryption
+		// key is kept away from the server.
 		RecoverySheet bool `json:"recovery_sheet,omitempty"`
 	}
 
@@ -269,12 +271,12 @@ type (
 		Ends      time.Time `json:"ends,omitzero"`
 		Items     int       `json:"items"`
 		Changed   time.Time `json:"changed"`
-		// Since is when the current sitting started, or else when the last one ended. It is zero before the first
-		// sitting.
+		// Since is the start time of the meeting's current sitting (session). If no sitting is in progress, it is the
+		// end time of the last sitting. It is zero before the first sitting.
 		Since time.Time `json:"since,omitzero"`
 		Roles []string  `json:"functions,omitempty"` // the caller's roles
-		// RSVP is the caller's meeting.RSVPReply, RSVPPending if they have not responded yet, or empty if no response
-		// is expected.
+		// RSVP is the caller's reply to the invitation, as a meeting.RSVPReply value. It is RSVPPending if the caller
+		// has not replied yet, and empty if no reply is expected.
 		RSVP string `json:"answer,omitempty"`
 		// TakenOver records when an administrator last made themselves a secretary of the meeting. It is sent only to
 		// the meeting's secretaries.
@@ -294,7 +296,8 @@ type (
 		Body    json.RawMessage `json:"body"`
 	}
 
-	// CommandResponse is the response to a CommandRequest: the stream positions after the command.
+	// CommandResponse is the response to a CommandRequest. It holds the positions that the event streams reached after
+	// the command was executed.
 	CommandResponse struct {
 		Positions []Position `json:"positions"`
 	}
@@ -324,8 +327,8 @@ type (
 		SubstitutedFonts []string `json:"replaced,omitempty"`
 	}
 
-	// RotatePagesRequest is the body of POST …/documents/{hash}/turned. Degrees is 90, 180 or 270 clockwise, or -90.
-	// Pages are 1-based; none means all.
+	// RotatePagesRequest is the body of POST …/documents/{hash}/turned. Degrees is the clockwise rotation: 90, 180, 270
+	// or -90. Pages lists the 1-based page numbers to rotate; an empty list means all pages.
 	RotatePagesRequest struct {
 		Degrees int   `json:"degrees"`
 		Pages   []int `json:"pages,omitempty"`
@@ -355,7 +358,7 @@ type (
 		Name   string `json:"name,omitempty"`
 		Unit   string `json:"unit,omitempty"`
 		Issuer string `json:"issuer,omitempty"`
-		// At is the signing time by the signer's clock.
+		// At is the signing time according to the signer's clock.
 		At time.Time `json:"at,omitzero"`
 		// Trusted is true if the certificate was issued by a CA that the room trusts.
 		Trusted bool `json:"known,omitempty"`
@@ -408,7 +411,8 @@ type (
 		What    string `json:"what,omitempty"`
 		// RetryAfter is in seconds. It is set on slow_down and busy responses.
 		RetryAfter int `json:"retry_after,omitempty"`
-		// Wipe is set in a "sign_in" error if the device must delete data. It is WipeSynced or WipeAll.
+		// Wipe tells the device which local data it must delete: WipeSynced or WipeAll. It is set only in an error with
+		// the code "sign_in".
 		Wipe string `json:"wipe,omitempty"`
 	}
 )
@@ -463,7 +467,8 @@ const (
 	SignatureIntact = "whole"
 	// SignatureChanged means that the document was modified after signing.
 	SignatureChanged = "changed"
-	// SignatureInvalid means that the signature is not from the named signer, or does not cover the whole document.
+	// SignatureInvalid means that the signature was not made by the signer stated in it, or that it does not cover the
+	// whole document.
 	SignatureInvalid = "invalid"
 	// SignatureUnchecked means that the signature could not be verified here.
 	SignatureUnchecked = "unchecked"

@@ -31,14 +31,14 @@ type (
 	// the request idempotent.
 	SendInvitations struct {
 		ID string `json:"id"`
-		// People lists who is e-mailed, even if already invited. If the list is empty, everyone whose invitation is
-		// missing or outdated is e-mailed.
+		// People lists the people to e-mail, even if they were already invited. If the list is empty, the server
+		// e-mails everyone who has no invitation or an outdated one.
 		People []roster.PersonID `json:"people,omitempty"`
 		// Withdraw sends a cancellation to everyone who was invited.
 		Withdraw bool `json:"withdraw,omitempty"`
 	}
 
-	// Invitations is the response of both invitation routes.
+	// Invitations is the response of the routes that send and list a meeting's invitations.
 	Invitations struct {
 		Mail      bool      `json:"mail,omitempty"`      // the room can send e-mail
 		Withdrawn bool      `json:"withdrawn,omitempty"` // a cancellation was sent to everyone

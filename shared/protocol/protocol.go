@@ -75,7 +75,8 @@ type Message struct {
 	Now    time.Time `json:"now,omitzero"` // the server's clock
 	Person string    `json:"person,omitempty"`
 	Room   string    `json:"room,omitempty"` // room ID
-	// Address is the host:port at which other devices reach the room, if it differs from the one this client used.
+	// Address is the host:port at which other devices reach the room. It is set only if it differs from the address
+	// that this client used to connect.
 	Address string `json:"address,omitempty"`
 	// Standby is the host:port of the server that takes over the room if this one fails.
 	Standby string `json:"spare,omitempty"`
@@ -88,7 +89,8 @@ type Message struct {
 	// Command is the command's ID in "command", "done" and "refused" messages. In an "event" message, it identifies the
 	// command that caused the event.
 	Command string `json:"command,omitempty"`
-	// After, in a command message, is the ID of the previous unanswered command, which must be executed first.
+	// After is set in a "command" message. It is the ID of the client's previous command, if that command is still
+	// unanswered. The server must execute the previous command first.
 	After string `json:"after,omitempty"`
 
 	// Stream is the stream's name in "stream", "event", "events", "command", "presence" and "dropped" messages.
@@ -98,11 +100,13 @@ type Message struct {
 	Seq      uint64          `json:"seq,omitempty"` // stream: the position after its content; event: the event's position
 	Snapshot json.RawMessage `json:"snapshot,omitempty"`
 	Events   []Event         `json:"events,omitempty"` // also set in events messages
-	// Before is set if the client's epoch (the ID of the log's history) differs from the server's, for example after a
-	// restore. It is the last position of the previous epoch that the server's log still contains.
+	// Before is set if the client and the server have different epochs. An epoch identifies one history of the event
+	// log and changes, for example, after a restore from a backup. Before is the last position of the previous epoch
+	// that the server's log still contains.
 	Before *Position `json:"before,omitempty"`
 
-	// Positions, in a done message, are the stream positions after the command.
+	// Positions is set in a "done" message. It holds the positions that the event streams reached after the command was
+	// executed.
 	Positions []Position `json:"positions,omitempty"`
 
 	// These fields are set in "event" messages.
@@ -137,7 +141,8 @@ func TotalBodySize(events []Event) (n int) {
 	return n
 }
 
-// Position is a position in a stream: what a client already has, or what the server has reached.
+// Position identifies a point in an event stream. A client uses it to state the last event that it has, and the server
+// uses it to state how far the stream has advanced.
 type Position struct {
 	Stream string `json:"stream"`
 	Epoch  string `json:"epoch,omitempty"`
@@ -153,7 +158,8 @@ func MeetingStream(meeting string) string { return "meeting/" + meeting }
 // ItemStream returns the name of an agenda item's stream.
 func ItemStream(meeting, item string) string { return "item/" + meeting + "/" + item }
 
-// SecretariatStream returns the name of the secretaries' private stream for an item, or for the meeting if item is "".
+// SecretariatStream returns the name of the event stream that holds the secretaries' private data for an agenda item.
+// If item is "", it returns the corresponding stream for the whole meeting.
 func SecretariatStream(meeting, item string) string {
 	if item == "" {
 		return "desk/" + meeting
@@ -175,8 +181,8 @@ func InkStream(meeting, item, document string) string {
 	return "ink/" + meeting + "/" + item + "/" + document
 }
 
-// PrivateStream returns the name of the stream of the user's private notes in a meeting. The name has no person ID: on
-// every connection it refers to the signed-in user.
+// PrivateStream returns the name of the event stream that holds the user's private notes in a meeting. The name
+// contains no person ID, because the server always resolves it to the user who is signed in on the connection.
 func PrivateStream(meeting string) string { return "person/" + meeting }
 
 // TasksStream returns the name of the stream of a person's tasks. Only that person may read it.

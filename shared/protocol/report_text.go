@@ -12,7 +12,8 @@ const (
 // ReportText is the text of a generated report as it will be printed, passage by passage.
 type ReportText struct {
 	Passages []Passage `json:"passages"`
-	// Orphaned holds edited passages whose source no longer exists in the meeting. They are not printed.
+	// Orphaned holds manually edited passages that were generated from meeting data that no longer exists. These
+	// passages are not printed.
 	Orphaned []Passage `json:"gone,omitempty"`
 	// MayEdit is true if the caller may edit the text.
 	MayEdit bool `json:"may_change,omitempty"`
@@ -24,7 +25,8 @@ type Passage struct {
 	// Style is the kind of block: "text", "heading", …
 	Style string `json:"as"`
 	Text  string `json:"text"` // empty if the passage was deleted
-	// ETag identifies the current content. An edit must send it back, so that conflicts are detected.
+	// ETag identifies the current content of the passage. A client must send this value with an edit, so that the
+	// server can detect a conflicting edit.
 	ETag string `json:"mark"`
 	// CanAppend is true if text can be added after the passage.
 	CanAppend bool `json:"more,omitempty"`
@@ -45,5 +47,5 @@ type PassageChange struct {
 	Undo bool   `json:"undo,omitempty"`
 }
 
-// AppendedPassageID returns the ID of the passage added after the given one.
+// AppendedPassageID returns the ID of the passage that a user appends after the passage with the given ID.
 func AppendedPassageID(id string) string { return id + "+" }

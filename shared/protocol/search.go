@@ -37,8 +37,8 @@ type (
 		PageMatch
 	}
 
-	// PageMatch locates a phrase on a page: a snippet of its first line, and one bounding box per line, in the format
-	// of TextWord.Box.
+	// PageMatch is one occurrence of a search phrase on a page. It has a text snippet of the first matching line, and
+	// one bounding box for each matching line, in the format of TextWord.Box.
 	PageMatch struct {
 		Before string       `json:"before,omitempty"`
 		Match  string       `json:"match"`
@@ -119,7 +119,7 @@ func joinWords(words []TextWord) string {
 	return strings.Join(all, " ")
 }
 
-// truncateEnd shortens s to at most limit runes, ending with an ellipsis. truncateStart does the same at the front.
+// truncateEnd shortens s to at most limit runes by replacing the end of s with an ellipsis.
 func truncateEnd(s string, limit int) string {
 	if utf8.RuneCountInString(s) <= limit {
 		return s

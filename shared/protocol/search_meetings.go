@@ -47,7 +47,8 @@ type (
 	MeetingHit struct {
 		In   string `json:"in"`
 		Item string `json:"item,omitempty"`
-		// Number is the item's number. Title is the document's title, or else the item's.
+		// Number is the number of the agenda item that contains the hit. Title is the document's title if the hit is in
+		// a document, and the item's title otherwise.
 		Number   string `json:"number,omitempty"`
 		Title    string `json:"title,omitempty"`
 		Document string `json:"document,omitempty"`
@@ -59,8 +60,8 @@ type (
 	}
 )
 
-// Snippet returns the first match of q in a text with its context, truncated like a page hit. ok is false if there is
-// no match.
+// Snippet returns the first match of q in content, with the text before and after the match. That text is shortened
+// like the snippet of a PageMatch. ok is false if there is no match.
 func Snippet(content string, q text.Query) (before, match, after string, ok bool) {
 	words := strings.Fields(content)
 	at := q.Find(words, 1)

@@ -28,8 +28,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// constantValues returns the values of a source file's constants whose names have the prefix, so that the tests cannot
-// miss one.
+// constantValues returns the values of all constants in a source file whose names start with prefix. Reading the source
+// ensures that the tests also cover newly added constants.
 func constantValues(t testing.TB, file, prefix string) (out []string) {
 	t.Helper()
 	parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
@@ -267,8 +267,9 @@ func fieldsOf(typ reflect.Type) (out []string) {
 	return out
 }
 
-// permissionsFromGolden reads who may send each command from the golden tables of package meeting. These are the actors
-// for whom the command emits events. If there are none, it returns the actors for whom the command is a no-op.
+// permissionsFromGolden returns a map from each command kind to the actors who may send it, according to the golden
+// tables of package meeting. An actor may send a command if the command emits events for that actor. If it emits events
+// for nobody, the map lists the actors for whom the command is accepted as a no-op.
 func permissionsFromGolden(t testing.TB) map[string][]string {
 	t.Helper()
 	did, was := map[string][]string{}, map[string][]string{}
@@ -341,7 +342,7 @@ func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 	}
 }
 
-// The routes in SPEC.md match the server's.
+// The HTTP routes listed in SPEC.md match the routes that the server registers.
 func TestSpecRoutesMatchServer(t *testing.T) { // [H6]
 	source := ""
 	for _, file := range []string{"routes.go", "api/routes.go", "pages/routes.go"} {
@@ -356,7 +357,7 @@ func TestSpecRoutesMatchServer(t *testing.T) { // [H6]
 	}
 	var served []string
 	for _, m := range regexp.MustCompile(`"((?:GET|POST|PUT|DELETE) /[^"]*)"`).FindAllStringSubmatch(source, -1) {
-		// The front page and its files are for browsers and not in SPEC.md.
+		// Skip the front page and its files. They are only for browsers, so SPEC.md does not list them.
 		if m[1] != "GET /{$}" && m[1] != "GET /client/{file}" && !slices.Contains(served, m[1]) {
 			served = append(served, m[1])
 		}

@@ -51,7 +51,7 @@ func TestSpecValuesMatchCode(t *testing.T) { // [D1] [D5] [P1] [P2] [P5]
 	}
 }
 
-// The server's limits cannot be imported, so they are read from its source.
+// This package cannot import the server's limit constants, so the test reads them from the server's source files.
 func TestSpecServerLimitsMatchCode(t *testing.T) { // [G5] [G6] [H1] [M2] [N6] [L2]
 	for _, c := range []struct{ file, source, mark, want string }{
 		{"auth/account/service.go", `OwnDeviceSessionTTL\s+= 30 \* 24 \* time\.Hour`, "G5", "lasts 30 days"},

@@ -64,7 +64,8 @@ func specExamples(t testing.TB) (out []specExample) {
 	return out
 }
 
-// exampleBodyTypes maps the labels of standalone examples to their types.
+// exampleBodyTypes maps the label of each standalone example in SPEC.md to the Go type that the example is decoded
+// into.
 var exampleBodyTypes = map[string]reflect.Type{
 	"MeetingSnapshot":   reflect.TypeFor[meeting.State](),
 	"ItemSnapshot":      reflect.TypeFor[meeting.Content](),
@@ -312,7 +313,7 @@ func checkCommand(data []byte, seen map[string]bool) error {
 	return sameJSON(data, again)
 }
 
-// privateEvents are the events that occur only in a private stream.
+// privateEvents are the events that occur only in the event stream of a user's private notes.
 var privateEvents = []ink.Body{notes.PositionSaved{}, notes.BookmarkSet{}, notes.MeetingSeen{}}
 
 func checkNotesSnapshot(data []byte) error {

@@ -35,7 +35,8 @@ func TestStreamNames(t *testing.T) { // [S1] [B2]
 	}
 }
 
-// Parsing round-trips, so that two names never denote the same stream. [S1]
+// Parsing a stream name and formatting it again must return the original name. This ensures that each stream has
+// exactly one name. [S1]
 func FuzzParseStream(f *testing.F) {
 	f.Add("room")
 	f.Add("meeting/m-1")

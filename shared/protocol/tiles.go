@@ -10,9 +10,9 @@ const (
 // TileWidths are the page widths in pixels at which tiles are rendered, coarsest first.
 var TileWidths = []int{TileWidth, TileWidthXL, TileWidthFine, TileWidthFinest}
 
-// MaxTileWidth returns the largest of TileWidths available for a page of w x h points. TileWidthXL is always
-// available. A larger width is available only if the previous one has fewer than TileDensity pixels per point and the
-// page is at most MaxTiledSidePixels pixels high.
+// MaxTileWidth returns the largest element of TileWidths that is available for a page of w x h points. TileWidthXL is
+// always available. A larger width is available only if the next smaller width gives fewer than TileDensity pixels per
+// point, and the page rendered at the larger width is at most MaxTiledSidePixels high.
 func MaxTileWidth(w, h float64) int {
 	finest := TileWidthXL
 	for _, finer := range TileWidths {

@@ -4,24 +4,25 @@ import "phonghop/shared/domain/poll"
 
 // Bodies of the vote routes; see SPEC.md, section Q. Byte strings are base64 in JSON.
 type (
-	// VoteView is the response of GET …/votes/{vote}: the caller's view of the vote data that is not in the item's
-	// stream.
+	// VoteView is the response of GET …/votes/{vote}. It holds the vote data that the caller may see but that is not
+	// sent in the agenda item's event stream.
 	VoteView struct {
 		State string `json:"state"`
 		// MayVote is true if the caller may vote now, either as a listed voter or as a late arrival.
 		MayVote bool `json:"may_vote"`
 		// Mine is the caller's own ballot in a non-secret vote.
 		Mine *poll.Ballot `json:"mine,omitempty"`
-		// Connected lists the people in the item's audience who have a device connected. Only whoever runs the vote
-		// gets it.
+		// Connected lists the people who may see the agenda item and have a device connected. The server sends this
+		// list only to the person who runs the vote.
 		Connected []poll.PersonID `json:"here,omitempty"`
 		// Result is sent to whoever runs the vote after the tally, and to the item's audience after the announcement.
 		Result *poll.Result `json:"result,omitempty"`
 		Digest string       `json:"digest,omitempty"`
-		// Choices holds the written opinions with their texts. Whoever runs the vote gets them between the tally and
-		// the announcement.
+		// Choices maps each voter to their written opinion, including its text. The server sends it to the person who
+		// runs the vote, after the tally and before the result is announced.
 		Choices map[poll.PersonID]poll.Ballot `json:"choices,omitempty"`
-		// BallotsReceived counts the secret ballots received. Only whoever runs the vote gets it.
+		// BallotsReceived is the number of secret ballots that the server has received. The server sends it only to the
+		// person who runs the vote.
 		BallotsReceived int `json:"in_box,omitempty"`
 	}
 
@@ -31,7 +32,8 @@ type (
 		Blinded []byte `json:"blinded"`
 	}
 
-	// CredentialResponse holds the blind signature. The same request gets the same response until the vote closes.
+	// CredentialResponse holds the server's blind signature of the voter's token. Until the vote closes, repeating a
+	// CredentialRequest returns the same signature.
 	CredentialResponse struct {
 		Signature []byte `json:"signature"`
 	}
@@ -45,7 +47,7 @@ type (
 		Marks     []int  `json:"marks"`
 	}
 
-	// BallotResponse confirms that a SecretBallot is stored durably and counts.
+	// BallotResponse confirms that a SecretBallot is stored durably and will be included in the tally.
 	BallotResponse struct {
 		// Duplicate is true if the ballot had already been received.
 		Duplicate bool `json:"again,omitempty"`

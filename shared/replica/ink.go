@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// layerSubscription is a current or former subscription to a shared layer.
+// layerSubscription is a current or former subscription to the shared annotation layer of a document.
 type layerSubscription struct {
 	subscription
 	isOpen bool
@@ -48,7 +48,8 @@ func (r *Replica) OpenLayer(meetingID string, layerID meeting.LayerID) Effects {
 	return e
 }
 
-// subscribeLayer subscribes to a layer if it is open and visible to the user.
+// subscribeLayer subscribes to a document's shared annotation layer, if OpenLayer was called for the layer and the user
+// may see it.
 func (r *Replica) subscribeLayer(sub *meetingSubscription, layerID meeting.LayerID, l *layerSubscription, effects *Effects) {
 	if !l.isOpen || r.phase == offline || !sub.isLive || l.isLive || l.isAwaitingResponse() || l.refusalCode != "" ||
 		!sub.confirmedState.MaySeeItem(r.options.Person, layerID.Item) || r.subscriptionCount() >= protocol.MaxStreams {
@@ -72,8 +73,8 @@ func (r *Replica) CloseLayer(meetingID string, layerID meeting.LayerID) Effects 
 	return e
 }
 
-// evictLayer removes a layer's cached state. It also removes the subscription, unless a response from the server is
-// still expected.
+// evictLayer removes the cached state of an annotation layer. It also removes the layer's subscription record, unless
+// the server has yet to answer a subscription request for the layer.
 func (r *Replica) evictLayer(sub *meetingSubscription, layerID meeting.LayerID, effects *Effects) {
 	l := sub.layers[layerID]
 	if l.hasCachedState {
@@ -86,8 +87,8 @@ func (r *Replica) evictLayer(sub *meetingSubscription, layerID meeting.LayerID, 
 	}
 }
 
-// Layer returns a document's shared layer with the user's pending strokes applied. known is false if no confirmed
-// state is cached.
+// Layer returns a document's shared annotation layer, including the user's strokes that the server has not confirmed
+// yet. known is false if no server-confirmed state of the layer is cached.
 func (r *Replica) Layer(meetingID string, layerID meeting.LayerID) (l ink.Layer, known bool) {
 	f, ok := r.meetings[meetingID]
 	if !ok {
@@ -153,7 +154,8 @@ func (r *Replica) applyNoteEvents(sub *meetingSubscription, events []protocol.Ev
 	return nil
 }
 
-// predictNotesCommand applies a pending command to the predicted notes.
+// predictNotesCommand applies a command that the server has not confirmed yet to the predicted notes, which are the
+// notes that the user sees.
 func (r *Replica) predictNotesCommand(sub *meetingSubscription, p *pendingCommand) {
 	e, err := notes.Decide(sub.notes.predictedNotes, p.command, sub.pageBounds(p.command), p.submittedAt)
 	if err != nil || e == nil {

@@ -236,8 +236,8 @@ func TestCorruptInkIsRejected(t *testing.T) {
 	x.wantNotes("n1")
 }
 
-// Only the last pending reading position of a document is sent. The earlier positions are reported as done. Other
-// commands stay pending.
+// If several reading positions for one document are waiting to be sent, only the newest is sent. The older position
+// commands are reported as done. Commands of other kinds stay pending.
 func TestPendingReadingPositionsAreSuperseded(t *testing.T) {
 	r := replica.New(replica.Options{Person: "an"})
 	r.Open("m1")

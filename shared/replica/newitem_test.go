@@ -8,8 +8,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A new item's content must stay visible until its stream arrives. The stream arrives one round trip after the item, or
-// much later if the device is offline.
+// When the user adds an agenda item, its content must stay visible until the server sends the item's own event stream.
+// That stream arrives one round trip after the server confirms the item, or much later if the device is offline.
 func TestContentOfNewItemStaysVisible(t *testing.T) { // [C9]
 	state := newRunningMeetingState()
 	state.People["member"] = meeting.Participant{Person: "member", Name: "Thư ký", Roles: []meeting.Role{meeting.Secretary}}

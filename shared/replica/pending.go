@@ -28,10 +28,10 @@ type pendingCommand struct {
 	// all its events.
 	acked                 bool
 	positionsAfterCommand []protocol.Position
-	// reportedAsDone is true if the command was already reported as done. The replica applies it optimistically only
-	// until the confirmed state includes it.
+	// reportedAsDone is true if the command was already reported to the caller as done. The replica keeps showing the
+	// command's predicted effect until the server-confirmed state includes that effect.
 	reportedAsDone bool
-	// needsRetry is true after a transient refusal.
+	// needsRetry is true if the server refused the command for a temporary reason, so the command must be sent again.
 	needsRetry bool
 }
 
@@ -41,7 +41,7 @@ type Pending struct {
 	Stream  string
 	Command meeting.Command // nil if another program version submitted an unknown kind
 	At      time.Time
-	// Acknowledged is true if the server has executed the command and only its events are outstanding.
+	// Acknowledged is true if the server has executed the command, but the resulting events have not all arrived yet.
 	Acknowledged bool
 	// Settled is true if the command completed before this process started.
 	Settled bool
@@ -59,9 +59,10 @@ func (r *Replica) Pending() []Pending {
 // PendingCount returns the number of pending commands.
 func (r *Replica) PendingCount() int { return len(r.pending) }
 
-// Submit queues a command on one of a meeting's streams and predicts its effect where possible. It is sent now or on
-// the next connection, and yields exactly one entry in DoneCommandIDs or RefusedCommands. A pending reading position is
-// also done when a later one supersedes it. commandID must be random and unique across all clients.
+// Submit queues a command for one of a meeting's streams and, where possible, shows its effect before the server
+// confirms it. The command is sent now or on the next connection. It later appears exactly once in Effects, in either
+// DoneCommandIDs or RefusedCommands. A queued reading position is also reported as done when a newer position replaces
+// it. commandID must be random and unique across all clients.
 func (r *Replica) Submit(localNow time.Time, commandID, stream string, c meeting.Command) (Effects, error) {
 	var e Effects
 	name, ok := protocol.ParseStream(stream)
@@ -98,7 +99,8 @@ func (r *Replica) checkCommandID(id string) error {
 	return nil
 }
 
-// enqueue appends a command to the outbox. err is the result of encoding it.
+// enqueue appends command p to the outbox, the queue of pending commands. The err parameter is the error, if any, from
+// encoding the command.
 func (r *Replica) enqueue(p *pendingCommand, err error) error {
 	if len(r.pending) >= MaxPendingCommands {
 		i := slices.IndexFunc(r.pending, func(p *pendingCommand) bool { return p.reportedAsDone })
@@ -117,9 +119,9 @@ func (r *Replica) enqueue(p *pendingCommand, err error) error {
 	return nil
 }
 
-// dropOlderReadingPosition removes an unacknowledged reading position from the outbox when a newer one for the same
-// document is submitted. So a device that was offline sends only one position per document. If the server has already
-// received the older position, it applies that one first, and the newer one still wins.
+// dropOlderReadingPosition removes an unacknowledged reading position from the outbox when the user submits a newer
+// position for that document. A device that was offline therefore sends only one position per document. This is safe
+// even if the server has already received the older position, because the newer one is applied after it.
 func (r *Replica) dropOlderReadingPosition(stream string, c meeting.Command, effects *Effects) {
 	later, ok := c.(meeting.SaveReadingPosition)
 	if !ok {
@@ -167,8 +169,8 @@ func (r *Replica) Retry() Effects {
 	return e
 }
 
-// handleDone handles the acknowledgement that a command is durable. Its events arrived earlier on the subscribed
-// streams.
+// handleDone handles a "done" message, in which the server confirms that a command is stored durably. The server sends
+// the command's events on the subscribed streams before this message.
 func (r *Replica) handleDone(m protocol.Message, effects *Effects) {
 	i := slices.IndexFunc(r.pending, func(p *pendingCommand) bool { return p.id == m.Command })
 	if i < 0 {
@@ -179,7 +181,8 @@ func (r *Replica) handleDone(m protocol.Message, effects *Effects) {
 	if p.meetingID == "" {
 		return
 	}
-	// The command may have created the meeting or granted access to it, so retry a denied subscription.
+	// If the server denied the subscription to the meeting, subscribe again, because this command may have created the
+	// meeting or given the user access to it.
 	if f := r.meeting(p.meetingID); f.isOpen && f.status() == Denied {
 		effects.subscribe(markSubscriptionRequested(&f.subscription, protocol.MeetingStream(f.id)))
 	}
@@ -201,7 +204,8 @@ func (r *Replica) handleRefused(m protocol.Message, effects *Effects) {
 	r.recomputePredictionFor(p, effects)
 }
 
-// markCommandApplied records that an event of one of the user's pending commands is confirmed.
+// markCommandApplied checks whether one of the user's pending commands caused the server event ev. If so, it marks that
+// command as having a confirmed event.
 func (r *Replica) markCommandApplied(ev protocol.Event) {
 	if ev.Command == "" || ev.By != string(r.options.Person) {
 		return
@@ -213,7 +217,8 @@ func (r *Replica) markCommandApplied(ev protocol.Event) {
 	}
 }
 
-// completeAcknowledgedCommands completes the acknowledged commands whose events are all confirmed.
+// completeAcknowledgedCommands removes a command from the pending list once the server has acknowledged it and all its
+// events have arrived.
 func (r *Replica) completeAcknowledgedCommands(effects *Effects) {
 	var changed []*pendingCommand
 	r.pending = slices.DeleteFunc(r.pending, func(p *pendingCommand) bool {
@@ -246,9 +251,9 @@ func (r *Replica) recomputePredictionFor(p *pendingCommand, effects *Effects) {
 	r.recomputePrediction(r.meeting(p.meetingID), effects)
 }
 
-// CompletedCommandCount returns the number of completed commands that ExportOutbox still includes. They are kept until
-// the state is saved. Otherwise a device that saved the outbox but not the state would show old data after an offline
-// restart.
+// CompletedCommandCount returns the number of completed commands that ExportOutbox still includes. These commands stay
+// in the outbox until the meeting state that contains their effects is saved. Otherwise a device that saved only the
+// outbox would lose those effects after an offline restart.
 func (r *Replica) CompletedCommandCount() int { return len(r.completedCommands) }
 
 // DiscardCompletedCommands removes the first n completed commands from the outbox. Call it after saving the states
@@ -257,7 +262,8 @@ func (r *Replica) DiscardCompletedCommands(n int) {
 	r.completedCommands = slices.Delete(r.completedCommands, 0, min(max(n, 0), len(r.completedCommands)))
 }
 
-// hasReachedPositions reports whether the subscribed streams have reached the positions.
+// hasReachedPositions reports whether the replica has received all events up to the given positions. It ignores streams
+// that the replica is not subscribed to.
 func (r *Replica) hasReachedPositions(positions []protocol.Position) bool {
 	for _, at := range positions {
 		name, ok := protocol.ParseStream(at.Stream)
@@ -349,7 +355,8 @@ func (r *Replica) actor() meeting.Actor {
 	return meeting.Actor{Person: r.options.Person, IsAdmin: r.roster.People[r.options.Person].Admin}
 }
 
-// withRosterNames fills in the fields that the server takes from the roster.
+// withRosterNames returns c with the people's details filled in from the cached roster, as the server does when it
+// receives the command.
 func (r *Replica) withRosterNames(c meeting.Command) meeting.Command {
 	switch c := c.(type) {
 	case meeting.Create:

@@ -43,7 +43,8 @@ type savedState struct {
 	Person              meeting.PersonID `json:"person"`
 	Room                string           `json:"room"`
 	Streams             []savedStream    `json:"streams"`
-	// ToResubmit holds the note commands to submit again, by meeting.
+	// ToResubmit maps a meeting ID to the commands that must be submitted again to re-create notes that the server
+	// lost.
 	ToResubmit map[string][]json.RawMessage `json:"lapsed,omitempty"`
 }
 
@@ -52,7 +53,8 @@ type savedStream struct {
 	Snapshot json.RawMessage `json:"snapshot"`
 }
 
-// ExportOutbox serializes the settled commands followed by the pending ones, for storage.
+// ExportOutbox serializes the outbox for storage. The result has the completed commands whose effects are not saved
+// yet, followed by the pending commands.
 func (r *Replica) ExportOutbox() ([]byte, error) {
 	out := savedOutbox{FormatVersion: storageFormatVersion, Person: r.options.Person, Pending: make([]savedCommand, 0, len(r.completedCommands)+len(r.pending))}
 	free := max(0, MaxPendingCommands-len(r.pending)) // settled commands must not crowd out pending ones
@@ -138,15 +140,15 @@ func (k savedCommand) decode() (*pendingCommand, error) {
 	return p, nil
 }
 
-// mergeAck copies the server's acknowledgement from another copy of the command.
+// mergeAck marks p as acknowledged if other is acknowledged. p and other must be two copies of one command.
 func (p *pendingCommand) mergeAck(other *pendingCommand) {
 	if other.acked && !p.acked {
 		p.acked, p.positionsAfterCommand, p.reportedAsDone = true, other.positionsAfterCommand, other.reportedAsDone
 	}
 }
 
-// HasUnacknowledged reports whether an exported outbox has commands that no server has acknowledged. It returns true
-// for unreadable data, which another program version may understand.
+// HasUnacknowledged reports whether an exported outbox has commands that no server has acknowledged. It also returns
+// true if the data is unreadable, because the data may hold such commands in the format of another program version.
 func HasUnacknowledged(outbox []byte) bool {
 	var in savedOutbox
 	if err := json.Unmarshal(outbox, &in); err != nil || in.FormatVersion != storageFormatVersion {
@@ -155,8 +157,9 @@ func HasUnacknowledged(outbox []byte) bool {
 	return slices.ContainsFunc(in.Pending, func(k savedCommand) bool { return !k.Acked })
 }
 
-// cacheHasReachedPositions reports whether the cached state has reached all the given positions. If so, it already
-// includes the command that produced them, and that command must not be applied again.
+// cacheHasReachedPositions reports whether the cached state has reached all the given stream positions. If the
+// positions come from a command's acknowledgement, true means that the cache already includes the command's effect. The
+// command must then not be applied again.
 func (r *Replica) cacheHasReachedPositions(positions []protocol.Position) bool {
 	for _, at := range positions {
 		name, ok := protocol.ParseStream(at.Stream)

@@ -95,7 +95,8 @@ func TestSettledCommandsDoNotDisplacePending(t *testing.T) {
 	}
 }
 
-// If a saved outbox has too many commands, none of them is imported, so that the caller can keep the saved outbox.
+// If a saved outbox has too many commands, ImportOutbox imports none of them. The caller can then keep the saved outbox
+// without losing or duplicating commands.
 func TestImportOutboxIsAllOrNothing(t *testing.T) {
 	outbox := func(prefix string, n int) (*client, []byte) {
 		c := newSubscribedClient(t)
@@ -120,7 +121,8 @@ func TestImportOutboxIsAllOrNothing(t *testing.T) {
 	}
 }
 
-// Pending commands are imported in preference to completed ones, and there is still room for new commands.
+// When space in the outbox is limited, the import prefers pending commands to completed commands. The user must still
+// be able to submit new commands afterwards.
 func TestImportPrefersPendingOverSettled(t *testing.T) {
 	c := newSubscribedClient(t)
 	for i := range replica.MaxPendingCommands - 1 {
@@ -155,7 +157,8 @@ func TestImportPrefersPendingOverSettled(t *testing.T) {
 	}
 }
 
-// A command without events leaves no record in the saved state, so the outbox must be saved to avoid repeating it.
+// A command that produced no events leaves no trace in the saved meeting state. The replica must therefore ask the
+// caller to save the outbox when the command is done. Otherwise the command would be sent again after a restart.
 func TestDoneWithoutEventsSavesOutbox(t *testing.T) {
 	c := newSubscribedClient(t)
 	c.receive(pageShownMessage(4, 3, "k0", "head"))

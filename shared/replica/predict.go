@@ -2,9 +2,10 @@ package replica
 
 import "phonghop/shared/domain/meeting"
 
-// isPredictable reports whether an event of the user's own command may be shown before the server confirms it. Direct
-// effects, such as a page turn or an edit, may be shown. Facts that only the server knows may not: a vote's voter list,
-// ballots and result, and notifications to others. The UI then shows only that the command is pending.
+// isPredictable reports whether an event caused by the user's own command may be shown before the server confirms it.
+// Direct effects, such as a page turn or an edit, are predictable. Facts that only the server knows are not: a vote's
+// voter list, ballots and result, and notifications to other people. For an unpredictable event, the UI shows only that
+// the command is pending.
 func isPredictable(b meeting.Body) bool {
 	switch b.(type) {
 	case meeting.VotePosed, meeting.VoteOpened, meeting.VoteHeldOpen, meeting.VoteClosed, meeting.VoteCounted, meeting.VoteTallied, meeting.VoteAnnounced, meeting.VoteCorrected:

@@ -7,8 +7,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Every new event kind must be classified here as predictable or not. Other people's actions, tallies and notifications
-// are never predictable.
+// Every new event kind must be listed here as predictable or not. A predictable event may be shown before the server
+// confirms it. Other people's actions, tallies and notifications are never predictable.
 func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 	server := []string{"vote.posed", "vote.opened", "vote.held", "vote.closed", "vote.counted", "vote.tallied", "vote.announced", "vote.corrected",
 		"vote.reminded", "answer.reminded", "papers.reminded", "followers.recalled", "chair.cut_off", "chair.back"}

@@ -126,8 +126,8 @@ func (r *Replica) handleStream(m protocol.Message, effects *Effects) error {
 	return nil
 }
 
-// applyStreamMessage applies a stream message. It reports false if the message does not continue from the cached
-// position.
+// applyStreamMessage applies a message of type "stream", which is the server's response to a subscription. It returns
+// false if the message's events do not directly follow the last cached event.
 func (r *Replica) applyStreamMessage(name protocol.StreamName, streamSub *subscription, sub *meetingSubscription, m protocol.Message, effects *Effects) (bool, error) {
 	if len(m.Snapshot) > 0 {
 		effects.ReplacedStreams = append(effects.ReplacedStreams, m.Stream)
@@ -224,8 +224,8 @@ func (r *Replica) applyEvents(name protocol.StreamName, sub *meetingSubscription
 	return nil
 }
 
-// handleEvents handles live events of one stream. It ignores duplicates and unsubscribed streams, and resubscribes
-// after a gap.
+// handleEvents handles new events that the server pushes on one stream. It ignores duplicate events and streams that
+// are not subscribed. If events are missing before the received ones, it subscribes to the stream again.
 func (r *Replica) handleEvents(localNow time.Time, stream string, events []protocol.Event, effects *Effects) error {
 	name, ok := protocol.ParseStream(stream)
 	if !ok {
@@ -322,8 +322,8 @@ func (r *Replica) handleStreamDropped(m protocol.Message, effects *Effects) {
 	r.markStreamDenied(l, f, m, effects)
 }
 
-// markStreamDenied records that a stream is unavailable, and evicts it if the user has no access. Transient codes such
-// as "unavailable" evict nothing.
+// markStreamDenied records that the server denied a subscription. If the refusal code means that the user has no
+// access, it also removes the stream's cached state. A temporary code such as "unavailable" leaves the cache unchanged.
 func (r *Replica) markStreamDenied(streamSub *subscription, sub *meetingSubscription, m protocol.Message, effects *Effects) {
 	name, _ := protocol.ParseStream(m.Stream)
 	effects.LostStreams = append(effects.LostStreams, LostStream{m.Stream, m.Code})

@@ -15,7 +15,7 @@ import (
 
 var noon = time.Date(2026, 11, 24, 5, 0, 0, 0, time.UTC)
 
-// client is a replica with its last effects.
+// client wraps a Replica under test and keeps the Effects that the Replica returned last.
 type client struct {
 	*replica.Replica
 	t           testing.TB

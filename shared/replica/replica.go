@@ -61,21 +61,22 @@ type Effects struct {
 	MessagesToSend []protocol.Message
 	// ChangedStreams names the streams whose visible state may have changed.
 	ChangedStreams []string
-	// ReplacedStreams names the changed streams that were replaced by a snapshot, so the events in between are
-	// unknown.
+	// ReplacedStreams lists the changed streams whose whole state was replaced by a snapshot. The individual events
+	// that led to the new state are unknown.
 	ReplacedStreams []string
 	// DoneCommandIDs lists the IDs of the commands that the server has executed and that the confirmed state now
 	// includes.
 	DoneCommandIDs []string
 	// RefusedCommands lists the commands that the server rejected.
 	RefusedCommands []RefusedCommand
-	// TransientRefusalCode is the code of a transient refusal. The commands stay pending; call Retry after a delay.
+	// TransientRefusalCode is set if the server refused a command for a temporary reason. The refused commands stay
+	// pending; call Retry after a delay.
 	TransientRefusalCode string
 	// SaveOutbox is true if the outbox must be saved immediately. It is set when the server answers a command that
 	// changed no state. Without the save, the command would be sent again after a restart.
 	SaveOutbox bool
-	// LostByServerRestore lists what the server lost when it was restored from a backup: the things that the user
-	// prepared as secretary, and the meetings in which the user had notes.
+	// LostByServerRestore lists the user's work that the server lost when it was restored from a backup. It names what
+	// the user prepared as a secretary, and the meetings in which the user had notes.
 	LostByServerRestore []string
 	// LostStreams lists the streams that were denied or dropped.
 	LostStreams []LostStream
@@ -92,8 +93,8 @@ type RefusedCommand struct {
 	What    string
 }
 
-// LostStream is a stream that was denied or dropped. If Code means that the user has no access, its cached state is
-// removed.
+// LostStream describes a stream whose subscription the server denied or ended. If Code means that the user has no
+// access, the replica removes the stream's cached state.
 type LostStream struct{ Stream, Code string }
 
 // Presence is a presence message with its stream.
@@ -218,7 +219,8 @@ func (sub *meetingSubscription) item(id meeting.ItemID) *subscription {
 	return l
 }
 
-// findSubscription returns the subscription of a stream and its meeting; either may be nil.
+// findSubscription returns the subscription to the given stream and the subscription to the meeting that the stream
+// belongs to. Either result may be nil.
 func (r *Replica) findSubscription(name protocol.StreamName) (*subscription, *meetingSubscription) {
 	if name.IsTasks() {
 		if name.Person != string(r.options.Person) {

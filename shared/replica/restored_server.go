@@ -11,9 +11,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A server that is restored from a backup loses everything that it confirmed after the backup. Only this device still
-// has the user's own notes, so it submits them again. The code in this file queues those commands, and exports them
-// with the meeting, until the caller takes them.
+// A server that is restored from a backup loses everything that it confirmed after the backup. The user's notes may
+// then exist only on this device, so the device submits them again. This file builds and queues the commands that
+// re-create those notes. The queue is saved with the meeting until the caller collects it with TakeCommandsToResubmit.
 
 // isRolledBack reports whether the server has lost some of the stream's cached events, for example after a restore from
 // a backup.
@@ -24,7 +24,8 @@ func (streamSub *subscription) isRolledBack(m protocol.Message) bool {
 	return m.Before == nil || m.Before.Epoch != streamSub.epoch || streamSub.seq > m.Before.Seq
 }
 
-// applyRollback applies a snapshot that lacks some cached events, and records what was lost.
+// applyRollback handles a server that has lost events which this replica has cached. It replaces the cached state with
+// the server's snapshot and records what was lost.
 func (r *Replica) applyRollback(name protocol.StreamName, sub *meetingSubscription, m protocol.Message, effects *Effects) error {
 	written, was := sub.notes.confirmedNotes, sub.confirmedState
 	if err := r.restoreStreamSnapshot(name, sub, m.Snapshot); err != nil {
@@ -85,8 +86,9 @@ func lostItemChanges(before, after meeting.Content) (out []string) {
 	return out
 }
 
-// TakeCommandsToResubmit removes and returns, in order, up to n commands that must be submitted again. A
-// meeting.TakeNote belongs on the meeting stream, and all others on the private notes stream.
+// TakeCommandsToResubmit removes and returns, in order, up to n commands that re-create notes lost by the server. The
+// caller must submit a meeting.TakeNote command on the meeting's stream, and every other command on the private notes
+// stream.
 func (r *Replica) TakeCommandsToResubmit(meetingID string, n int) []meeting.Command {
 	f, ok := r.meetings[meetingID]
 	if !ok || !f.notes.isLive {

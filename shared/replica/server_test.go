@@ -30,8 +30,8 @@ type fakeServer struct {
 	noOpCommands       map[string]bool   // commands that were no-ops
 	rolledBackCommands map[string]bool   // commands lost by restoring a backup
 	stateByPosition    map[string]string // stream state by epoch, stream and sequence number
-	// decidedCommands holds the IDs of the commands that the server has processed. decisionOrder holds their order per
-	// device and meeting.
+	// decidedCommands is the set of IDs of the commands that the server has processed. decisionOrder records the order
+	// of processing, separately for each device and meeting.
 	decidedCommands map[string]bool
 	decisionOrder   map[string][]string
 
@@ -48,7 +48,8 @@ type fakeServer struct {
 	everVisibleItems map[string]bool
 }
 
-// conn is one connection. Each direction is ordered, and the two ends may notice its loss at different times.
+// conn is one simulated connection. Messages in each direction arrive in order. The client and the server may notice a
+// lost connection at different times.
 type conn struct {
 	device     *device
 	in         []protocol.Message // to the server
@@ -241,7 +242,7 @@ func (s *fakeServer) handle(c *conn, m protocol.Message, b *unsentBatch) {
 	}
 }
 
-// state returns a meeting's state with the room's projectors.
+// state returns the state of a meeting, with the list of the room's projectors filled in.
 func (s *fakeServer) state(id string) meeting.State {
 	st := s.meetings[id]
 	st.RoomProjectors = s.roster.Projectors()

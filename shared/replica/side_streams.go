@@ -9,15 +9,16 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// isSideStream reports whether the stream is a secretariat or inbox stream. Few people may read these; they are
-// subscribed to with the meeting, after its items.
+// isSideStream reports whether the stream holds the secretaries' private data, the reasons for absence, or a
+// participant's inbox. Only a few people may read such a stream. The replica subscribes to these streams when a meeting
+// is opened, after the streams of the agenda items.
 
 func isSideStream(name protocol.StreamName) bool {
 	return name.Secretariat || name.Absence || name.Person != "" && !name.IsTasks()
 }
 
-// sideStreamsToSubscribe returns the secretariat and inbox streams that the user may read. The running item's stream
-// comes before those of other items.
+// sideStreamsToSubscribe returns the secretariat streams (the secretaries' private data) and inbox streams that the
+// user may read. The stream of the agenda item in progress comes before the streams of the other items.
 func (r *Replica) sideStreamsToSubscribe(sub *meetingSubscription) []protocol.StreamName {
 	s := sub.confirmedState
 	var out []protocol.StreamName

@@ -11,7 +11,8 @@ import (
 	"phonghop/shared/replica"
 )
 
-// checkStreamState checks that a device's state of a stream equals the server's at the same sequence number. [R3]
+// checkStreamState checks that a device's state of a stream equals the state that the server had at the device's
+// sequence number. [R3]
 func (sim *simulation) checkStreamState(d *device, stream string) {
 	at, ok := d.replica.Position(stream)
 	if !ok {

@@ -11,9 +11,9 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// TestSimulationOfVotes is TestSimulation with votes: prepared, opened, cast by several devices over lossy
-// connections, extended, closed manually and by deadline, tallied, announced and corrected. Hidden ballots go to a
-// sealed stream, as on the real server.
+// TestSimulationOfVotes is like TestSimulation, but exercises votes. Several devices cast ballots over unreliable
+// connections. Votes are prepared, opened, extended, closed manually or by deadline, tallied, announced and corrected.
+// As on the real server, hidden ballots go to a stream that only the server reads.
 func TestSimulationOfVotes(t *testing.T) {
 	n := 200
 	if s, err := strconv.Atoi(os.Getenv("PHONGHOP_SEEDS")); err == nil {
@@ -108,7 +108,8 @@ func (sim *simulation) randomVoteCommand(d *device, item meeting.ItemID) meeting
 	}
 }
 
-// nextVoteCommand returns a command that advances a vote known to the device, or nil.
+// nextVoteCommand returns a command that moves one of the votes known to the device to its next stage. It returns nil
+// if there is no such command.
 func (sim *simulation) nextVoteCommand(d *device) meeting.Command {
 	s, _ := d.replica.Meeting("m1")
 	for _, item := range simulatedItemIDs {

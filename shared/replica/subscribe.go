@@ -9,9 +9,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Connected starts a connection and returns the messages to send. The first is the "hello" message, with the cached
-// position of each stream. Positions that do not fit follow in "subscribe" messages. Each meeting's running item comes
-// before its other items, so that a device that joins late shows the presented page first.
+// Connected starts a connection and returns the messages to send. The first is the "hello" message, which lists the
+// cached position of each stream. Positions that do not fit into it follow in "subscribe" messages. In each meeting,
+// the agenda item in progress is listed first, so that a device that joins late gets the presented page before other
+// data.
 func (r *Replica) Connected(localNow time.Time) []protocol.Message {
 	r.resetConnection()
 	r.phase, r.helloSentAt = awaitingWelcome, localNow
@@ -82,7 +83,8 @@ func (r *Replica) resetConnection() {
 	}
 }
 
-// Open subscribes to a meeting and to the items that the user may see. Calling it again retries a denied meeting.
+// Open subscribes to a meeting and to the agenda items that the user may see. If the server denied the subscription,
+// calling Open again repeats the request.
 func (r *Replica) Open(meetingID string) Effects {
 	var e Effects
 	f := r.meeting(meetingID)
@@ -197,7 +199,8 @@ func (r *Replica) subscriptionCount() int {
 	return n
 }
 
-// reconcileSubscriptions subscribes to exactly the items that the user may see now, and evicts the others.
+// reconcileSubscriptions subscribes to the agenda items that the user may currently see. It removes the cached state of
+// all other items of the meeting.
 func (r *Replica) reconcileSubscriptions(sub *meetingSubscription, effects *Effects) {
 	for _, id := range sortedItems(sub.items) {
 		if sub.confirmedState.MaySeeItem(r.options.Person, id) {
@@ -237,7 +240,8 @@ func (r *Replica) reconcileSubscriptions(sub *meetingSubscription, effects *Effe
 	}
 }
 
-// copyProjectorsToMeetings copies the roster's projectors into each meeting's state, where they affect visibility.
+// copyProjectorsToMeetings copies the roster's list of projectors into each meeting's state, because the meeting's
+// visibility rules depend on that list.
 func (r *Replica) copyProjectorsToMeetings(effects *Effects) {
 	screens := r.roster.Projectors()
 	for _, id := range slices.Sorted(maps.Keys(r.meetings)) {
@@ -269,7 +273,8 @@ func (r *Replica) evictItem(sub *meetingSubscription, id meeting.ItemID, effects
 	delete(sub.locallyAddedItems, id)
 }
 
-// markSubscriptionRequested marks a stream as requested and returns the position to resume from.
+// markSubscriptionRequested records that a subscription request is being sent for the stream. It returns the position
+// after which the server should continue sending events.
 func markSubscriptionRequested(streamSub *subscription, stream string) protocol.Position {
 	streamSub.pendingResponses++
 	streamSub.isLive, streamSub.ignoreResponses, streamSub.refusalCode = false, false, ""

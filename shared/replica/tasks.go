@@ -87,7 +87,8 @@ func (r *Replica) decideTask(c task.Command, at time.Time) ([]task.Event, error)
 	return task.Decide(r.tasks.predictedTasks, a, c, at)
 }
 
-// partyFromRoster fills in the fields that the server takes from the roster.
+// partyFromRoster returns p with the person's details filled in from the cached roster, as the server does when it
+// receives a command.
 func (r *Replica) partyFromRoster(p task.Party) task.Party {
 	if from, ok := r.roster.People[p.Person]; ok {
 		return task.Party{Person: from.ID, Name: from.Name, Position: from.Position, Unit: from.Unit}
@@ -126,7 +127,8 @@ func (r *Replica) predictTaskCommand(p *pendingCommand) {
 	}
 }
 
-// recomputePredictedTasks recomputes the predicted tasks, as rebase does for a meeting.
+// recomputePredictedTasks rebuilds the predicted task list by applying the pending commands to the server-confirmed
+// list. recomputePrediction does this for a meeting.
 func (r *Replica) recomputePredictedTasks(effects *Effects) {
 	was := r.tasks.hasPredictedChanges
 	r.tasks.predictedTasks, r.tasks.hasPredictedChanges = r.tasks.confirmedTasks, false
@@ -165,8 +167,8 @@ func (r *Replica) applyTaskEvents(name protocol.StreamName, events []protocol.Ev
 	return nil
 }
 
-// applyTasksRollback applies a snapshot that lacks some cached events, and lists the affected tasks in
-// LostByServerRestore so that the user can redo the work.
+// applyTasksRollback handles a server that has lost task events which this replica has cached. It applies the server's
+// snapshot and lists the affected tasks in LostByServerRestore, so that the user can redo the work.
 func (r *Replica) applyTasksRollback(m protocol.Message, effects *Effects) error {
 	was := r.tasks.confirmedTasks
 	name, _ := protocol.ParseStream(m.Stream)

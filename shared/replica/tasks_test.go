@@ -57,7 +57,8 @@ func newTaskClient(t *testing.T) *client {
 	return c
 }
 
-// An offline command shows immediately, survives a restart, is sent on reconnect, and applies once.
+// A task command submitted offline is shown immediately and survives a restart. It is sent when the device reconnects,
+// and takes effect exactly once.
 func TestTaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
 	c := newTaskClient(t)
 	c.Disconnected()
@@ -129,8 +130,8 @@ func TestOtherPersonsTasksAreIgnored(t *testing.T) {
 	}
 }
 
-// If the user is the assigner and reassigns a task, it stays in the user's list. If the user's task is reassigned to
-// someone else, it is removed from the list.
+// A reassigned task stays in the user's list if the user is its assigner. It is removed from the list if the user was
+// its assignee.
 func TestHiddenTaskIsRemoved(t *testing.T) {
 	c := newTaskClient(t)
 	c.receive(taskEventMessage(t, 2, "", "head", task.Hidden{Ref: taskRef}))

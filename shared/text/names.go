@@ -8,9 +8,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// FilterByName returns the elements whose name has, for each input word, a word with that prefix. Accents in the input
-// count: "Vân" does not find "Văn", but "van" finds both. If nothing matches, the last word is treated as incomplete
-// and may still lack accents: "Nguyê" finds "Nguyễn".
+// FilterByName returns the elements whose name matches input. Each word of input must be a prefix of some word of the
+// name. Typed accents must match: "Vân" does not find "Văn", but "van" finds both. If nothing matches, the last input
+// word is treated as incomplete and may lack some accents: "Nguyê" finds "Nguyễn".
 func FilterByName[T any](list []T, input string, name func(T) string) []T {
 	if r := []rune(input); len(r) > MaxQueryRunes {
 		input = string(r[:MaxQueryRunes])
@@ -37,8 +37,8 @@ func FilterByName[T any](list []T, input string, name func(T) string) []T {
 	return filterByAccents(found, Tokens(lower(input)), name, true)
 }
 
-// filterByAccents returns the elements whose name has the words with their accents. A word without accents matches any
-// spelling. If partial is set, the last word may lack accents.
+// filterByAccents returns the elements whose name matches all the given words, including their accents. A word without
+// accents matches a name with any accents. If partial is true, the last word may lack some of the name's accents.
 func filterByAccents[T any](list []T, words []string, name func(T) string, partial bool) []T {
 	last := len(words) - 1
 	return slices.DeleteFunc(slices.Clone(list), func(x T) bool {

@@ -29,7 +29,7 @@ func TestFilterByNameRespectsTypedAccents(t *testing.T) {
 		{"d", "Đỗ Vấn|Đặng Thị Hòa|Dương Hoa"},
 		{"hưng", "Nguyễn Văn Hưng"},
 		{"ung", ""},
-		// Accents are typed one at a time, with the tone first or last.
+		// A user types accents one at a time, and may type the tone mark before or after the other accent.
 		{"Nguyê", "Nguyễn Văn Hưng"},
 		{"nguyên", "Nguyễn Văn Hưng"},
 		{"nguyẽn", "Nguyễn Văn Hưng"},
@@ -46,7 +46,7 @@ func TestFilterByNameRespectsTypedAccents(t *testing.T) {
 	}
 }
 
-// A query that finds a name still finds it without accents, and so does every prefix of the name.
+// Every prefix of a name must find that name, both with and without the accents.
 func FuzzFilterByName(f *testing.F) {
 	f.Add("Nguyễn Văn Hưng", 8)
 	f.Add("ĐẶNG thị Hoà", 3)

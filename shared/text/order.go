@@ -8,14 +8,15 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// vietnameseAlphabet is the Vietnamese alphabet, with the foreign letters in their usual positions.
+// vietnameseAlphabet is the Vietnamese alphabet in order. The foreign letters f, j, w and z are inserted at their
+// positions in the Latin alphabet.
 const vietnameseAlphabet = "aăâbcdđeêfghijklmnoôơpqrstuưvwxyz"
 
 // toneMarksInSortOrder are the tone marks in dictionary order, after the unmarked level tone: huyền, hỏi, ngã, sắc,
 // nặng.
 const toneMarksInSortOrder = "\u0300\u0309\u0303\u0301\u0323"
 
-// Byte values in a sort key. Each range sorts before the next.
+// These constants divide the byte values of a sort key into ranges. Each range sorts before the next.
 const (
 	endOfSyllable   = 1
 	firstToneByte   = 2
@@ -45,7 +46,8 @@ func syllableKey(syllables []string) string {
 			tone = max(tone, mark)
 			switch at := strings.IndexRune(vietnameseAlphabet, letter); {
 			case at >= 0:
-				// at is a byte index into the alphabet, where a letter takes one or two bytes.
+				// The variable "at" is the letter's byte offset in vietnameseAlphabet, where each letter takes one or
+				// two bytes.
 				b.WriteByte(byte(firstLetterByte + 16 + at))
 			case letter >= '0' && letter <= '9':
 				b.WriteByte(byte(firstLetterByte + letter - '0'))

@@ -28,7 +28,8 @@ func Fold(s string) string {
 	}
 	for _, r := range s {
 		if int(r) >= len(unaccentedLatinLetters) || unaccentedLatinLetters[r] == 0 {
-			// Recompose scripts such as Hangul, whose parts are letters and not accents.
+			// NFD also splits scripts such as Hangul into parts that are letters, not accents. Convert back to NFC to
+			// join those parts again.
 			return norm.NFC.String(strings.Map(foldRune, norm.NFD.String(s)))
 		}
 	}
@@ -55,10 +56,12 @@ func isASCII(s string) bool {
 	return true
 }
 
-// oldSpellingToneVowels are the first vowels of the pairs that toneMarkMover changes.
+// oldSpellingToneVowels are the vowels that carry the tone mark in the old spelling of oa, oe and uy. toneMarkMover
+// changes only vowel pairs that start with one of them.
 const oldSpellingToneVowels = "òóỏõọùúủũụ"
 
-// toneMarkMover moves the tone mark of the old spelling to the second vowel.
+// toneMarkMover converts the old spelling of oa, oe and uy by moving the tone mark from the first vowel to the second:
+// "òa" becomes "oà".
 var toneMarkMover = strings.NewReplacer(
 	"òa", "oà", "óa", "oá", "ỏa", "oả", "õa", "oã", "ọa", "oạ",
 	"òe", "oè", "óe", "oé", "ỏe", "oẻ", "õe", "oẽ", "ọe", "oẹ",
@@ -104,7 +107,8 @@ func (q Query) IsAccentSensitive() bool { return q.accentSensitive }
 // Phrase returns the normalized tokens joined by spaces. It contains only letters, digits and spaces.
 func (q Query) Phrase() string { return strings.Join(q.tokens, " ") }
 
-// SearchableForms returns a text's tokens joined by spaces, with and without accents, for use with Query.Matches.
+// SearchableForms returns the two forms of a text that Query.Matches needs. Both consist of the text's tokens joined by
+// spaces; exact keeps the accents and folded has none.
 func SearchableForms(page string) (exact, folded string) {
 	return strings.Join(Tokens(Canonical(page)), " "), strings.Join(Tokens(Fold(page)), " ")
 }

@@ -97,7 +97,8 @@ func TestQueryBounds(t *testing.T) {
 	}
 }
 
-// Find on the words and a phrase search in the index agree, so a search may use either.
+// Query.Find on a page's words and a phrase search in the indexed text must agree on whether the page matches. The
+// search code may therefore use either method.
 func TestIndexAgreesWithFind(t *testing.T) {
 	syllable := rapid.SampledFrom([]string{"đầu", "Đầu", "dau", "tư", "tu", "(tư)", "hòa", "hoà", "HOA", "KT-XH", "xh", "12/TTr", "…", "ủy", "uỷ"})
 	rapid.Check(t, func(t *rapid.T) {

@@ -41,13 +41,13 @@ func CleanParagraphs(s string, minRunes, maxRunes int) (out string, ok bool) {
 }
 
 func clean(s string, minRunes, maxRunes int, keepNewlines bool) (string, bool) {
-	// A rune has at most 4 bytes and a decomposed letter up to three marks, so longer input cannot fit and is not
-	// worth normalizing.
+	// Reject very long input before the expensive normalization. One resulting rune comes from at most 16 bytes: a
+	// letter and up to three marks, with at most 4 bytes each.
 	if len(s) > maxRunes*16+16 || !utf8.ValidString(s) {
 		return "", false
 	}
-	// Repeat until the text stops changing, because removing a character can let a letter combine with an accent, and a
-	// mark can become a space. No round makes the text longer.
+	// Repeat until the text stops changing. Removing a character can let a letter combine with an accent, and
+	// normalization can turn a mark into a space. The loop ends because no round makes the text longer.
 	out := norm.NFC.String(stripInvisible(norm.NFC.String(s), keepNewlines))
 	for again := norm.NFC.String(stripInvisible(out, keepNewlines)); again != out; again = norm.NFC.String(stripInvisible(out, keepNewlines)) {
 		out = again

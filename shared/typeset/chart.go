@@ -22,7 +22,7 @@ type Chart struct {
 	FontSize   float64 // of the labels; 0 means 10
 }
 
-// Palette lists the chart colours. Neighbours also differ in lightness.
+// Palette lists the chart colours. Adjacent colours in the list differ in lightness as well as in hue.
 var Palette = []Color{
 	{11, 90, 143}, {224, 142, 38}, {46, 125, 50}, {140, 78, 150},
 	{199, 68, 60}, {90, 160, 190}, {122, 110, 60}, {107, 114, 128},
@@ -138,7 +138,7 @@ func (d *Doc) closeChart(c Chart, f plotArea) {
 	d.y = f.y + f.h + 2*LineHeight(c.FontSize) + 6
 }
 
-// niceStep rounds up to 1, 2, 2.5 or 5 times a power of ten.
+// niceStep rounds raw, the distance between two axis ticks, up to 1, 2, 2.5 or 5 times a power of ten.
 func niceStep(raw float64) float64 {
 	power := math.Pow(10, math.Floor(math.Log10(raw)))
 	for _, m := range []float64{1, 2, 2.5, 5} {
@@ -155,8 +155,8 @@ type Slice struct {
 	Value float64
 }
 
-// PieChart draws the slices clockwise from the top, with a legend of values and percentages. The height depends on the
-// font size; 0 means 10.
+// PieChart draws the slices clockwise from the top, with a legend of values and percentages. size is the font size,
+// which also determines the chart's height. A size of 0 means 10.
 func (d *Doc) PieChart(title, unit string, slices []Slice, size float64) {
 	if size == 0 {
 		size = 10

@@ -120,14 +120,14 @@ func orientation(landscape bool) string {
 	return "P"
 }
 
-// faces maps family and style to font data.
+// faces maps a pair of font family and style to the contents of the font file.
 var faces = map[[2]string][]byte{
 	{"tinos", ""}: fonts.TinosRegular, {"tinos", "B"}: fonts.TinosBold, {"tinos", "I"}: fonts.TinosItalic, {"tinos", "BI"}: fonts.TinosBoldItalic,
 	{"noto", ""}: fonts.NotoSansRegular, {"noto", "B"}: fonts.NotoSansBold,
 }
 
-// useFont selects a font and loads it on first use, because loading takes longer than most documents. fpdf skips fonts
-// it already has.
+// useFont selects a font. Fonts are loaded only on first use, because loading a font takes longer than typesetting a
+// typical document. fpdf does not load a font twice.
 func useFont(pdf *fpdf.Fpdf, family, style string, size float64) {
 	if data, ok := faces[[2]string{family, style}]; ok {
 		pdf.AddUTF8FontFromBytes(family, style, data)
@@ -135,7 +135,8 @@ func useFont(pdf *fpdf.Fpdf, family, style string, size float64) {
 	pdf.SetFont(family, style, size)
 }
 
-// Background sets a function that draws first on every page started from now on.
+// Background sets a function that draws the page background. The function is called at the start of every new page from
+// now on.
 func (d *Doc) Background(draw func()) { d.background = draw }
 
 // NewPage starts a page in the current format.
@@ -144,7 +145,7 @@ func (d *Doc) NewPage() {
 	d.startPage(d.opt.Page, d.opt.Landscape)
 }
 
-// NewPageOf starts a page in another format, which becomes the current one.
+// NewPageOf starts a page with the given size and orientation. Later pages also use this format.
 func (d *Doc) NewPageOf(page Size, landscape bool) {
 	d.flush()
 	d.opt.Page, d.opt.Landscape = page, landscape
@@ -241,7 +242,8 @@ func (d *Doc) setFont(style string, size float64) {
 	useFont(d.pdf, d.family, d.effectiveStyle(style), size)
 }
 
-// effectiveStyle returns the style actually used; Noto Sans has no italics here.
+// effectiveStyle returns the font style that is actually used for style. It drops italics for Noto Sans, because this
+// package does not embed that font's italic faces.
 func (d *Doc) effectiveStyle(style string) string {
 	if d.opt.Sans {
 		return strings.ReplaceAll(style, "I", "")

@@ -103,7 +103,8 @@ func (d *Doc) draftMark(center, y float64) {
 	d.y = y + LineHeight(size) + 1
 }
 
-// placeAndDate formats the place and date. Days and the months 1 and 2 get a leading zero, as Decree 30/2020 requires.
+// placeAndDate formats the place and date of an official document. Days below 10 and the months 1 and 2 get a leading
+// zero, as Decree 30/2020 requires.
 func placeAndDate(place string, date time.Time) string {
 	if date.IsZero() {
 		return place + ", ngày      tháng      năm"
@@ -177,7 +178,8 @@ func LongDate(t time.Time) string {
 	return fmt.Sprintf("ngày %02d tháng %s năm %d", t.Day(), month, t.Year())
 }
 
-// WithColumn calls draw with the text column narrowed to x and width.
+// WithColumn calls the function draw. During the call, text is laid out in a column that starts at x and has the given
+// width.
 func (d *Doc) WithColumn(x, width float64, draw func()) {
 	d.flush()
 	old := d.opt.Margins
@@ -189,7 +191,7 @@ func (d *Doc) WithColumn(x, width float64, draw func()) {
 	d.opt.Margins = old
 }
 
-// Title writes the document type and subject with a rule below them.
+// Title writes the document type and subject, with a horizontal line below them.
 func (d *Doc) Title(kind string, subject ...string) {
 	d.Paragraph(kind, ParagraphStyle{Style: "B", Align: "C", After: 0.3})
 	for i, line := range subject {
@@ -218,8 +220,8 @@ func (d *Doc) Addressee(to ...string) {
 	d.Space(3)
 }
 
-// Section writes a bold heading, keeps it on the same page as what follows, and adds it to the PDF outline at level (0
-// is the top; negative omits it).
+// Section writes a bold heading and keeps it on one page with the content that follows. It also adds the heading to the
+// PDF outline at the given level. Level 0 is the top; a negative level adds no outline entry.
 func (d *Doc) Section(text string, level int) {
 	d.queueHeading(level, 0, ParagraphStyle{Style: "B", Indent: bodyIndent}, text)
 }
@@ -229,7 +231,8 @@ func (d *Doc) CenterTitle(level int, lines ...string) {
 	d.queueHeading(level, 2.5, ParagraphStyle{Style: "B", Align: "C", After: 0.5}, lines...)
 }
 
-// queueHeading defers a heading, with the space below it, until the following content is written.
+// queueHeading stores a heading and the space below it without drawing them. They are drawn with the next content, so
+// that a page never ends with a heading.
 func (d *Doc) queueHeading(level int, below float64, p ParagraphStyle, lines ...string) {
 	d.drawHeld()
 	height := below
@@ -324,7 +327,8 @@ func (d *Doc) SignRight(s Signature) {
 	d.y += lh
 }
 
-// SignPair writes the two signatures that end minutes, and right.Recipients below them.
+// SignPair writes the two signatures at the end of a meeting's minutes, side by side. It writes right.Recipients below
+// them.
 func (d *Doc) SignPair(left, right Signature) {
 	const signRoom, recipientsGap = 26.0, 4.0
 	lh := LineHeight(headSize)

@@ -6,7 +6,8 @@ import (
 	"codeberg.org/go-pdf/fpdf"
 )
 
-// RegisterImage embeds a PNG once under name, for any number of DrawImage calls.
+// RegisterImage embeds a PNG image in the document under the given name. DrawImage can then draw the image any number
+// of times.
 func (d *Doc) RegisterImage(name string, png []byte) {
 	d.pdf.RegisterImageOptionsReader(name, fpdf.ImageOptions{ImageType: "PNG"}, bytes.NewReader(png))
 }

@@ -1,18 +1,19 @@
 package typeset
 
-// block is content that has been measured but not drawn. draw makes its own page breaks.
+// block is content that has been measured but not drawn yet. Its draw function inserts page breaks where needed.
 type block struct {
 	height float64
 	draw   func()
 }
 
-// hold defers a block until the next call, which may be a signature that takes the block along to a new page.
+// hold stores a block without drawing it, and draws the block that was stored before. Drawing is delayed because a
+// signature may follow. If the signature needs a new page, the stored block must move to that page too.
 func (d *Doc) hold(height float64, draw func()) {
 	d.drawHeld()
 	d.held = block{height, draw}
 }
 
-// extendHeld appends to the held block, so that both move together.
+// extendHeld appends content to the block that hold stored, so that both parts move to a new page together.
 func (d *Doc) extendHeld(height float64, draw func()) {
 	first := d.held.draw
 	d.held = block{d.held.height + height, func() {
@@ -31,8 +32,8 @@ func (d *Doc) drawHeld() {
 	}
 }
 
-// flush draws everything that was deferred, before the caller draws at a position of its own. Headings get space for
-// two lines after them.
+// flush draws all deferred blocks and headings. Call it before drawing at an explicit position. A deferred heading
+// moves to a new page unless two lines of text fit below it.
 func (d *Doc) flush() {
 	d.drawHeld()
 	if len(d.pendingHeadings) > 0 {
@@ -47,7 +48,8 @@ func (d *Doc) KeepWithNext() {
 	}
 }
 
-// EnsureSpace starts a new page unless height and any pending headings fit on this one, and then draws those headings.
+// EnsureSpace starts a new page unless the deferred headings and content of the given height fit on the current page.
+// It then draws the deferred headings.
 func (d *Doc) EnsureSpace(height float64) {
 	d.drawHeld()
 	waiting, total := d.pendingHeadings, height
@@ -68,7 +70,8 @@ func (d *Doc) EnsureSpace(height float64) {
 	}
 }
 
-// startSignature makes room for a signature block on the same page as the block before it, and adds space above it.
+// startSignature prepares to draw a signature block. It keeps the preceding block on one page with the signature,
+// starting a new page if necessary, and adds the given space above the signature.
 func (d *Doc) startSignature(space, height float64) {
 	d.KeepWithNext()
 	d.EnsureSpace(space + height)

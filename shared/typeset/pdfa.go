@@ -32,8 +32,9 @@ func (d *Doc) outputPDFA() ([]byte, error) {
 
 var infoPattern = regexp.MustCompile(`/Info (\d+) 0 R\n`)
 
-// fixTrailer adds the file identifier, which fpdf omits, and corrects /Info, which fpdf 0.12 points at the colour
-// profile after it. The trailer follows all objects, so no offset changes.
+// fixTrailer repairs the PDF trailer that fpdf writes. It adds the missing file identifier. It also corrects /Info,
+// which in fpdf 0.12 wrongly refers to the colour profile object. The trailer comes after all objects, so these edits
+// change no object offsets.
 func fixTrailer(file []byte) ([]byte, error) {
 	start := max(0, bytes.LastIndex(file, []byte("\ntrailer\n")))
 	at := infoPattern.FindSubmatchIndex(file[start:])
@@ -48,7 +49,8 @@ func fixTrailer(file []byte) ([]byte, error) {
 	return fmt.Appendf(file[:start+at[0]], "/Info %d 0 R\n/ID [<%x> <%[2]x>]\n%s", profile-1, sum[:16], rest), nil
 }
 
-// xmpMetadata declares the conformance level and repeats the entries of the information dictionary.
+// xmpMetadata returns the XMP metadata, which declares the PDF/A conformance level and repeats the entries of the PDF's
+// information dictionary.
 func xmpMetadata(opt Options) []byte {
 	var b bytes.Buffer
 	b.WriteString("<?xpacket begin=\"\ufeff\" id=\"W5M0MpCehiHzreSzNTczkc9d\"?>" +

@@ -6,8 +6,9 @@ import (
 	"unicode/utf8"
 )
 
-// Sanitize makes untrusted text safe to typeset: it disables the ** and __ markup, replaces characters that the fonts
-// cannot encode, and splits words longer than longest runes so that they fit on a line.
+// Sanitize makes untrusted text safe to typeset. It disables the ** and __ markup and replaces characters that the
+// fonts cannot encode. It also splits long words so that they fit on a line; the parameter longest is the maximum word
+// length in runes.
 func Sanitize(text string, longest int) string {
 	text = strings.Map(sanitizeRune, text)
 	text = strings.NewReplacer("**", "* *", "__", "_ _").Replace(text)

@@ -86,7 +86,7 @@ func (s *TableWriter) headHeight() (height float64) {
 	return height
 }
 
-// numberHeight returns the height of the header row (1), (2), ...
+// numberHeight returns the height of the header row that shows the column numbers (1), (2) and so on.
 func (s *TableWriter) numberHeight() float64 { return LineHeight(s.t.Size-1.5) + cellPad }
 
 // DrawTable draws a whole table and a small space below it.
@@ -122,7 +122,8 @@ func (s *TableWriter) spanWidth(col, span int) float64 {
 	return w
 }
 
-// headHeights returns the height of each header row. A cell that spans rows enlarges the last of them.
+// headHeights returns the height of each header row. If a cell spans several rows and needs more height, the last of
+// those rows is enlarged.
 func (s *TableWriter) headHeights() []float64 {
 	heights := make([]float64, s.headRows())
 	for span := 1; span <= len(heights); span++ {
@@ -213,7 +214,8 @@ func (s *TableWriter) drawCell(lines [][]word, x, y, w, h float64, align string)
 	s.d.y = keep
 }
 
-// EnsureSpace starts a new page, repeating the header, unless height fits on this one.
+// EnsureSpace starts a new page if content of the given height does not fit on the current page. It repeats the table
+// header on the new page.
 func (s *TableWriter) EnsureSpace(height float64) {
 	s.d.drawHeld()
 	if s.headerPage == 0 {
@@ -226,7 +228,8 @@ func (s *TableWriter) EnsureSpace(height float64) {
 	}
 }
 
-// Row writes a row, on a new page with the header if it does not fit.
+// Row writes one table row. If the row does not fit on the current page, Row starts a new page and repeats the table
+// header first.
 func (s *TableWriter) Row(r Row) {
 	if s.t.Zebra && r.Fill == nil && s.rows%2 == 1 {
 		r.Fill = &zebraFill

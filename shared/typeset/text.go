@@ -19,7 +19,8 @@ func newTextMeasurer() *textMeasurer {
 	return &textMeasurer{known: map[measureKey]float64{}}
 }
 
-// sharedMetrics holds the fonts for all measurers, because loading a font takes longer than most documents.
+// sharedMetrics holds the fonts that all textMeasurer values share. They are loaded only once, because loading a font
+// takes longer than typesetting a typical document.
 var sharedMetrics struct {
 	sync.Mutex
 	pdf *fpdf.Fpdf
@@ -55,7 +56,7 @@ func (d *Doc) Measure(text, style string, size float64) float64 {
 // LineHeight returns the line height for a font size.
 func LineHeight(size float64) float64 { return size * leading / pointsPerMM }
 
-// textAt draws one line; align is L, C or R within width.
+// textAt draws one line of text in a box of the given width. align is "L" (left), "C" (centre) or "R" (right).
 func (d *Doc) textAt(x, y, width float64, text, style string, size float64, align string) {
 	d.setFont(style, size)
 	natural := d.Measure(text, style, size)
@@ -76,7 +77,7 @@ func (d *Doc) TextAt(x, y float64, text, style string, size float64) float64 {
 	return d.Measure(text, style, size)
 }
 
-// TextIn draws one line, aligned L, C or R within width.
+// TextIn draws one line of text in a box of the given width. The alignment is "L" (left), "C" (centre) or "R" (right).
 func (d *Doc) TextIn(x, y, width float64, text, style string, size float64, align string) {
 	d.flush()
 	d.textAt(x, y, width, text, style, size, align)

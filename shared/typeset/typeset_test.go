@@ -105,7 +105,8 @@ func TestLinesFitTheirWidth(t *testing.T) {
 	}
 }
 
-// Wherever a heading falls, the next line of text, or a table's header and first row, is on the same page.
+// A heading must never be the last thing on a page. The next line of text, or the header and first row of the next
+// table, must be on the heading's page.
 func TestHeadingStaysWithNextBlock(t *testing.T) {
 	long := strings.Repeat("Ủy ban nhân dân thành phố xem xét, quyết định. ", 12)
 	for name, next := range map[string]func(d *Doc){

@@ -73,8 +73,8 @@ func chromiumPath(t testing.TB) string {
 	return ""
 }
 
-// headlessShellPath returns Chromium's headless shell, which starts three times faster, or the full browser if it is
-// not installed.
+// headlessShellPath returns the path of Chromium's headless shell, which starts three times faster than the full
+// browser. If the shell is not installed, it returns the path of the full browser.
 func headlessShellPath(t testing.TB) string {
 	t.Helper()
 	whole := chromiumPath(t)
@@ -113,7 +113,8 @@ func launchBrowser(t testing.TB, program string, extraOptions ...chromedp.ExecAl
 	return launchWithProfile(t, program, t.TempDir(), extraOptions...)
 }
 
-// graphicsFlags selects software rendering: Mesa if it is installed, which is faster than SwiftShader.
+// graphicsFlags returns the Chromium flags for software rendering. They select Mesa if it is installed, because Mesa is
+// faster than SwiftShader.
 func graphicsFlags() []chromedp.ExecAllocatorOption {
 	if mesa, _ := filepath.Glob("/usr/lib/*/libEGL_mesa.so.0"); len(mesa) == 0 {
 		return []chromedp.ExecAllocatorOption{chromedp.Flag("use-gl", "angle"), chromedp.Flag("use-angle", "swiftshader"), chromedp.Flag("enable-unsafe-swiftshader", true)}
@@ -295,8 +296,8 @@ func (b *browserTab) waitFor(description string, condition func() bool) {
 	}
 }
 
-// pollDelay returns how long to pause after a poll that began at from. Without a pause, continuous screenshots would
-// leave the page no CPU time.
+// pollDelay returns how long to pause after a poll, given the time when the poll began. Without a pause, continuous
+// screenshots would leave no CPU time for the web page.
 func pollDelay(from time.Time) time.Duration {
 	return min(max(time.Since(from), 100*time.Millisecond), 300*time.Millisecond)
 }
@@ -449,7 +450,8 @@ func (b *browserTab) swipe(from, to point) {
 	}
 }
 
-// drag moves each finger along its line, one step per frame.
+// drag moves several fingers at once, one step per frame. Each element of lines holds the start and end point of one
+// finger.
 func (b *browserTab) drag(steps int, lines ...[2]point) {
 	b.t.Helper()
 	at := func(part float64) (all []point) {

@@ -32,7 +32,8 @@ func (chrome) navigate(ctx context.Context, url string) error {
 	return chromedp.Do(ctx, chromedp.Navigate(url))
 }
 
-// evaluate retries on the next page if the current one navigates away during the call.
+// evaluate returns the value of a JavaScript expression. If the tab navigates to another page during the call, evaluate
+// tries again on the new page.
 func (chrome) evaluate(ctx context.Context, expression string) (json.RawMessage, error) {
 	for {
 		out, err := chromedp.Run(ctx, chromedp.Evaluate[json.RawMessage](expression))
@@ -64,7 +65,7 @@ func (chrome) pressKeys(ctx context.Context, keys string) error {
 	return chromedp.Do(ctx, chromedp.KeyEvent(keys))
 }
 
-// typeText composes each word letter by letter and then commits it.
+// typeText types text as an input method does: it composes each word letter by letter and then commits the word.
 func (chrome) typeText(ctx context.Context, text string) error {
 	for _, word := range strings.SplitAfter(text, " ") {
 		letters := []rune(strings.TrimSuffix(word, " "))

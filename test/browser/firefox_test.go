@@ -59,7 +59,8 @@ user_pref("network.captive-portal-service.enabled", false);
 user_pref("network.connectivity-service.enabled", false);
 `
 
-// newFirefoxTab opens Firefox as device d. It trusts the server's CA, installed as the help page describes.
+// newFirefoxTab opens Firefox and emulates device d. It installs the server's CA certificate in Firefox as the help
+// page describes.
 func newFirefoxTab(t testing.TB, srv *testServer, d device) *browserTab {
 	t.Helper()
 	profile := t.TempDir()

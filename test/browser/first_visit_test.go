@@ -42,7 +42,7 @@ func TestUnsupportedBrowserOffersFallback(t *testing.T) {
 	browser := startBrowser(t, h)
 	wrongAnswer := `const real = window.fetch; window.fetch = (to, o) => String(to).includes(".wasm")
 		? Promise.resolve(new Response("<html>sign in</html>", {headers: {"Content-Type": "text/html"}})) : real(to, o);`
-	// The download finishes before the WebGL check does.
+	// This script delays the result of the WebGL check until the client has finished downloading.
 	lateWorker := `window.Worker = function () { this.terminate = () => {} }; HTMLCanvasElement.prototype.getContext = () => null`
 	for name, x := range map[string]struct {
 		script, message string
@@ -186,7 +186,7 @@ func TestInstalledCAIsTrusted(t *testing.T) {
 	}
 }
 
-// installCA follows the Linux steps of the help page.
+// installCA installs the CA certificate by following the Linux instructions on the server's help page.
 func installCA(t *testing.T, home string, caCert []byte) {
 	t.Helper()
 	file, db := filepath.Join(home, "phonghop.crt"), filepath.Join(home, ".pki", "nssdb")

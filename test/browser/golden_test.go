@@ -115,7 +115,8 @@ func readGolden(t testing.TB, name string) *image.RGBA {
 	return toRGBA(img)
 }
 
-// assertMatchesGolden waits until the screen matches its golden image, or updates the image for `make snapshots`.
+// assertMatchesGolden waits until the screen matches its golden image. During `make snapshots`, it updates the golden
+// image instead.
 func (b *browserTab) assertMatchesGolden(name string) {
 	b.t.Helper()
 	if os.Getenv("UPDATE_SNAPSHOTS") != "" {
@@ -203,7 +204,8 @@ var goldenDevices = []struct {
 // goldenScreens are the screens captured on each device.
 var goldenScreens = []string{"join", "names", "reader", "ballot"}
 
-// The golden images of one device differ by far more than the tolerance, so no screen can match another screen's image.
+// On each device, the golden images of different screens must differ by far more than the comparison tolerance.
+// Otherwise a wrong screen could pass a golden test.
 func TestGoldenImagesDifferBetweenScreens(t *testing.T) {
 	for _, s := range goldenDevices {
 		for i, one := range goldenScreens {

@@ -65,7 +65,7 @@ func isDark(img image.Image, x, y int) bool {
 	return r < 80 && g < 80 && b < 80
 }
 
-// findPencilButton finds the first tool in the bottom bar.
+// findPencilButton returns the position of the pencil button, which is the first tool in the bottom bar.
 func (b *browserTab) findPencilButton(img image.Image) (point, bool) {
 	size := img.Bounds().Size()
 	for x := 0; x < size.X/2; x++ {
@@ -253,7 +253,8 @@ func (b *browserTab) writeNote(at point, text string) {
 	b.saveScreenshot("ink-noted")
 }
 
-// drawWithPalmDown draws with a pen while a palm touches the screen, touches again, moves and is cancelled.
+// drawWithPalmDown draws with a pen while simulating a palm on the screen. The palm touches the screen twice and moves,
+// and then the system cancels its touch.
 func (b *browserTab) drawWithPalmDown(line func(float64) [2]point) {
 	b.t.Helper()
 	at := point{float64(b.width) * 0.55, 480}

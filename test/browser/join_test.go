@@ -12,7 +12,8 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// referencePages are the first pages of the presented document, by number, for recognising them on screen.
+// referencePages maps a page number to the image of that page, for the first pages of the presented document. Tests
+// compare screenshots with these images to recognise the page on screen.
 type referencePages map[int]integralImage
 
 const referencePageCount = 12
@@ -36,7 +37,7 @@ func (b *browserTab) visiblePage(refPages referencePages) (int, rect) {
 	if !ok {
 		return 0, in
 	}
-	// A button may cover the bottom of the page.
+	// Compare only the upper part of the page, because a button may cover the bottom.
 	part := rect{in.x, in.y, in.w, min(in.h, float64(b.height)*0.78-in.y)}
 	screen := newIntegralImage(img)
 	best, least, second := 0, 255.0, 255.0
@@ -65,8 +66,8 @@ func (b *browserTab) waitForPage(refPages referencePages, pageNumber int) (at re
 	return at
 }
 
-// resetZoom double-taps until the whole page is visible. On a busy machine the taps may be too far apart, so it
-// retries.
+// resetZoom double-taps until the whole page is visible. It retries because, on a busy machine, two taps may be too far
+// apart in time to be recognised as a double tap.
 func (b *browserTab) resetZoom(refPages referencePages, pageNumber int) {
 	b.t.Helper()
 	b.waitFor("a double tap shows the whole page", func() bool {
@@ -96,7 +97,8 @@ func (b *browserTab) typeText(text string) {
 	b.runDriver("write", func(ctx context.Context) error { return b.driver.typeText(ctx, text) })
 }
 
-// tapNameField taps the name field, the first white area, and waits until the tap is processed.
+// tapNameField taps the name field, which is the topmost white area on screen, and waits until the client has processed
+// the tap.
 func (b *browserTab) tapNameField() bool {
 	b.t.Helper()
 	y, ok := b.findFirstWhiteRow(b.screenshot())
@@ -185,8 +187,8 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 	}
 }
 
-// swipeToPage swipes to the next page and returns its position. On a busy machine a swipe may be too slow to count, so
-// it retries.
+// swipeToPage swipes to the next page and returns that page's position on screen. It retries because, on a busy
+// machine, a swipe may be too slow to be recognised.
 func (b *browserTab) swipeToPage(refPages referencePages, pageNumber int) (at rect) {
 	b.t.Helper()
 	middle := float64(b.height) / 2
@@ -207,7 +209,8 @@ func (b *browserTab) waitForClient() {
 	b.waitFor("the client is displayed", func() bool { return eval[bool](b, `!!document.querySelector("#boot.gone")`) })
 }
 
-// checkPinchZoom zooms with two fingers and checks that the page grew around them by the same factor.
+// checkPinchZoom spreads two fingers to zoom in. It checks that the page is enlarged around the fingers, by the factor
+// by which their distance grew.
 func (b *browserTab) checkPinchZoom(srv *testServer, at rect) {
 	b.t.Helper()
 	const ratio = 2.0

@@ -136,7 +136,7 @@ func (s *desktopAndBrowserMeeting) saveScreenshot(name string) {
 	}
 }
 
-// label returns the translated text for a key.
+// label returns the translated UI text for a key of the translation catalogue.
 func (s *desktopAndBrowserMeeting) label(key string, values ...string) string {
 	s.t.Helper()
 	text, ok := s.labels[key]
@@ -162,8 +162,8 @@ func (s *desktopAndBrowserMeeting) waitForText(text string) {
 	s.must(err)
 }
 
-// tapUntilGone taps a button until it disappears. Important buttons ignore taps in their first second, and some ask
-// for confirmation.
+// tapUntilGone taps a button repeatedly until it disappears. One tap may not be enough: important buttons ignore taps
+// during their first second on screen, and some buttons ask for confirmation.
 func (s *desktopAndBrowserMeeting) tapUntilGone(text string) {
 	s.t.Helper()
 	s.waitForText(text)
@@ -201,7 +201,7 @@ func (s *desktopAndBrowserMeeting) turnPages(from, to int) {
 	}
 }
 
-// setOffline disconnects or reconnects only this tab.
+// setOffline disconnects this tab from the network, or reconnects it. Other tabs are not affected.
 func (b *browserTab) setOffline(offline bool) {
 	b.t.Helper()
 	callCDP(b, network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{
@@ -241,8 +241,8 @@ func TestMeetingWithDesktopChairAndBrowserDelegates(t *testing.T) {
 	s.landscapeTab.assertNoConsoleErrors()
 }
 
-// checkIndependentReading makes one delegate swipe and zoom. That delegate's view must not change when the chair turns
-// the page, and one tap must make it follow the chair again.
+// checkIndependentReading makes one delegate swipe and zoom, which stops following the chair. That delegate's view must
+// not change when the chair turns the page. One tap must make the view follow the chair again.
 func (s *desktopAndBrowserMeeting) checkIndependentReading() {
 	s.t.Helper()
 	b := s.portraitTab

@@ -69,7 +69,7 @@ func TestSearchWorksOfflineAfterReload(t *testing.T) {
 	// there.
 }
 
-// countHighlightPixels counts the pixels in the yellow of a search highlight.
+// countHighlightPixels counts the pixels that have the yellow colour of a search highlight.
 func countHighlightPixels(img image.Image) (n int) {
 	size := img.Bounds().Size()
 	for y := 0; y < size.Y; y++ {

@@ -6,8 +6,8 @@ import (
 	"math"
 )
 
-// These helpers find things on screen by their pixels, such as the white page and the primary button, so the tests
-// survive layout changes.
+// These helpers locate things on screen, such as the white page and the primary button, by their pixel colours. The
+// tests need no fixed coordinates and so keep working when the layout changes.
 
 // integralImage is a summed-area table of an image's brightness, which gives the mean of any rectangle in constant
 // time.
@@ -71,7 +71,8 @@ func isPrimaryColour(img image.Image, x, y int) bool {
 	return near(r, 7) && near(g, 74) && near(b, 117)
 }
 
-// findPage finds the page: the white area between the bars. aspectRatio is its height divided by its width.
+// findPage returns the position of the document page, which is the white area between the toolbars. aspectRatio is the
+// page's height divided by its width.
 func (b *browserTab) findPage(img image.Image, aspectRatio float64) (rect, bool) {
 	size := img.Bounds().Size()
 	left, right, top, count := size.X, -1, size.Y, 0
@@ -101,8 +102,9 @@ func (b *browserTab) findPage(img image.Image, aspectRatio float64) (rect, bool)
 	return rect{float64(left) / b.scale, float64(top) / b.scale, w, w * aspectRatio}, true
 }
 
-// pageImageDifference returns how much the screen area comparedRect differs from a page placed at pageRect, from 0 to
-// 255 per sample. Both are blurred, so that edges do not dominate.
+// pageImageDifference compares the screen area comparedRect with a reference page image placed at pageRect. It returns
+// the difference per sample, from 0 to 255. Both images are blurred first, so that sharp edges do not dominate the
+// result.
 func (b *browserTab) pageImageDifference(screen, page integralImage, pageRect, comparedRect rect) float64 {
 	const (
 		steps = 40
@@ -126,7 +128,8 @@ func (b *browserTab) pageImageDifference(screen, page integralImage, pageRect, c
 	return sum / float64(n)
 }
 
-// findPrimaryButton finds the primary button. It skips card borders, which have the same colour but are thin.
+// findPrimaryButton finds the primary button by its colour. It ignores card borders, which have the button's colour but
+// are thin.
 func (b *browserTab) findPrimaryButton(img image.Image) (point, bool) {
 	size := img.Bounds().Size()
 	best, at, thick := 0, image.Point{}, int(8*b.scale)

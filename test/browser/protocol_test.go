@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// bumpProtocolVersion increments the protocol version in the overlay.
+// bumpProtocolVersion adds a source file with a higher protocol version to the build overlay.
 func (s buildOverlay) bumpProtocolVersion(t *testing.T) {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join("..", "..", "shared", "protocol", "protocol.go"))
@@ -42,8 +42,8 @@ func (s buildOverlay) buildWebClient(t *testing.T) (dir string) {
 	return dir
 }
 
-// The server is upgraded to a newer protocol and then downgraded. Each time the open tab reloads the matching client
-// once and sends its pending commands.
+// The server is upgraded to a newer protocol version and then downgraded. After each change, the open tab reloads
+// exactly once to get the web client for the server's version, and then sends its pending commands.
 func TestProtocolChangeReloadsClient(t *testing.T) {
 	t.Parallel()
 	h, b, all := startWithPresenterTab(t)

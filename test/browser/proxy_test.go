@@ -84,7 +84,8 @@ func (w *tcpProxy) forward(c net.Conn) {
 	w.mu.Unlock()
 }
 
-// setDisconnected cuts or restores the network. Cutting resets all open connections.
+// setDisconnected simulates a network outage if cut is true, and ends the outage if cut is false. Starting an outage
+// resets all open connections.
 func (w *tcpProxy) setDisconnected(cut bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -119,7 +120,7 @@ func (w *tcpProxy) setBandwidth(bytesPerSecond int) {
 	w.bytesPerSecond = bytesPerSecond
 }
 
-// setLatency delays all data.
+// setLatency sets the delay that the proxy adds to all data.
 func (w *tcpProxy) setLatency(latency time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -114,7 +114,8 @@ func setUpReaderBench(b *testing.B) (srv *testServer, refPages referencePages, t
 	return srv, refPages, tab, pageMillis, frameMillis
 }
 
-// pressRepeatedly presses a key at the given interval, with a trace mark before each press.
+// pressRepeatedly presses a key several times at the given interval. Before each press, it adds a marker to the
+// browser's performance trace.
 func (b *browserTab) pressRepeatedly(key string, times int, interval time.Duration) {
 	b.t.Helper()
 	for range times {
@@ -134,9 +135,9 @@ func (b *browserTab) memoryUsage() (totalMB, wasmMB float64) {
 	return totalMB / 1e6, wasmMB / 1e6
 }
 
-// BenchmarkPageTurns turns 50 pages and then reads on to page 300. It measures how long each turn blocks the thread,
-// the time until the page is on screen, and memory. Metrics named "cpu" exclude waiting for the emulated GPU and for
-// other programs.
+// BenchmarkPageTurns turns 50 pages and then continues to page 300. It measures how long each turn blocks the browser's
+// main thread, the time until the page is on screen, and the memory use. Metrics with "cpu" in their name exclude the
+// time spent waiting for the emulated GPU and for other programs.
 func BenchmarkPageTurns(b *testing.B) {
 	h, all, t, page, _ := setUpReaderBench(b)
 	all[51] = newIntegralImage(h.renderPage(51, 200))
@@ -174,7 +175,8 @@ func BenchmarkPageTurns(b *testing.B) {
 	}
 }
 
-// BenchmarkPinchZoom measures the gaps between frames during a pinch zoom, relative to an empty page.
+// BenchmarkPinchZoom measures the time between frames during a pinch zoom. It compares the result with a baseline
+// measured in an empty web page.
 func BenchmarkPinchZoom(b *testing.B) {
 	_, _, t, _, frame := setUpReaderBench(b)
 	for b.Loop() {

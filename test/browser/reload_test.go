@@ -37,13 +37,14 @@ func (b *browserTab) countStoredKeys(storeName, pattern string) int {
 	return b.countInDB(storeName, "getAllKeys", "k => /"+pattern+"/.test(k)")
 }
 
-// countRecordsContaining counts the records in the "small" store that contain a text.
+// countRecordsContaining counts the records in the IndexedDB store named "small" that contain the given text.
 func (b *browserTab) countRecordsContaining(text string) int {
 	b.t.Helper()
 	return b.countInDB("small", "getAll", "d => new TextDecoder().decode(d).includes("+strconv.Quote(text)+")")
 }
 
-// countOutboxes counts the stored outboxes. A record starts with its integrity header, followed by its name.
+// countOutboxes counts the outboxes (queues of pending commands) in the browser's storage. It recognises them by the
+// record name, which follows the integrity header at the start of each record.
 func (b *browserTab) countOutboxes() int {
 	b.t.Helper()
 	return b.countInDB("small", "getAll", `d => new TextDecoder().decode(d.slice(36, 43)) === "outbox/"`)
@@ -73,7 +74,8 @@ func (b *browserTab) countInDB(storeName, getMethod, jsPredicate string) int {
 	return eval[int](b, `window.counted`)
 }
 
-// recordCommands counts the agenda item commands that the tab sends, by command ID.
+// recordCommands starts recording the agenda item commands that the tab sends. The returned function gives a map from
+// each command ID to the number of times that command was sent.
 func (b *browserTab) recordCommands() func() map[string]int {
 	b.t.Helper()
 	sent := map[string]int{}

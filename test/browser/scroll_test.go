@@ -43,8 +43,9 @@ func (b *browserTab) rowBrightness(img image.Image, left, right float64) (bright
 	return brightness
 }
 
-// scrollOffset returns how far a list scrolled up between two screenshots, comparing the rows from top to bottom. It
-// returns -1 if they do not overlap.
+// scrollOffset returns how far a list scrolled up between two screenshots, given the brightness of their pixel rows. It
+// compares only the rows in the range given by top and bottom. It returns -1 if the screenshots have no content in
+// common.
 func scrollOffset(before, after []float64, top, bottom int) int {
 	best, least := -1, 6.0
 	for by := 0; by < (bottom-top)*3/4; by++ {

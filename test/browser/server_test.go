@@ -286,7 +286,7 @@ func (srv *testServer) meetingState() meeting.State {
 	return s
 }
 
-// openMeeting opens the sitting and presents the first page of the first document.
+// openMeeting starts the meeting's session (sitting) and presents the first page of the first document.
 func (srv *testServer) openMeeting() {
 	srv.t.Helper()
 	s := srv.meetingState()

@@ -11,8 +11,8 @@ const (
 	slowLinkLatency        = 150 * time.Millisecond
 )
 
-// The client loads the presented page first, wherever it is in the document. That page also has priority over pages
-// that the presenter showed earlier.
+// The client downloads the currently presented page before all other pages of the document. This includes pages that
+// the presenter showed earlier and that are not downloaded yet.
 func TestSlowLinkLoadsPresentedPageFirst(t *testing.T) {
 	t.Parallel()
 	h := startServerWithAllDocuments(t)

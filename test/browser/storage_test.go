@@ -25,7 +25,7 @@ go.exit = code => { window.ended = code; };
 WebAssembly.instantiateStreaming(fetch("test.wasm"), go.importObject).then(made => go.run(made.instance)).catch(e => { console.log(String(e)); window.ended = -1; });
 </script>`
 
-// The browser's storage must pass the same tests as the disk storage.
+// The cache that uses browser storage must pass the tests that were written for the cache on disk.
 func TestCacheInBrowser(t *testing.T) {
 	t.Parallel()
 	runPackageTestsInBrowser(t, "phonghop/client/internal/core/cache", http.NotFoundHandler(), 10, "-rapid.nofailfile", "-rapid.checks=20")
@@ -71,8 +71,8 @@ func fetchTestHandler() http.Handler {
 	return mux
 }
 
-// runPackageTestsInBrowser runs a package's tests in a page and requires a minimum number to pass. fallback serves all
-// requests that are not for the page's files.
+// runPackageTestsInBrowser runs a Go package's tests in a web page and checks that a minimum number of tests pass. The
+// handler fallback serves every request that is not for the page's own files.
 func runPackageTestsInBrowser(t *testing.T, pkgPath string, fallback http.Handler, minPassed int, arguments ...string) {
 	t.Helper()
 	program := headlessShellPath(t)

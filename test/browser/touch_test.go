@@ -32,7 +32,7 @@ func (b *browserTab) waitUntilScreenIsStable() (last image.Image) {
 	return last
 }
 
-// assertResponsive presents a page and waits until the tab shows it.
+// assertResponsive checks that the client still works: the chair presents a page, and the tab must show that page.
 func (srv *testServer) assertResponsive(b *browserTab, refPages referencePages, page int) {
 	b.t.Helper()
 	srv.presentPage(page)
@@ -107,7 +107,8 @@ func (b *browserTab) spreadFingers() {
 	b.drag(10, lines...)
 }
 
-// dragAndCancel starts a drag and cancels it, as the system does for its own gestures.
+// dragAndCancel starts a drag and then cancels the touches, as the operating system does when it recognises one of its
+// own gestures.
 func (b *browserTab) dragAndCancel(lines ...[2]point) {
 	at := func(part float64) (all []point) {
 		for _, l := range lines {
@@ -173,7 +174,8 @@ func TestTelexSteps(t *testing.T) {
 	}
 }
 
-// A Vietnamese keyboard replaces letters already typed. After each key the field must show exactly the word so far.
+// A Vietnamese keyboard adds accents by replacing letters that were already typed. After each key, the text field must
+// show exactly the word as composed up to that key.
 func TestTelexTyping(t *testing.T) {
 	t.Parallel()
 	h := startServer(t)

@@ -59,8 +59,8 @@ func (b *browserTab) addTraceMarker() {
 	eval[int](b, `(console.timeStamp("mark"), 0)`)
 }
 
-// traceThreadTasks returns the tasks that the tab's thread ran during do, in order. The tab must be the busiest of its
-// browser.
+// traceThreadTasks calls the function do and returns, in order, the tasks that the tab's main thread ran during the
+// call. It picks the busiest thread in the trace, so this tab must be the busiest tab in its browser.
 func (b *browserTab) traceThreadTasks(do func()) []threadTask {
 	b.t.Helper()
 	var mu sync.Mutex
@@ -137,7 +137,8 @@ func busiestThreadTasks(all []traceEvent) (out []threadTask) {
 	return out
 }
 
-// longestTaskPerTraceMarker returns the longest CPU time of a task after each mark, sorted in ascending order.
+// longestTaskPerTraceMarker returns one value for each trace marker: the CPU time of the longest task that follows the
+// marker. The values are sorted in ascending order.
 func longestTaskPerTraceMarker(all []threadTask) (out []float64) {
 	longest := map[int]float64{}
 	for _, t := range all {

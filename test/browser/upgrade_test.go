@@ -72,7 +72,8 @@ func (s buildOverlay) useWebClient(t testing.TB, dir string) {
 	}
 }
 
-// modifiedWebClient returns a directory with a web client that has different bytes but the same behaviour.
+// modifiedWebClient returns a directory with a modified copy of the web client. The copy behaves like the original but
+// has different bytes, so it counts as a new version.
 func modifiedWebClient(t *testing.T) (dir string) {
 	t.Helper()
 	packed, err := os.Open(filepath.Join(webClientDir, "phonghop.wasm.gz"))
@@ -133,7 +134,8 @@ func (b *browserTab) clientCacheNames() []string {
 	return eval[[]string](b, `window.kept`)
 }
 
-// replaceServer stops the server, turns the page in the chair's tab, and starts another server behind the same proxy.
+// replaceServer stops the server and turns the page in the chair's tab while the server is down. It then starts another
+// server behind the existing proxy, so the browser's address does not change.
 func (srv *testServer) replaceServer(b *browserTab, refPages referencePages, page int, program string) {
 	srv.t.Helper()
 	srv.stop()
@@ -143,7 +145,7 @@ func (srv *testServer) replaceServer(b *browserTab, refPages referencePages, pag
 	srv.pointProxyAt(srv.url)
 }
 
-// waitCommandSent waits until the server has the page turn and the outbox is empty.
+// waitCommandSent waits until the server has received the page turn and the tab has no pending commands left.
 func (srv *testServer) waitCommandSent(b *browserTab, refPages referencePages, page int) {
 	srv.t.Helper()
 	srv.waitUntilPagePresented(b, page)
@@ -166,7 +168,8 @@ func (b *browserTab) countPageLoads() *atomic.Int32 {
 	return &n
 }
 
-// startWithPresenterTab opens a meeting whose chair presents in a tab that can start the client offline.
+// startWithPresenterTab opens a meeting in which the chair presents from a browser tab. The tab has cached the web
+// client, so it can reload while offline.
 func startWithPresenterTab(t *testing.T) (*testServer, *browserTab, referencePages) {
 	t.Helper()
 	h := startServer(t)
@@ -183,7 +186,8 @@ func startWithPresenterTab(t *testing.T) (*testServer, *browserTab, referencePag
 	return h, b, all
 }
 
-// waitClientUpdated waits until the browser caches only the running client's files and can start from them offline.
+// waitClientUpdated waits until the browser's cache contains only the files of the running client version, and the
+// client can start offline from those files.
 func (srv *testServer) waitClientUpdated(b *browserTab, refPages referencePages, page int, before, old string) {
 	srv.t.Helper()
 	var now string

@@ -13,9 +13,9 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// BenchmarkVisits measures the bytes and the time until the client is displayed, and the time until a page turn is on
-// screen. Each metric is also reported relative to its limit. A slow device is emulated by throttling the CPU to a
-// quarter. Times are medians over several idle browsers, run one at a time.
+// BenchmarkVisits measures the downloaded bytes and the time until the client is displayed, and the time until a page
+// turn is on screen. Each metric is also reported relative to its limit. To emulate a slow device, the CPU is throttled
+// to a quarter of its speed. Each time is the median over several browsers, which run one at a time.
 func BenchmarkVisits(b *testing.B) {
 	h := startServerWithAllDocuments(b)
 	h.signInChair()
@@ -64,7 +64,7 @@ func BenchmarkVisits(b *testing.B) {
 }
 
 // BenchmarkFirstVisit compares the client's first load on a slow device with the first load of an empty, unpatched Fyne
-// program. Both use the same HTML page and the same browser.
+// program. The two programs are measured with one HTML page and one browser.
 func BenchmarkFirstVisit(b *testing.B) {
 	ours := startServerWithAllDocuments(b)
 	b.Setenv("PHONGHOP_SERVER_PROGRAM", buildServerWithEmptyClient(b))
@@ -103,8 +103,8 @@ func buildServerWithEmptyClient(b *testing.B) (program string) {
 // browsersPerSample is the number of browsers over which the median is taken.
 const browsersPerSample = 3
 
-// withIdleBrowser starts a browser, lets it become idle, calls do, and closes it so that it does not slow down the
-// next one.
+// withIdleBrowser starts a browser, waits until the browser is idle, and calls the function do. It then closes the
+// browser, so that later measurements are not slowed down.
 func withIdleBrowser(b *testing.B, srv *testServer, do func(browser context.Context)) {
 	b.Helper()
 	browser, end := launchBrowser(b, chromiumPath(b), chromedp.Flag("ignore-certificate-errors-spki-list", srv.spkiHash()))
@@ -126,7 +126,7 @@ func median(values []float64) float64 {
 	return values[len(values)/2]
 }
 
-// closeTab closes the tab, so that it does not compete with the next one.
+// closeTab closes the tab, so that it does not take CPU time from the next tab that is measured.
 func (b *browserTab) closeTab() {
 	b.t.Helper()
 	if err := chromedp.Cancel(b.ctx); err != nil {
@@ -143,7 +143,8 @@ func reportWithLimit(b *testing.B, value float64, unit string, limit float64) {
 
 var visitOrdinalNames = [len(loadLimitsByVisit)]string{"first", "second", "third"}
 
-// loadLimitsByVisit are the limits for the first, second and third visit.
+// loadLimitsByVisit holds the maximum load time (ms) and download size (kB) for the first, second and third visit to
+// the page.
 var loadLimitsByVisit = [3]struct{ ms, kB float64 }{{5000, 10_000}, {2000, 200}, {2000, 200}}
 
 // receivedBytes returns the number of bytes received from the network.

@@ -15,8 +15,8 @@ type sameColourPixelRun struct {
 	from, to int
 }
 
-// colourArea counts the pixel rows that contain the same sameColourPixelRun. The rows need not be adjacent, because a
-// button's label interrupts them.
+// colourArea is a candidate for a button. It counts the pixel rows that contain a run with one particular position and
+// colour. The rows need not be adjacent, because a button's label interrupts the runs.
 type colourArea struct {
 	rowCount    int
 	first, last int

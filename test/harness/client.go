@@ -43,7 +43,7 @@ func NewClient(addr discovery.Address) *Client {
 	return r
 }
 
-// NewSession returns a new client for the same server that is not signed in.
+// NewSession returns a new, signed-out client for the server that r uses.
 func (r *Client) NewSession() *Client { return NewClient(r.Address) }
 
 // Call sends one request with JSON bodies; reqBody and respBody may be nil. To upload a PDF pass a []byte, and to
@@ -149,7 +149,7 @@ func (r *Client) MeetingState(ctx context.Context, meetingID string) (meeting.St
 	return s, nil
 }
 
-// Do sends a command. On success its effect is durable.
+// Do sends a command to a meeting. If Do returns nil, the server has stored the command's effect durably.
 func (r *Client) Do(ctx context.Context, meetingID string, c meeting.Command) error {
 	body, err := meeting.EncodeCommand(c)
 	if err != nil {
@@ -164,8 +164,8 @@ func (r *Client) Do(ctx context.Context, meetingID string, c meeting.Command) er
 	return nil
 }
 
-// StartPresenting opens the sitting, starts the item, makes the chair its presenter and shows a position. The client
-// must be signed in as the chair.
+// StartPresenting opens the meeting's session (sitting) and starts the agenda item. It then makes the chair the item's
+// presenter and presents the given document position. The client must be signed in as the chair.
 func (r *Client) StartPresenting(ctx context.Context, meetingID string, item meeting.ItemID, chair Person, page meeting.PageRef) error {
 	return r.DoAll(ctx, meetingID,
 		meeting.OpenSitting{},

@@ -50,8 +50,8 @@ func (h *Env) logf(format string, args ...any) {
 	}
 }
 
-// WindowSpec describes a client window and its user: the person at Index (from 0) among those with Role, in order of
-// precedence.
+// WindowSpec describes a client window and selects its user. Among the sample users who have Role, sorted by
+// precedence, the user is the one at the 0-based position Index.
 type WindowSpec struct {
 	Name          string // names the window and its screenshots
 	Role          string
@@ -129,7 +129,8 @@ func (h *Env) RestartServer(ctx context.Context) (err error) {
 	return nil
 }
 
-// freePort returns the requested port if it is free, otherwise another one.
+// freePort returns the host and port of listenAddr if that port is free. Otherwise it returns the host with another
+// port that is free.
 func (h *Env) freePort(ctx context.Context, listenAddr string) (host, port string, err error) {
 	if host, _, err = net.SplitHostPort(listenAddr); err != nil {
 		return "", "", err
@@ -161,8 +162,8 @@ func (h *Env) StartClient(spec WindowSpec, env []string) (*Process, error) {
 	return h.Start(spec.Name, filepath.Join(h.BinDir, "phonghop"), args, append(slices.Clone(env), "PHONGHOP_PIN="+p.PIN))
 }
 
-// WaitFor polls a condition until it holds. It fails after StepTimeout, if the condition returns an error, or if a
-// started process exits.
+// WaitFor polls a condition until it is true. It returns an error if StepTimeout passes, if the condition returns an
+// error, or if a process started by the Env exits.
 func (h *Env) WaitFor(ctx context.Context, description string, condition func(context.Context) (bool, error)) error {
 	ctx, cancel := context.WithTimeout(ctx, h.StepTimeout)
 	defer cancel()

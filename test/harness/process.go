@@ -73,8 +73,8 @@ func (h *Env) FirstExitedProcess() *Process {
 	return nil
 }
 
-// dumpGoroutines sends SIGQUIT to all processes and returns the ends of their logs. It does nothing unless
-// DumpOnTimeout is set.
+// dumpGoroutines sends SIGQUIT to all processes, which makes Go programs log their goroutine stacks. It returns the
+// last part of each log. It does nothing unless DumpOnTimeout is set.
 func (h *Env) dumpGoroutines() string {
 	if !h.DumpOnTimeout {
 		return ""

@@ -30,7 +30,8 @@ const openboxConfig = `<?xml version="1.0" encoding="UTF-8"?>
 </openbox_config>
 `
 
-// CheckScreenTools returns an error that names a missing program needed for screens.
+// CheckScreenTools checks that the programs needed for virtual screens are installed. The error names a missing
+// program.
 func CheckScreenTools() error {
 	for _, tool := range []string{"Xvfb", "openbox", "import", "xdotool"} {
 		if _, err := exec.LookPath(tool); err != nil {

@@ -21,7 +21,8 @@ const (
 	Fcitx InputMethod = "fcitx"
 )
 
-// CheckInputMethodTools returns an error that names a missing program needed for input methods.
+// CheckInputMethodTools checks that the programs needed for input methods are installed. The error names a missing
+// program.
 func CheckInputMethodTools() error {
 	for _, tool := range []string{"dbus-daemon", "xprop", "ibus-daemon", "fcitx5"} {
 		if _, err := exec.LookPath(tool); err != nil {
@@ -54,8 +55,8 @@ Name=unikey
 0=Default
 `
 
-// startInputMethod starts an input method with private settings on a screen, and returns the environment for programs
-// that use it. Call it before starting them.
+// startInputMethod starts an input method with private settings on a screen. It returns the environment variables for
+// the programs that use the input method. Call it before starting those programs.
 func (h *Env) startInputMethod(ctx context.Context, sc *Screen, k InputMethod) ([]string, error) {
 	client := append(sc.Env(), "XMODIFIERS=@im="+string(k), "LC_ALL=C.UTF-8")
 	env, err := h.startSessionBus(ctx, sc.Spec.Name, client)
@@ -88,7 +89,7 @@ func (h *Env) startInputMethod(ctx context.Context, sc *Screen, k InputMethod) (
 }
 
 // startSessionBus creates a private home directory and starts a D-Bus session for the input method. It returns env
-// with both added.
+// extended with the variables for that directory and that session.
 func (h *Env) startSessionBus(ctx context.Context, name string, env []string) ([]string, error) {
 	home := filepath.Join(h.Dir, name+".home")
 	bus := filepath.Join(home, "bus")

@@ -69,8 +69,8 @@ func (h *Env) OpenWindow(ctx context.Context, spec WindowSpec, args ...string) (
 	})
 }
 
-// Restart starts an exited client again on the same screen, with only these arguments. It does not wait until the
-// client is ready.
+// Restart starts the client again on the window's screen after the client has exited. It passes only args, not the
+// original arguments. It does not wait until the client is ready.
 func (w *Window) Restart(args ...string) (err error) {
 	// A killed client leaves its socket behind.
 	if err := os.Remove(w.inspectSocket); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -100,8 +100,9 @@ func (w *Window) Elements(ctx context.Context) ([]Element, error) {
 	return elements, nil
 }
 
-// Find waits until an element that contains the text has stopped moving, and returns it. It prefers the shortest text,
-// then the smallest element. If kinds are given, the element must be of one of them.
+// Find waits until an element that contains substring has stopped moving, and returns that element. If several elements
+// match, it prefers the one with the shortest text, then the smallest one. If kinds are given, only elements of those
+// kinds match.
 func (w *Window) Find(ctx context.Context, substring string, kind ...string) (Element, error) {
 	var last Element
 	err := w.testEnv.WaitFor(ctx, fmt.Sprintf("%s shows %q", w.Spec.Name, substring), func(ctx context.Context) (bool, error) {
@@ -250,8 +251,8 @@ func (w *Window) Type(ctx context.Context, text string) error {
 	return nil
 }
 
-// isCapital reports whether r is a capital letter. Shift must be held longer for these, because fcitx5 checks Shift
-// when the window forwards the key, which may be long after the press.
+// isCapital reports whether r is a capital letter. To type a capital, the harness must hold Shift longer than usual.
+// The input method fcitx5 checks Shift when the window forwards the key, which may be long after the key press.
 func isCapital(r rune) bool { return r >= 'A' && r <= 'Z' }
 
 // Drag drags the pointer through the points in small steps.

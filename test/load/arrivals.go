@@ -42,8 +42,8 @@ func (a arrivalResult) result() (time.Duration, error) {
 	return a.Elapsed, nil
 }
 
-// startArrivalsProcess starts the process that simulates joining devices. done reports how long it took until the last
-// device had loaded the meeting. The devices stay connected until leave is called.
+// startArrivalsProcess starts the process that simulates joining devices. The channel done receives the time that all
+// devices needed to load the meeting. The devices stay connected until leave is called.
 func (r *benchRun) startArrivalsProcess(ctx context.Context, plan arrivalPlan) (done <-chan arrivalResult, leave func(), err error) {
 	program, err := os.Executable()
 	if err != nil {

@@ -18,7 +18,8 @@ type baselineServer struct {
 	logOffset int64
 }
 
-// baselineLogBytes is the size of the circular log. Overwriting a preallocated file is the cheapest durable write.
+// baselineLogBytes is the size of the baseline server's log file. The server overwrites this preallocated file in a
+// circle, because that is the cheapest kind of durable write.
 const baselineLogBytes = 1 << 20
 
 // runBaselineServer runs the baseline server with the certificate in folder.

@@ -62,7 +62,8 @@ func (r *benchRun) measureBaselineCPU(ctx context.Context) (Measurement, error) 
 	return Measurement{(cpuSeconds(e.process) - before) * 1000 / commands, "ms"}, err
 }
 
-// measureBaselineLatencies returns the baseline server's latencies for durable writes of the size of a stroke.
+// measureBaselineLatencies returns the baseline server's latencies for storing messages durably. Each message is as
+// large as a pen stroke command.
 func (r *benchRun) measureBaselineLatencies(ctx context.Context, commands int) (latencies, error) {
 	const stroke = 600
 	e, err := r.comparisonServers.startEchoClient(ctx)

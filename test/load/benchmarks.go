@@ -18,7 +18,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// benchRun is the state of one run: the room and the programs that it is compared with.
+// benchRun is the state of one benchmark run. It holds the room under test and the third-party programs that our server
+// is compared with.
 type benchRun struct {
 	room                    *testRoom
 	comparisonServers       *comparisonServerSet
@@ -41,7 +42,8 @@ type benchmark struct {
 // names.
 var formerBenchmarkNames = strings.NewReplacer("pens", "strokes", "storm", "arrivals")
 
-// benchmarks lists the benchmarks in the order in which they run. Those that change the room's data most come last.
+// benchmarks lists the benchmarks in the order in which they run. The benchmarks that change the room's data the most
+// run last, so that they do not affect the others.
 var benchmarks = []benchmark{
 	{"turns", (*benchRun).benchPageTurns},
 	{"strokes", (*benchRun).benchAnnotations},
@@ -52,8 +54,8 @@ var benchmarks = []benchmark{
 	{"growth", (*benchRun).benchLargeDataSet},
 }
 
-// benchPageTurns measures the time from a page turn until the last device has it, for small and large meetings, and
-// the server's memory per device.
+// benchPageTurns measures the time from a page turn until the last device has received it, in small and large meetings.
+// It also measures the server's memory use per device.
 func (r *benchRun) benchPageTurns(ctx context.Context) (rows []Row, err error) {
 	baseline, err := r.measureBaselineCPU(ctx)
 	if err != nil {
@@ -106,7 +108,7 @@ func cpuCostRows(n int, cost, baseline Measurement) []Row {
 	return rows
 }
 
-// pageTurnRows compares our server, the first broadcaster, with each of the others.
+// pageTurnRows returns the result rows that compare our server, which is targets[0], with each of the other targets.
 func pageTurnRows(n int, targets []*broadcaster, withMemory bool) (rows []Row) {
 	ours := targets[0]
 	for i, f := range targets[1:] {
@@ -212,8 +214,8 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]Row, error) {
 	), nil
 }
 
-// measureOtherBroadcasts measures two other broadcasts, the opening of a vote and a request to speak, and compares
-// them with a page turn.
+// measureOtherBroadcasts measures how fast two events reach all devices: the opening of a vote and a request to speak.
+// It compares both with the time for a page turn.
 func (r *benchRun) measureOtherBroadcasts(ctx context.Context, meetingID string, idle *broadcaster) ([]Row, error) {
 	if err := measureInterleaved([]*broadcaster{idle}, r.rounds); err != nil {
 		return nil, err
@@ -313,8 +315,8 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]Row, error) {
 	}, err
 }
 
-// measureSQLite measures how long SQLite takes to store the ballots' events and command receipts. It then measures
-// storing the same number of bytes in rows without keys.
+// measureSQLite measures how long SQLite takes to store an event and a command receipt for each ballot. For comparison,
+// it then measures storing an equal amount of data in rows without keys.
 func (t *comparisonServerSet) measureSQLite(ctx context.Context, ballots, people int) (withKeys, withoutKeys Measurement, err error) {
 	folder := filepath.Join(t.dir, "sqlite")
 	defer func() { _ = os.Remove(filepath.Join(folder, "rows.db")) }()

@@ -22,7 +22,8 @@ type broadcaster struct {
 	close              func()
 }
 
-// measureInterleaved measures each broadcaster once per round, so that all see the same machine conditions.
+// measureInterleaved measures the broadcasters in turn, once each per round, so that changes in machine load affect all
+// of them equally.
 func measureInterleaved(targets []*broadcaster, rounds int) error {
 	for i := range rounds {
 		for _, f := range targets {
@@ -121,7 +122,8 @@ func showPage(i int) meeting.ShowPage {
 	return meeting.ShowPage{Item: itemID, PageRef: meeting.PageRef{Document: documentID, Version: 1, Page: i%pageCount + 1}}
 }
 
-// newBroadcaster connects n devices and a presenter to a meeting. Each send turns a page.
+// newBroadcaster connects n devices and a presenter to a meeting. Each message that the returned broadcaster sends is a
+// page turn.
 func (r *benchRun) newBroadcaster(ctx context.Context, meetingID string, n int) (*broadcaster, error) {
 	f := &broadcaster{name: "phonghop", expectedDeliveries: n, counter: &deliveryCounter{}}
 	all, err := r.subscribeAll(ctx, n, f.counter.countingHandler(`"page.shown"`, `"vote.opened"`, `"floor.asked"`), protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID))
@@ -157,8 +159,8 @@ func (r *benchRun) newBroadcasterWithMemory(ctx context.Context, meetingID strin
 	return f, err
 }
 
-// comparisonServersFor returns the installed programs that the named benchmark is compared with. The baseline server
-// is first.
+// comparisonServersFor returns the installed programs that our server is compared with in the benchmark with the given
+// name. The baseline server is first.
 func (r *benchRun) comparisonServersFor(name string) []*comparisonServer {
 	out := []*comparisonServer{newBaselineServerSpec(r.comparisonServers.dir)}
 	switch {
@@ -175,8 +177,8 @@ func (r *benchRun) comparisonServersFor(name string) []*comparisonServer {
 	return out
 }
 
-// callEvenlyOverPeriod starts n calls of do at even intervals over a period, without waiting for earlier ones
-// (open-loop load).
+// callEvenlyOverPeriod calls the function do n times, at even intervals over the period. It starts each call without
+// waiting for earlier calls to finish (open-loop load).
 func callEvenlyOverPeriod(n int, period time.Duration, do func(i int) (time.Duration, error)) (latencies, error) {
 	elapsed, failed := make(latencies, n), make([]error, n)
 	var all sync.WaitGroup
@@ -189,8 +191,8 @@ func callEvenlyOverPeriod(n int, period time.Duration, do func(i int) (time.Dura
 	return elapsed, errors.Join(failed...)
 }
 
-// measure returns, for each round, the time from do until the last device has received the result. undo reverts the
-// effect of do and is not timed.
+// measure calls the function do once per round. It returns the time from each call until the last device has received
+// the resulting message. The function undo reverts the effect of do and is not timed.
 func (f *broadcaster) measure(rounds int, do, undo func(i int) error) (elapsed latencies, err error) {
 	for i := range rounds {
 		r := f.counter.startCountdown(f.expectedDeliveries)

@@ -18,7 +18,7 @@ const (
 	fastPageTurnInterval = 100 * time.Millisecond // as fast as a user can turn pages
 )
 
-// arrivalBurstResults collects the measurements of all bursts.
+// arrivalBurstResults collects the measurements of all bursts. In one burst, all devices join a meeting almost at once.
 type arrivalBurstResults struct{ arrival, baseline, idlePageTurnLatencies, burstPageTurnLatencies latencies }
 
 // benchArrivalBurst makes all devices join within three seconds. Meanwhile the presenter turns pages for the devices
@@ -179,7 +179,8 @@ func writeStrokes(devices []*device, layer string, strokes int) error {
 	return err
 }
 
-// benchLongMeeting measures command latency in a meeting with days' worth of annotations.
+// benchLongMeeting measures command latency in a meeting that has as many annotations as several days of work would
+// produce.
 func (r *benchRun) benchLongMeeting(ctx context.Context) ([]Row, error) {
 	elapsed, err := r.measureStrokes(ctx)
 	if err != nil {
@@ -194,8 +195,8 @@ func (r *benchRun) benchLongMeeting(ctx context.Context) ([]Row, error) {
 	return append(rows, newRow(label, millis(elapsed.quantile(0.999)), "one durable write and its response: p99.9", millis(baseline.quantile(0.999)), 0)), nil
 }
 
-// measureStrokes fills two documents with 20 strokes per device (20,000 by default), then times further strokes, sent
-// one at a time by each person in turn.
+// measureStrokes first fills two documents with 20 strokes per device (20,000 strokes by default). It then measures the
+// latency of additional strokes, which the people send in turn, one at a time.
 func (r *benchRun) measureStrokes(ctx context.Context) (latencies, error) {
 	half, commands, writers := 10*r.deviceCount, 10*r.rounds, min(100, r.deviceCount)
 	id, err := r.room.createMeeting(ctx, writers)

@@ -19,8 +19,8 @@ import (
 	"phonghop/test/harness"
 )
 
-// clusterBench compares two setups: many rooms on a cluster of servers, and the same number of meetings on a single
-// server.
+// clusterBench runs a given number of meetings in two setups and compares them. The first has one room per meeting on a
+// cluster of servers. The second has all meetings on a single server.
 type clusterBench struct {
 	env                            *harness.Env
 	roomCount, deviceCount, rounds int
@@ -45,7 +45,8 @@ type clusterResult struct {
 	serverCPU, databaseCPU             float64 // CPU time of the servers and of PostgreSQL per page turn, in ms
 }
 
-// measure runs the same load on one server and on the cluster, then kills a server of the cluster.
+// measure runs an identical load first on a single server and then on the cluster. Finally it kills one server of the
+// cluster.
 func (c *clusterBench) measure(ctx context.Context) (*Table, error) {
 	t := &Table{MeasuredAt: time.Now().UTC(), Commit: gitCommit(ctx), Machine: describeMachine(), Versions: map[string]string{"Go": strings.TrimPrefix(runtime.Version(), "go")}}
 	single, err := c.runSingleServer(ctx)
@@ -166,7 +167,7 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 	})
 }
 
-// openRoom creates the meeting of room i, with an endpoint on each server.
+// openRoom creates the meeting in room i. Devices can connect to that room through any server of the cluster.
 func (c *clusterBench) openRoom(ctx context.Context, i int) (*liveMeeting, error) {
 	var endpoints []*testRoom
 	for n := range nodeHosts {
@@ -189,7 +190,8 @@ func (c *clusterBench) openRoom(ctx context.Context, i int) (*liveMeeting, error
 	return newLiveMeeting(ctx, endpoints, c.deviceCount)
 }
 
-// roomsByServer returns the indexes of the rooms that each server owns.
+// roomsByServer returns one list for each server. The list has the indexes of the rooms that this server currently
+// runs.
 func (c *clusterBench) roomsByServer(ctx context.Context) ([][]int, error) {
 	text, err := c.storage.query(ctx, "city", `SELECT port, owner FROM phonghop.room`)
 	has := make([][]int, len(nodeHosts))

@@ -38,7 +38,7 @@ const (
 	maxAnnotators    = 4
 	strokeInterval   = 2 * time.Second
 	pageTurnInterval = time.Second
-	// reconnectDelay is how long a device waits after a failed attempt.
+	// reconnectDelay is how long a device waits after a failed connection attempt before it tries again.
 	reconnectDelay = 100 * time.Millisecond
 )
 
@@ -57,7 +57,8 @@ func newLiveMeeting(ctx context.Context, endpoints []*testRoom, people int) (*li
 	return h, nil
 }
 
-// connectAll connects one device per person, spread evenly over the endpoints. They stay connected until ctx ends.
+// connectAll connects one device per person and spreads the devices evenly over the servers. The devices stay connected
+// until ctx ends.
 func (h *liveMeeting) connectAll(ctx context.Context) error {
 	for i := range h.tracker.lastSeenTurnByDevice {
 		go h.runDevice(ctx, h.endpoints[0].people[i], i)
@@ -125,7 +126,8 @@ func (b *pageTurnTracker) beginTurn() (turn int, allSeen <-chan time.Time) {
 	return b.currentTurn, b.done
 }
 
-// recordPage records that a device saw a page. It counts this for the most recent page turn that showed that page.
+// recordPage records that a device saw a page. Several page turns may show one page, so the device is counted for the
+// most recent turn that showed it.
 func (b *pageTurnTracker) recordPage(device, page int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -142,7 +144,8 @@ func (b *pageTurnTracker) recordPage(device, page int) {
 	}
 }
 
-// turnPage shows the next page and returns the time from since until the last device saw it.
+// turnPage presents the next page. It returns the time at which the last device saw that page, as a duration measured
+// from the parameter since.
 func (h *liveMeeting) turnPage(ctx context.Context, since time.Time) (time.Duration, error) {
 	turn, all := h.tracker.beginTurn()
 	if err := h.presenter.do(ctx, protocol.MeetingStream(h.meetingID), showPage(turn)); err != nil {
@@ -173,8 +176,8 @@ func (h *liveMeeting) run(ctx context.Context, rounds int) (err error) {
 	return errors.Join(err, stopWriters())
 }
 
-// startAnnotators makes people annotate until stopWriters is called; each person adds at least one stroke. stopWriters
-// waits for all acknowledgements.
+// startAnnotators makes people annotate until stopWriters is called. Each person adds at least one stroke. stopWriters
+// waits until the server has acknowledged all strokes.
 func (h *liveMeeting) startAnnotators(ctx context.Context) (stopWriters func() error) {
 	writing, stop := context.WithCancel(ctx)
 	var wg sync.WaitGroup
@@ -249,7 +252,8 @@ func (h *liveMeeting) fetchStrokes(ctx context.Context) (string, error) {
 	return "", last
 }
 
-// commandSender sends commands one at a time and retries each, across reconnections, until it is durable.
+// commandSender sends commands one at a time. It resends each command, reconnecting if necessary, until the server
+// confirms that the command is stored durably.
 type commandSender struct {
 	meeting       *liveMeeting
 	person        person
@@ -262,7 +266,7 @@ func (h *liveMeeting) newSender(p person, endpoint int) *commandSender {
 	return &commandSender{meeting: h, person: p, endpointIndex: endpoint}
 }
 
-// do retries a command with the same ID until it gets a final answer.
+// do sends a command and resends it, with the ID unchanged, until the server gives a final answer.
 func (s *commandSender) do(ctx context.Context, stream string, c meeting.Command) error {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()

@@ -36,8 +36,8 @@ func (g *deliveryCounter) add(n int) {
 	}
 }
 
-// countingHandler returns a message handler that counts occurrences of the markers. One message may hold several
-// events.
+// countingHandler returns a message handler that counts one delivery for each occurrence of a marker string in a
+// message. A message may contain several events, and so several markers.
 func (g *deliveryCounter) countingHandler(markers ...string) func([]byte) {
 	return func(data []byte) {
 		n := 0

@@ -9,7 +9,8 @@ import (
 	"phonghop/test/harness"
 )
 
-// cpuSeconds returns the CPU time of processes and their children, or 0 without /proc.
+// cpuSeconds returns the total CPU time of the processes and their children, in seconds. It returns 0 on systems that
+// have no /proc.
 func cpuSeconds(all ...*harness.Process) (seconds float64) {
 	ids := map[string]bool{}
 	for _, p := range all {

@@ -59,13 +59,14 @@ func (c *testRoom) connect(ctx context.Context, p person, onMessage func([]byte)
 	return out, nil
 }
 
-// hasType reports whether a message has the given type. The server writes the type first, so thousands of devices need
-// not parse the rest.
+// hasType reports whether a JSON message has the given type. The server writes the type field first, so hasType checks
+// only the start of the message. This saves CPU time with thousands of devices.
 func hasType(data []byte, kind string) bool {
 	return bytes.HasPrefix(data, []byte(`{"type":"`+kind+`"`))
 }
 
-// messagePrefixBytes is the number of bytes needed to identify a stream's first message.
+// messagePrefixBytes is how many bytes at the start of a message are enough to recognise it as the first message of a
+// subscribed stream.
 const messagePrefixBytes = 200
 
 // read returns the next message. Unless decompressAll is set, it decompresses only the start of a snapshot. This saves
@@ -166,8 +167,8 @@ func (d *device) do(stream string, c meeting.Command) (time.Duration, error) {
 
 func (d *device) close() { _ = d.ws.Close() }
 
-// join does what a client does when it first joins a meeting: it fetches the room and the meeting list, then
-// subscribes to the meeting. With an empty meetingID it makes the same connections to the baseline server.
+// join does what a client does when it first joins a meeting: it fetches the room and the meeting list, then subscribes
+// to the meeting. If meetingID is empty, join opens equivalent connections to the baseline server instead.
 func (c *testRoom) join(ctx context.Context, p person, meetingID string, onMessage func([]byte)) (*device, error) {
 	web := &http.Client{Transport: rawGzipTransport{&http.Transport{TLSClientConfig: keypin.ClientConfig(c.keyPin)}}}
 	defer web.CloseIdleConnections()

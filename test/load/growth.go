@@ -12,12 +12,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// errExternalServer means that a benchmark must kill a server that this program did not start.
+// errExternalServer means that a benchmark cannot run, because it needs to kill the server and this program did not
+// start that server.
 var errExternalServer = errors.New("cannot kill an external server")
 
 // benchLargeDataSet measures two things in a room with much stored data. The first is the time from a simulated power
-// cut until a device has its meeting again. The second is the memory that old meetings use after they were opened
-// once.
+// cut until a device has reloaded its meeting. The second is the server memory that old meetings use after they were
+// opened once.
 func (r *benchRun) benchLargeDataSet(ctx context.Context) ([]Row, error) {
 	if r.room.env == nil {
 		return nil, errExternalServer

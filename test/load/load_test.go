@@ -18,7 +18,8 @@ import (
 	"phonghop/test/harness"
 )
 
-// The baseline server and the arrivals process re-execute the test binary.
+// The tests start the test binary again as a child process, to run the baseline server or to simulate joining devices.
+// TestMain handles those cases.
 func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && (os.Args[1] == "-bare" || os.Args[1] == "-arrive") {
 		main()

@@ -131,7 +131,7 @@ func (o *options) measureCluster(ctx context.Context, env *harness.Env) error {
 	return errors.Join(err, o.printAndSaveTable(t))
 }
 
-// setRoomEnv sets the environment from which started servers create their room.
+// setRoomEnv sets the environment variables that the servers started by this program read to create their room.
 func setRoomEnv(name string) error {
 	for key, value := range map[string]string{"ROOM": name, "SECRETARY": "Thư Ký", "PIN": testPIN, "BACKUPS": "-"} { //nolint:gosec // a temporary room for the benchmark
 		if err := os.Setenv("PHONGHOP_"+key, value); err != nil {

@@ -58,15 +58,16 @@ type comparisonServerSet struct {
 	roots *x509.CertPool
 }
 
-// newBaselineServerSpec returns the baseline: one synced disk write and a broadcast, using only gorilla/websocket and
-// TLS.
+// newBaselineServerSpec describes the baseline server. For each message, that server does one synced disk write and one
+// broadcast, using only gorilla/websocket and TLS.
 func newBaselineServerSpec(folder string) *comparisonServer {
 	program, _ := os.Executable()
 	return &comparisonServer{name: "baseline (one durable write and a broadcast)", path: "/", readyMarker: "ready", encode: func(p []byte) any { return string(p) },
 		commandLine: func(address string) (string, []string) { return program, []string{"-bare", address, folder} }}
 }
 
-// centrifugePeer returns https://github.com/centrifugal/centrifuge, without persistence.
+// centrifugePeer describes the comparison server built on https://github.com/centrifugal/centrifuge. That server does
+// not store messages.
 func (t *comparisonServerSet) centrifugePeer() *comparisonServer {
 	return &comparisonServer{name: "centrifuge, not durable", path: "/", helloMessage: `{"id":1,"connect":{}}`, readyMarker: `"connect"`,
 		encode: func(p []byte) any { return `{"id":2,"publish":{"channel":"room","data":` + string(p) + `}}` },
@@ -75,14 +76,14 @@ func (t *comparisonServerSet) centrifugePeer() *comparisonServer {
 		}}
 }
 
-// socketIOPeer returns https://socket.io, without persistence.
+// socketIOPeer describes the comparison server built on https://socket.io. That server does not store messages.
 func (t *comparisonServerSet) socketIOPeer() *comparisonServer {
 	return &comparisonServer{name: "socket.io, not durable", path: "/socket.io/?EIO=4&transport=websocket", helloMessage: "40", readyMarker: `40{`,
 		encode:      func(p []byte) any { return `42["event",` + string(p) + `]` },
 		commandLine: func(address string) (string, []string) { return "node", []string{"peer_socketio.js", address, t.dir} }}
 }
 
-// yjsPeer returns y-websocket (https://yjs.dev), with one shared document.
+// yjsPeer describes the comparison server y-websocket (https://yjs.dev). All its clients share one document.
 func (t *comparisonServerSet) yjsPeer() *comparisonServer {
 	clock := 0
 	return &comparisonServer{name: "y-websocket, not durable", path: "/page", readyMarker: "\x00\x00",
@@ -148,7 +149,7 @@ func lastLine(out []byte) string {
 	return lines[len(lines)-1]
 }
 
-// createCertificate creates the TLS certificate that all peers use.
+// createCertificate creates the TLS certificate that all comparison servers use.
 func (t *comparisonServerSet) createCertificate() error {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -170,7 +171,7 @@ func (t *comparisonServerSet) createCertificate() error {
 		os.WriteFile(filepath.Join(t.dir, "key.pem"), pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}), 0o600))
 }
 
-// start starts a peer on a free port and waits until it answers.
+// start starts a comparison server on a free port and waits until that server answers.
 func (t *comparisonServerSet) start(ctx context.Context, p *comparisonServer) error {
 	var lc net.ListenConfig
 	l, err := lc.Listen(ctx, "tcp", "127.0.0.1:0")
@@ -216,7 +217,7 @@ func (t *comparisonServerSet) dial(ctx context.Context, p *comparisonServer) (*w
 	return nil, errors.Join(err, ws.Close())
 }
 
-// residentBytes returns the resident memory of the peer's process, or 0 if it is unknown.
+// residentBytes returns the resident memory of the comparison server's process in bytes, or 0 if it is unknown.
 func (p *comparisonServer) residentBytes() float64 {
 	data, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.process.PID()))
 	if err != nil {

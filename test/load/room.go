@@ -123,8 +123,8 @@ func forEachParallel(count int, do func(i int) error) error {
 	return failed
 }
 
-// createMeeting creates and opens a meeting of the first count people. The first is the chair, and everybody may
-// annotate.
+// createMeeting creates and opens a meeting whose participants are the room's first people; count says how many. The
+// first participant is the chair. Every participant may annotate.
 func (c *testRoom) createMeeting(ctx context.Context, count int) (string, error) {
 	if err := c.ensurePeople(ctx, count); err != nil {
 		return "", err
@@ -159,7 +159,7 @@ func (c *testRoom) createMeeting(ctx context.Context, count int) (string, error)
 	return id, c.doAsChair(ctx, id, meeting.OpenSitting{}, meeting.SetItemState{Item: itemID, To: meeting.Running}, meeting.OpenInk{Item: itemID})
 }
 
-// doAsChair sends commands as the first person.
+// doAsChair sends commands as the room's first person, who is the chair of the meeting.
 func (c *testRoom) doAsChair(ctx context.Context, meetingID string, commands ...meeting.Command) error {
 	d, err := c.connect(ctx, c.people[0], nil)
 	if err != nil {
@@ -216,7 +216,7 @@ func (c *testRoom) request(ctx context.Context, httpClient *http.Client, user pe
 	return answer, err
 }
 
-// metrics maps the names in GET /metrics to their values.
+// metrics maps the name of each metric in the response of GET /metrics to its value.
 type metrics map[string]float64
 
 // Names of the server's Prometheus metrics that the benchmarks read.

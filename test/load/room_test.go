@@ -62,8 +62,8 @@ func (c *tcpProxy) closeAllConnections() {
 	}
 }
 
-// One of two routes to the room is cut while people annotate. All devices reconnect by the other, and every
-// acknowledged stroke exists once.
+// Devices reach the room through two network paths, and one path is cut while people annotate. All devices must
+// reconnect through the remaining path, and every acknowledged stroke must exist exactly once.
 func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
 	room := servertest.New(t)
 	at, err := discovery.ParseAddress(room.URL)

@@ -14,8 +14,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// runSoakTest runs one long meeting: pages turn, people annotate and vote, devices leave and return. Annotations are
-// cleared regularly, so live data stays small and only leaks can grow.
+// runSoakTest runs one long meeting in which pages are turned, people annotate and vote, and devices leave and return.
+// Annotations are cleared regularly to keep the meeting's data small. Any steady growth in the server's resource use is
+// therefore a leak.
 func runSoakTest(ctx context.Context, c *testRoom, o *options) error {
 	r := &benchRun{room: c, deviceCount: o.devices, logf: logf}
 	id, err := c.createMeeting(ctx, o.devices)

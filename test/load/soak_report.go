@@ -20,8 +20,8 @@ type Sample struct {
 type metricColumn struct {
 	name, title, unit string
 	value             func(Sample) float64
-	// tolerance is the absolute growth that is always allowed. 0 means that the metric is only reported: latencies
-	// depend more on the machine than on the server.
+	// tolerance is the absolute growth of the metric that is always allowed. 0 means that the metric is reported but
+	// not checked. Latencies use 0, because they depend more on the machine than on the server.
 	tolerance float64
 }
 

@@ -132,7 +132,8 @@ func (e *clusterStorage) startDatabase(ctx context.Context, rooms int) (err erro
 	return err
 }
 
-// choosePostgresUser selects the user that runs PostgreSQL, which refuses to run as root.
+// choosePostgresUser selects the operating system user that runs PostgreSQL. This is needed because PostgreSQL refuses
+// to run as root.
 func (e *clusterStorage) choosePostgresUser() error {
 	e.runAsUserArgs = []string{"env", "-C", e.postgresDataDir}
 	if os.Getuid() != 0 {

@@ -19,7 +19,8 @@ func millis(d time.Duration) Measurement {
 	return Measurement{float64(d) / float64(time.Millisecond), "ms"}
 }
 
-// String formats the value with three significant digits, or with all integer digits.
+// String formats the value with three significant digits. A value with more than three integer digits keeps all of
+// them.
 func (f Measurement) String() string {
 	digits := 0
 	if f.Value != 0 {
@@ -28,7 +29,8 @@ func (f Measurement) String() string {
 	return strings.TrimSpace(fmt.Sprintf("%.*f %s", min(digits, 3), f.Value, f.Unit))
 }
 
-// Row is one result, next to a target or to another program measured in the same run.
+// Row is one line of the results table. It compares a measurement of our server with a target value, or with another
+// program measured in this benchmark run.
 type Row struct {
 	Benchmark    string      `json:"work"`
 	OurResult    Measurement `json:"ours"`
@@ -38,7 +40,7 @@ type Row struct {
 	MaxRatio     float64     `json:"most,omitempty"` // 0 means no target
 }
 
-// newRow compares two measurements in the same unit.
+// newRow returns a Row that compares two measurements. Both must have the same unit.
 func newRow(label string, ours Measurement, comparedWith string, other Measurement, limit float64) Row {
 	r := Row{Benchmark: label, OurResult: ours, ComparedWith: comparedWith, OtherResult: other, MaxRatio: limit}
 	if other.Value > 0 {

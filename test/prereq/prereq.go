@@ -15,8 +15,8 @@ import (
 
 const testTierEnvVar = "PHONGHOP_TEST_TIER"
 
-// SkipInQuickTier skips the test in the quick tier. prerequisite names the reason: "root", or a server such as
-// "PostgreSQL".
+// SkipInQuickTier skips the test if PHONGHOP_TEST_TIER is "quick". prerequisite names what the test needs: "root", or a
+// server such as "PostgreSQL".
 func SkipInQuickTier(t testing.TB, prerequisite string) {
 	t.Helper()
 	if os.Getenv(testTierEnvVar) == "quick" {
@@ -24,7 +24,8 @@ func SkipInQuickTier(t testing.TB, prerequisite string) {
 	}
 }
 
-// Check ends the test if err reports a missing prerequisite. It fails the test in the tier "all", and skips it otherwise.
+// Check ends the test if err reports a missing prerequisite. The test fails if PHONGHOP_TEST_TIER is "all", and is
+// skipped otherwise.
 func Check(t testing.TB, err error) {
 	t.Helper()
 	if err != nil && os.Getenv(testTierEnvVar) == "all" {

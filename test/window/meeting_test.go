@@ -9,7 +9,7 @@ import (
 	"phonghop/test/harness"
 )
 
-// addedItemTitle is an item that the secretary adds after publishing.
+// addedItemTitle is the title of the agenda item that the secretary adds after publishing the meeting.
 const addedItemTitle = "Phuong an 2027"
 
 // addItem adds an agenda item as the secretary.

@@ -116,7 +116,8 @@ func (m *randomInputSender) performRandomAction(ctx context.Context) error {
 	return err
 }
 
-// findElement finds an element of a kind with exactly this text, or with any text if it is empty.
+// findElement returns an element that has the given kind and exactly the given text. If text is empty, any element of
+// that kind matches.
 func findElement(elements []harness.Element, kind, text string) (harness.Element, bool) {
 	i := slices.IndexFunc(elements, func(t harness.Element) bool { return t.Kind == kind && (text == "" || t.Text == text) })
 	if i < 0 {

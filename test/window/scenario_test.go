@@ -100,8 +100,8 @@ func (c *scenario) tap(w *harness.Window, text string) func() error {
 	return func() error { return w.Tap(c.ctx, text) }
 }
 
-// tapUntilGone returns a step that taps a button until it disappears. Important buttons ignore taps in their first
-// second.
+// tapUntilGone returns a step that taps a button repeatedly until it disappears. One tap may not be enough, because
+// important buttons ignore taps during their first second on screen.
 func (c *scenario) tapUntilGone(w *harness.Window, text string) func() error {
 	return func() error {
 		return c.WaitFor(c.ctx, w.Spec.Name+" hides "+text, func(ctx context.Context) (bool, error) {
@@ -184,8 +184,8 @@ func (c *scenario) readDocument() error {
 	)
 }
 
-// swipe returns a step that turns a page by swiping. On a busy machine a swipe may be too slow to count, so it
-// retries.
+// swipe returns a step that turns a page by swiping. The step retries because, on a busy machine, a swipe may be too
+// slow to be recognised.
 func (c *scenario) swipe(w *harness.Window, from, to string) func() error {
 	return func() error {
 		return c.WaitFor(c.ctx, w.Spec.Name+" turns to "+to, func(ctx context.Context) (bool, error) {

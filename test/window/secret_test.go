@@ -127,7 +127,8 @@ func (s *secretVote) captureScreensBeforeVote() error {
 	return nil
 }
 
-// waitBallotDrawn waits until the ballot is actually drawn, that is, much of the window has changed.
+// waitBallotDrawn returns a step that waits until the ballot is on screen. It detects the ballot by a large change in
+// the window's pixels.
 func (s *secretVote) waitBallotDrawn(w *harness.Window) func() error {
 	return func() error {
 		return s.WaitFor(s.ctx, w.Spec.Name+" draws the ballot", func(ctx context.Context) (bool, error) {
@@ -144,9 +145,9 @@ func (s *secretVote) selectOption(w *harness.Window, option string) func() error
 	}
 }
 
-// castBallotsDuringCrash starts to cast one ballot and kills the server as soon as it has signed that ballot's token.
-// The client sends the ballot itself after a delay, so that it cannot be linked to the voter. The other people vote
-// while the server is down.
+// castBallotsDuringCrash starts to cast one ballot and kills the server as soon as the server has signed that ballot's
+// token. The ballot is not sent yet at that point, because the client delays it to prevent linking it to the voter. The
+// other people vote while the server is down.
 func (s *secretVote) castBallotsDuringCrash() error {
 	waits := s.label("vote.waiting")
 	return runAll(

@@ -15,7 +15,7 @@ import (
 // documentCount is the number of documents that the secretary imports.
 const documentCount = 20
 
-// keyboardSession is a secretary who uses only the keyboard.
+// keyboardSession drives a secretary's window with the keyboard only.
 type keyboardSession struct {
 	*scenario
 	window        *harness.Window
@@ -24,8 +24,8 @@ type keyboardSession struct {
 	totalWait     time.Duration // total time waiting for the client
 }
 
-// TestPrepareMeetingWithKeyboardOnly copies an earlier meeting, imports 20 documents into their items, and publishes
-// it. It logs the number of steps and keys, and the waiting time.
+// TestPrepareMeetingWithKeyboardOnly copies an earlier meeting, imports 20 documents into the agenda items, and
+// publishes the new meeting. It logs the number of steps, the number of key presses and the waiting time.
 func TestPrepareMeetingWithKeyboardOnly(t *testing.T) {
 	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}
 	home := filepath.Join(c.Dir, "home")
@@ -44,7 +44,8 @@ func TestPrepareMeetingWithKeyboardOnly(t *testing.T) {
 	t.Logf("%d steps, %d keys, %v spent waiting for the client", w.stepCount, w.keyPressCount, w.totalWait.Round(10*time.Millisecond))
 }
 
-// writeDocuments creates one-page PDFs whose names start with their item's number.
+// writeDocuments creates one-page PDF files in dir. Each file name starts with the number of the agenda item that the
+// file belongs to.
 func writeDocuments(dir string) error {
 	if err := os.MkdirAll(dir, 0o750); err != nil {
 		return err
@@ -149,7 +150,8 @@ func (w *keyboardSession) importDocuments() error {
 	)
 }
 
-// editAndUndo changes the meeting's title and undoes that. The focus stays in place and saving is automatic.
+// editAndUndo changes the meeting's title and undoes the change. The keyboard focus must not move, and the changes must
+// be saved automatically.
 func (w *keyboardSession) editAndUndo() error {
 	did := w.label("desk.did_details")
 	return runAll(

@@ -71,7 +71,8 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-// binDir builds the server and the inspectable client, and returns their directory.
+// binDir builds the server and the client, and returns the directory of both binaries. The client is built with the tag
+// "inspect", so that it reports its visible elements.
 func binDir(t testing.TB) string {
 	t.Helper()
 	for _, build := range []func() (string, error){sharedFixtures.Server, sharedFixtures.Client} {

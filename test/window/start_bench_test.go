@@ -16,9 +16,9 @@ import (
 // maxStartupTime is the longest that a signed-in user should wait for a page after starting the client, on two cores.
 const maxStartupTime = 2 * time.Second
 
-// BenchmarkStart measures from the start of the client process until screenshots show the presented page, for a
-// signed-in device and a running meeting. The one tap needed is made as soon as its button appears. The time includes
-// the tools' overhead and other load on the machine.
+// BenchmarkStart measures the time from the start of the client process until a screenshot shows the presented page.
+// The device is already signed in and the meeting is running. The user must tap one button, and the benchmark taps it
+// as soon as it appears. The time includes the overhead of the test tools and other load on the machine.
 func BenchmarkStart(b *testing.B) {
 	h := startServerWithAllDocuments(b)
 	if err := openMeetingAndPresent(b.Context(), h); err != nil {
@@ -90,8 +90,8 @@ func firstDocument(m meeting.State) (meeting.ItemID, meeting.Document, bool) {
 	return "", meeting.Document{}, false
 }
 
-// waitForFirstPage taps through a newly started client until the presented page is drawn. agendaShownAt is when the
-// agenda appeared.
+// waitForFirstPage taps the buttons that a newly started client requires, and waits until the presented page is drawn.
+// agendaShownAt is the time when the agenda appeared.
 func waitForFirstPage(ctx context.Context, w *harness.Window, buttonLabel string) (agendaShownAt time.Time, err error) {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()

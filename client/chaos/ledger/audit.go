@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// Audit compares the answers with the observed events and with the current state of the streams. It returns the
-// violations, those with the shortest history first.
+// Audit compares the server's answers to commands with the events that clients received and with the current state of
+// the streams. It returns the violations, sorted so that the violation with the shortest history comes first.
 func (l *Ledger) Audit(current *State) []Violation {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -21,8 +21,8 @@ func (l *Ledger) Audit(current *State) []Violation {
 	return l.violations
 }
 
-// CheckTally compares the accepted secret ballots, by option, with the vote's JSON result, and records any difference
-// as a violation.
+// CheckTally compares the number of accepted secret ballots for each option with the counts in the vote's JSON result.
+// It records any difference as a violation.
 func (l *Ledger) CheckTally(acceptedByOption []int, resultJSON []byte) error {
 	var is struct {
 		Options []struct {
@@ -59,7 +59,8 @@ type eventPosition struct {
 	seq    uint64
 }
 
-// checkEvents checks that each known command was executed once and in its client's order.
+// checkEvents checks that the server executed each recorded command once, and in the order in which the client sent the
+// commands.
 func (l *Ledger) checkEvents() {
 	places := map[*command][]eventPosition{}
 	for stream, all := range l.eventsByStreamAndSeq {
@@ -106,8 +107,8 @@ func (l *Ledger) checkExactlyOnce(cmd *command, positions []eventPosition) {
 	}
 	for i, p := range positions {
 		told := slices.IndexFunc(cmd.streamPositions, func(o Position) bool { return streamNameForPerson(o.Stream, cmd.person) == p.stream })
-		// An answer lists only the streams that the sender may read, and few people may read the stream with the
-		// reasons for absence.
+		// The server's answer lists positions only for streams that the sender may read. Few people may read the stream
+		// of absence reasons, so an answer may correctly omit that stream.
 		unexpected := told < 0 && !strings.HasPrefix(p.stream, "absence/") || told >= 0 && p.seq > cmd.streamPositions[told].Seq
 		if unexpected || i > 0 && positions[i-1].stream == p.stream && positions[i-1].seq+1 != p.seq {
 			add(Duplicated, "also executed at %s %d", p.stream, p.seq)

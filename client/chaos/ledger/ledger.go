@@ -165,7 +165,7 @@ func (l *Ledger) recordAnswer(m message) {
 	w.answered, w.answeredAt, w.answerCode, w.streamPositions = true, time.Since(l.start), m.Code, m.Positions
 }
 
-// recordEvent records an event and checks that all clients received the same one.
+// recordEvent records an event. It checks that all clients received identical events at this position of the stream.
 func (l *Ledger) recordEvent(stream string, e event) {
 	l.updateNewestSeq(stream, e.Seq)
 	all := l.eventsByStreamAndSeq[stream]
@@ -194,8 +194,8 @@ func (l *Ledger) NewestSeqs() map[string]uint64 {
 	return maps.Clone(l.newestSeqByStream)
 }
 
-// CheckReadIsNotStale records a violation if a server returned a stream position older than the one in known. known is
-// the result of NewestSeqs from before the request.
+// CheckReadIsNotStale records a violation if a server returned a stream position that is older than a position that
+// clients had already seen. The known argument must be the result of a NewestSeqs call made before the request.
 func (l *Ledger) CheckReadIsNotStale(server string, known map[string]uint64, returned []Position) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -211,8 +211,8 @@ func (l *Ledger) CheckReadIsNotStale(server string, known map[string]uint64, ret
 // maxDuration is a time later than any event.
 const maxDuration = time.Duration(math.MaxInt64)
 
-// CommandIDsWithFinalAnswer returns, in order, the IDs of a client's commands whose answer can never change [C4]. A
-// non-zero backupTime limits them to the commands in a backup that began at that time.
+// CommandIDsWithFinalAnswer returns, in order, the IDs of a client's commands whose answer can never change [C4]. If
+// backupTime is not zero, it returns only the commands contained in a backup that began at that time.
 func (l *Ledger) CommandIDsWithFinalAnswer(client string, backupTime time.Time) (commandIDs []string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

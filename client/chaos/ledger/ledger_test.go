@@ -66,8 +66,8 @@ func TestAuditFindsEveryViolationKind(t *testing.T) {
 	}
 }
 
-// After a kill, the server may give a new answer to a command that changed nothing, unless it had saved a later change
-// [C4].
+// The server saves the answer to a command that changed nothing only together with the next change. If the server is
+// killed before that, the resent command may get a different answer [C4].
 func TestNoOpAnswerMayChangeAfterKill(t *testing.T) {
 	l := New()
 	l.RecordSent("c", "p", fmt.Appendf(nil, voteCommand, "k0", 1))

@@ -101,7 +101,8 @@ func (s *State) AddSnapshot(person string, data []byte) error {
 	return nil
 }
 
-// expectedEffect returns the state values that the command should set, given the expected values before it.
+// expectedEffect returns the state values that the command should set. The before argument contains the values that are
+// expected before the command runs.
 func (w *command) expectedEffect(before map[string]string) map[string]string {
 	var b commandBody
 	if json.Unmarshal(w.body, &b) != nil {

@@ -58,8 +58,8 @@ type commandBody struct {
 	} `json:"data"`
 }
 
-// isFinalAnswerCode reports whether an answer code is permanent [C4]. The two transient codes mean that the server did
-// not execute the command; the client then resends it before all later commands [C6].
+// isFinalAnswerCode reports whether an answer code is final [C4]. Only two codes are not final, and both mean that the
+// server did not execute the command. The client then resends that command before all later commands [C6].
 func isFinalAnswerCode(code string) bool { return code != "unavailable" && code != "storage_full" }
 
 // streamNameForPerson appends the person's ID to the name of a private stream, because the protocol uses the same name

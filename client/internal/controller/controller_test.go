@@ -63,7 +63,8 @@ func startDeviceWith(t testing.TB, opt device.Options, ballotDelay func() time.D
 	return d
 }
 
-// waitFor waits until the condition is true. It also polls, because cache files change without a notification.
+// waitFor waits until the condition is true. It checks the condition after each change notification and also
+// periodically, because cache files change without a notification.
 func (d *testDevice) waitFor(description string, condition func() bool) {
 	d.t.Helper()
 	limit := time.NewTimer(waitTimeout)

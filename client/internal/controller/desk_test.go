@@ -60,7 +60,7 @@ func TestInterruptedUploadResumes(t *testing.T) {
 	}
 }
 
-// A restored item has all its contents again, for every secretary.
+// When a removed agenda item is restored, every secretary sees the item again with all its contents.
 func TestRemovedItemsCanBeRestored(t *testing.T) {
 	r := servertest.New(t)
 	secretary, other := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())

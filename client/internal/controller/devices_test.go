@@ -11,7 +11,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A sign-out by a secretary does not wipe the device's cached data.
+// When a secretary signs out a user's device remotely, the device keeps its cached data.
 func TestSecretarySignsOutDevice(t *testing.T) {
 	r := servertest.New(t)
 	secretary, dir := startDevice(t, t.TempDir()), t.TempDir()

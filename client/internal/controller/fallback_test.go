@@ -10,8 +10,8 @@ import (
 	"phonghop/server/servertest"
 )
 
-// Without mDNS announcements, clients fail over to the fallback node, including clients that were off during the
-// failover.
+// Clients switch to the fallback server even when no mDNS announcements are available. This includes clients that were
+// switched off during the failover.
 func TestClientsFailOverToStandby(t *testing.T) {
 	t.Parallel()
 	room := servertest.New(t)

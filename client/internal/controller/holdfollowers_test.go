@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// While the presenter forbids reading ahead, a delegate can open earlier pages but not later ones. An offline device
-// has no such limit.
+// While the presenter forbids reading ahead, a delegate can open the pages before the presented page but not the pages
+// after it. The limit does not apply to an offline device.
 func TestFollowersCannotReadAheadWhenLimited(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())

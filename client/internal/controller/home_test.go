@@ -108,7 +108,8 @@ func TestSignOutInOtherTabKeepsOnlyUnsentData(t *testing.T) {
 	}
 }
 
-// Reporting a device as lost wipes the data of all its tabs, including unsent commands.
+// When a device is reported to the server as lost, the data of all its browser tabs is wiped, including unsent
+// commands.
 func TestLostDeviceWipesAllTabs(t *testing.T) {
 	room, dir := servertest.New(t), t.TempDir()
 	secretary := startDevice(t, t.TempDir())

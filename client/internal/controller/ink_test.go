@@ -103,8 +103,8 @@ func TestPrivateInkIsNotShared(t *testing.T) {
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, s))
 	other.waitFor("on all devices of its owner", func() bool { return other.Annotations.Ink(b.meeting.id).PrivateStrokeCount() == 1 })
 	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
-	// A later page turn reaches the other devices. This shows that the stroke was never sent to them, and was not only
-	// delayed.
+	// Turn a page after drawing the stroke. If the other devices receive the page turn but not the earlier stroke, the
+	// stroke was never sent to them, rather than delayed.
 	b.presentPage(t, 2)
 	b.presentPage(t, 1)
 	if v := b.secretary.Annotations.Ink(b.meeting.id); v.PrivateStrokeCount()+v.SharedStrokeCount() != 0 || len(v.AnnotatedPages) != 0 || len(b.secretary.Annotations.MyNotes(b.meeting.id)) != 0 {
@@ -257,7 +257,8 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 		return again.Agenda.Meetings().Status.ConnState == session.Live && again.Annotations.Ink(b.meeting.id).PendingCommandCount == 0
 	})
 	again.Device.Close()
-	// A third device with a copy of the same cache resends the commands; nothing may be duplicated.
+	// Start a third device from a copy of the reader's cache. It resends the reader's commands, and the server must not
+	// apply them twice.
 	twin := startDevice(t, copyDir(t, b.readerCacheDir))
 	twin.Device.OpenMeeting(b.meeting.id)
 	twin.waitFor("all there, once", func() bool {

@@ -21,7 +21,8 @@ var vietnameseNames = []string{
 	"aàảãáạ ăằẳẵắặ âầẩẫấậ bcdđ eèẻẽéẹ êềểễếệ ghiìỉĩíị klmn oòỏõóọ ôồổỗốộ ơờởỡớợ pqrst uùủũúụ ưừửữứự vx yỳỷỹýỵ",
 }
 
-// Names are the same on every device regardless of Unicode composition, and their owners can sign in.
+// Every device shows a person's name identically, whether the name was entered in composed or decomposed Unicode.
+// People with such names can sign in.
 func TestNamesWithEveryVietnameseLetter(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
@@ -106,7 +107,8 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 	reader.waitFor("the next page", func() bool { return reader.Reader.View(m.id).Page == 4 })
 }
 
-// When a document is replaced, a reader stays on the same page and version until they open the new one.
+// When a new version of a document is uploaded, a user who is reading the document stays on their current page of the
+// old version until they open the new version.
 func TestDocumentReplacedWhileRead(t *testing.T) {
 	r := servertest.New(t)
 	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())

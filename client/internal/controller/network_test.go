@@ -209,7 +209,7 @@ func TestProjectorShowsRunningMeeting(t *testing.T) {
 	})
 }
 
-// The projector need not be a participant, and shows nothing of restricted items.
+// A projector can show a meeting without being one of its participants. It shows no content of restricted agenda items.
 func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 	r := servertest.New(t)
 	if err := r.Services().AddPerson(t.Context(), roster.Person{ID: "left", Kind: roster.KindProjector, Name: "Màn hình bên trái"}, servertest.PIN); err != nil {
@@ -240,7 +240,8 @@ func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 	}
 }
 
-// A projector on the server's own machine must show an address that tablets can reach.
+// A projector that runs on the server's machine must show a server address that tablets can reach, not the local
+// address that the projector uses.
 func TestProjectorShowsAdvertisedAddress(t *testing.T) {
 	r := servertest.New(t)
 	r.AdvertisedAddress = "192.168.1.10:8443"
@@ -268,7 +269,7 @@ func TestProjectorShowsMeetingEnd(t *testing.T) {
 	})
 }
 
-// When a room's key changes, the room list reports it and offers to forget the old room.
+// When the key of a known room's server changes, the room list reports the change and offers to forget the saved room.
 func TestRoomListReportsChangedKey(t *testing.T) {
 	t.Parallel()
 	first, second := servertest.New(t), servertest.New(t)

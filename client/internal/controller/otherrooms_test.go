@@ -25,7 +25,8 @@ func (d *testDevice) isInRoom(r *servertest.Room) bool {
 	return in != nil && d.Device.Stage() == device.StageSignedIn && in.Session.Server().Fingerprint().Equal(r.Fingerprint)
 }
 
-// A user switches rooms without a PIN, reads cached data there offline, and signs out of both.
+// A user switches to a second room without entering a PIN again, reads that room's cached data offline, and then signs
+// out of both rooms.
 func TestSwitchRoom(t *testing.T) {
 	province := servertest.New(t)
 	ward := province.NewRoomSharingAccounts()
@@ -86,7 +87,7 @@ func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 	t.Errorf("the device is at stage %s", d.Device.Stage())
 }
 
-// A lost device wipes the data of every room, including rooms entered with a different sign-in.
+// A device that is reported as lost wipes its data for every room, including rooms where a separate sign-in was used.
 func TestLostDeviceWipesAllRooms(t *testing.T) {
 	province := servertest.New(t)
 	ward := province.NewRoomSharingAccounts()
@@ -110,7 +111,8 @@ func TestLostDeviceWipesAllRooms(t *testing.T) {
 	}
 }
 
-// An impostor on the other room's port must not receive the token.
+// If a server with the wrong key listens on the port of the room that the user switches to, the client must not send
+// the sign-in token to that server.
 func TestSwitchRoomRejectsWrongKey(t *testing.T) {
 	province := servertest.New(t)
 	ward := province.NewRoomSharingAccounts()

@@ -55,7 +55,8 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 	}
 }
 
-// The chair closes a secret vote while a ballot waits for its random delay.
+// A device sends a secret ballot only after a random delay. In this test, the chair closes the vote while a ballot is
+// still waiting to be sent.
 func TestCloseWaitsForInFlightBallots(t *testing.T) { // [Q9]
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.member.Device.Close()

@@ -167,7 +167,7 @@ func TestOfflinePositionsAreCoalesced(t *testing.T) {
 	})
 }
 
-// Corrupt legacy records are ignored.
+// Reading positions saved in the old format are migrated, and corrupt records in that format are ignored.
 func TestLegacyPositionsAreMigrated(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())

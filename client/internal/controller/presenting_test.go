@@ -11,7 +11,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Followers stay on the old version until the presenter switches, and then get the presenter's viewport.
+// Devices that follow the presenter show the old document version until the presenter switches to the new version. They
+// then show the part of the page that the presenter sees.
 func TestPresenterSwitchesToNewVersion(t *testing.T) {
 	r := servertest.New(t)
 	secretary, reader := startDevice(t, t.TempDir()), startDevice(t, t.TempDir())

@@ -17,8 +17,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// setupReplacedDocument creates a three-page document, annotates each page, and then uploads a version with a new
-// first page and a different second one: cover, budget, bridges, schools.
+// setupReplacedDocument creates a three-page document and annotates each page. It then uploads a new version that adds
+// a cover and changes the original second page. The new version's pages are: cover, budget, bridges, schools.
 func setupReplacedDocument(t *testing.T) *inkFixture {
 	t.Helper()
 	b := newInkFixture(t)
@@ -145,7 +145,8 @@ func TestAnnotationsAreReanchoredOffline(t *testing.T) {
 	}
 }
 
-// Clearing a page must not erase strokes that have the same page number in another version.
+// Clearing the ink of a page in the new version must not erase the strokes on the page with that page number in an
+// older version.
 func TestClearInkOnNewVersion(t *testing.T) {
 	t.Parallel()
 	b := newInkFixture(t)
@@ -172,7 +173,8 @@ func TestClearInkOnNewVersion(t *testing.T) {
 	}
 }
 
-// If a document is replaced before a vote opens, the vote's subject page moves to the new version.
+// A vote can refer to a document page. If the document is replaced before the vote opens, the vote refers to the
+// matching page of the new version.
 func TestVoteSubjectIsReanchored(t *testing.T) {
 	t.Parallel()
 	b := newInkFixture(t)

@@ -17,7 +17,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// signInAgain waits for the sign-out that follows a restore, and signs in.
+// signInAgain waits until the device is signed out, which happens after the server is restored from a backup. It then
+// signs the person in again.
 func (d *testDevice) signInAgain(person meeting.PersonID, sharedDevice bool) {
 	d.t.Helper()
 	d.waitFor("signed out", func() bool { return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 })
@@ -54,8 +55,8 @@ func TestNotesSurviveTheSignOutAfterARestore(t *testing.T) {
 	}
 }
 
-// After a restore from backup, devices resend newer notes and bookmarks, even if they were off. What was erased before
-// the backup stays erased.
+// After the server is restored from a backup, devices resend the notes and bookmarks that are newer than the backup.
+// This includes devices that were off during the restore. Anything erased before the backup stays erased.
 func TestNotesAreResentAfterServerRestore(t *testing.T) {
 	b := newInkFixtureIn(t, servertest.NewDurable(t))
 	id, sheet := b.meeting.id, meeting.LayerID{Item: b.meeting.item, Document: b.meeting.doc}
@@ -123,7 +124,8 @@ func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
 	}
 }
 
-// The report names a lost item and a lost meeting, and survives restarts until it is dismissed.
+// After a restore from backup, the device reports an agenda item and a meeting that the backup did not contain. The
+// report survives restarts until the user dismisses it.
 func TestRestoreReportListsLostItems(t *testing.T) {
 	room, dir := servertest.NewDurable(t), t.TempDir()
 	secretary := startDevice(t, dir)
@@ -160,7 +162,8 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 	}
 }
 
-// A lost meeting is reported to the user, whether or not it was open on their device.
+// If a meeting is lost because the restored backup does not contain it, the device tells the user, whether or not the
+// meeting was open on the device.
 func TestRestoreReportListsLostMeetingWithNotes(t *testing.T) {
 	for name, away := range map[string]bool{"on the screen": false, "off": true} {
 		t.Run(name, func(t *testing.T) {

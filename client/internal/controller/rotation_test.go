@@ -7,7 +7,8 @@ import (
 	"testing"
 )
 
-// Rotations survive a restart, corrupt records are ignored, and the number is limited.
+// The device remembers each document's rotation across restarts, ignores corrupt saved records, and limits the number
+// of saved rotations.
 func TestDocumentRotation(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

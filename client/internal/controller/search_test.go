@@ -131,7 +131,7 @@ func TestSearchIsBounded(t *testing.T) {
 		v := secretary.searchAndWait(m.id, reader.SearchScope{}, "bao cao")
 		return v.HitCount == reader.MaxSearchHits && v.HasMore
 	})
-	// A replaced search must not leak results into the next one.
+	// When a new search replaces a running search, no results of the old search may appear in the new search.
 	for i := range 20 {
 		secretary.mustSucceed(secretary.Reader.Search(m.id, reader.SearchScope{}, fmt.Sprintf("bao cao %d", i+1)))
 	}

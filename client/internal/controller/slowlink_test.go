@@ -163,8 +163,8 @@ func (p *linkDirection) scheduleSegment(size, followingSegments int) time.Time {
 	return at
 }
 
-// baselineConn connects over its own slow link to a server that returns any requested number of bytes. It is the lower
-// bound for transfer times.
+// baselineConn is a plain connection, over a separate slow link, to a test server that sends as many bytes as it is
+// asked for. Its transfer times are the lower bound against which the client is compared.
 type baselineConn struct{ net.Conn }
 
 func newBaselineConn(t testing.TB) baselineConn {

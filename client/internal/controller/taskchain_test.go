@@ -25,8 +25,8 @@ type taskScenario struct {
 	id                  task.ID
 }
 
-// advanceToMorning advances to 08:00 on a day in February 2040 and returns a lookup for each person's reminder e-mail
-// ("" if none).
+// advanceToMorning moves the clock to 08:00 on the given day of February 2040. It returns a function that gives a
+// person's reminder e-mail, or "" if the person got none.
 func (c *taskScenario) advanceToMorning(day int) func(who string) string {
 	c.Helper()
 	c.room.AdvanceClock(time.Date(2040, 2, day, 8, 0, 0, 0, workday.VietnamTimeZone).Sub(c.room.Now()))
@@ -129,7 +129,7 @@ func (c *taskScenario) submitAndConfirm() {
 	c.assignee.waitFor("confirmed", func() bool { row, _ := c.assignee.Tasks.Task(c.id); return row.State == task.Confirmed })
 }
 
-// reviewAtNextMeeting reviews the task at the next meeting, together with the open ones.
+// reviewAtNextMeeting reviews the finished task at the next meeting, together with the tasks that are still open.
 func (c *taskScenario) reviewAtNextMeeting() {
 	c.Helper()
 	next, err := c.secretary.MeetingAdmin.CreateMeeting(admin.MeetingForm{Title: "Phiên họp tháng 2"})

@@ -81,7 +81,8 @@ func TestCastBallotIsWipedOnSignOut(t *testing.T) {
 	}
 }
 
-// The second tab shows the first tab's ballot and does not overwrite its seed.
+// After a secret ballot is cast in one browser tab, a second tab shows that ballot and does not overwrite the ballot's
+// saved random seed.
 func TestTwoTabsShareOneSecretBallot(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	other := startVoter(t, h.memberCacheDir, 0)

@@ -67,7 +67,8 @@ func TestEligibleVotersAreItemAudience(t *testing.T) {
 	}
 }
 
-// Only named voters are asked, the vote closes after the last one, and ballots cannot be changed.
+// When a vote has an explicit list of voters, only these voters are asked to vote. The vote closes after the last of
+// them has voted, and ballots cannot be changed.
 func TestNamedElectorsAndAutoClose(t *testing.T) {
 	choices := votes.VoteSettings{AnswerSet: poll.AnswerSetCouncil, Electors: meeting.Named, NamedVoters: []meeting.PersonID{servertest.Delegate}, AutoClose: true}
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: "", Settings: &choices})
@@ -94,7 +95,8 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 	})
 }
 
-// A vote's subject stays on the version that was the latest when the vote opened.
+// After a vote opens, it keeps referring to the document version that was the latest at that moment, even if a newer
+// version is uploaded.
 func TestVoteSubjectKeepsVersionAtOpening(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive, Document: h.doc, Page: 1}))

@@ -22,7 +22,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// memberID returns the ID of member n of nineteen. The first presides and the second is the deputy.
+// memberID returns the ID of committee member n, of nineteen members. The first member chairs the meeting, and the
+// second member is the deputy chair.
 func memberID(n int) meeting.PersonID {
 	switch n {
 	case 1:
@@ -73,9 +74,9 @@ type sessionScenario struct {
 // substituteAttendeeID is the ID of the person who attends for member 17.
 const substituteAttendeeID = "stand-in"
 
-// A full session with nineteen members: three arrive late, one leaves early, one joins by phone and one sends a
-// stand-in. The chair is handed over, the chair's device fails, and so does the server. The final state must match the
-// ledger.
+// The test runs a full session with nineteen members: three arrive late, one leaves early, one joins by phone and one
+// sends a substitute. Another person takes over as chair, and both the chair's device and the server fail. The final
+// state must match the test's own record of the session (the ledger).
 func TestFullSessionMatchesLedger(t *testing.T) {
 	t.Parallel()
 	d := newSessionScenario(t)
@@ -228,7 +229,7 @@ func (d *sessionScenario) requestAndSpeak(p meeting.PersonID, kind floor.Kind, m
 	d.giveFloor(p, kind, minutes)
 }
 
-// giveFloor gives a person the floor. They end the speech, or the chair does if they have no device.
+// giveFloor lets a person speak. The speaker then ends the speech; if the speaker has no device, the chair ends it.
 func (d *sessionScenario) giveFloor(p meeting.PersonID, kind floor.Kind, minutes int) {
 	d.t.Helper()
 	d.mustSucceed(d.chair.Speakers.GiveFloor(d.meetingID, p, false))
@@ -284,7 +285,7 @@ func (d *sessionScenario) callInGuest() {
 	d.ledger.guestPresenceByItem[now] = []attendance.Presence{attendance.Called, attendance.Present, attendance.Left}
 }
 
-// askQuestion has asker ask a question, which addressee answers on the floor.
+// askQuestion makes one person (asker) ask a question. Another person (addressee) is then given the floor to answer it.
 func (d *sessionScenario) askQuestion(asker, addressee meeting.PersonID, minutes int) {
 	d.t.Helper()
 	own := d.devices[asker]
@@ -437,8 +438,8 @@ func (d *sessionScenario) waitUntilPresiding(p meeting.PersonID) {
 	d.ledger.presidingChairs = append(d.ledger.presidingChairs, p)
 }
 
-// failChairDevice closes the chair's device while nobody may act for the chair. The other person who may preside gets a
-// prompt and takes over.
+// failChairDevice closes the chair's device while nobody is allowed to act for the chair. The second person who is
+// allowed to chair the meeting then gets a prompt and takes over.
 func (d *sessionScenario) failChairDevice() {
 	d.t.Helper()
 	d.mustSucceed(d.chair.Chair.AllowActingForChair(d.meetingID, servertest.Secretary, false))

@@ -23,7 +23,7 @@ const (
 	SignIn   = "dang-nhap.md"
 )
 
-// Guide is one parsed file. It is shared and must not be modified.
+// Guide is one parsed user guide file. All callers share a single copy of each Guide, so they must not modify it.
 type Guide struct {
 	File   string // name within docs/vi
 	Title  string
@@ -63,7 +63,8 @@ var parsedGuides = sync.OnceValue(func() (guides []Guide) {
 	return guides
 })
 
-// All returns every guide: first those named, in that order, then the others by file name.
+// All returns all user guides. The guides whose file names are passed as arguments come first, in argument order. The
+// remaining guides follow, sorted by file name.
 func All(first ...string) []Guide {
 	rank := func(g Guide) int {
 		if i := slices.Index(first, g.File); i >= 0 {
@@ -144,7 +145,7 @@ func splitRow(line string) []string {
 	return cells
 }
 
-// anchorOf returns the fragment that GitHub gives to a heading.
+// anchorOf returns the URL fragment (the part after "#") that GitHub generates for a Markdown heading.
 func anchorOf(heading string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
@@ -182,8 +183,8 @@ func parseSpans(file, line string) (spans []Span) {
 	return spans
 }
 
-// resolveLink returns the text and target of a link in the given file. Only other guides can be opened, so the
-// location of any other page is appended to the text.
+// resolveLink returns the text and target of a link in the given file. The help screen can open only links to guides.
+// For a link to any other page, resolveLink appends the page's address to the text, so that the user can read it.
 func resolveLink(file, label, target string) (string, Link) {
 	name, anchor, _ := strings.Cut(target, "#")
 	switch {

@@ -198,7 +198,8 @@ func TestLinksResolve(t *testing.T) {
 	}
 }
 
-// The browser client's only fallback is Fyne's small symbol font, which supplies the arrow.
+// Every character in the guides must exist in the app's fonts. The browser client has only one fallback font, Fyne's
+// small symbol font, which provides the arrow character.
 func TestFontsHaveEveryCharacter(t *testing.T) {
 	for _, data := range [][]byte{fonts.NotoSansRegular, fonts.NotoSansBold} {
 		font, err := sfnt.Parse(data)
@@ -217,7 +218,8 @@ func TestFontsHaveEveryCharacter(t *testing.T) {
 	}
 }
 
-// Bold text quotes a label of the app, with "…" for a name or number.
+// In the guides, bold text quotes a label of the app, so each bold text must match a real label. "…" stands for a name
+// or number in the label.
 func TestBoldTextIsARealLabel(t *testing.T) {
 	data, err := os.ReadFile("../../../assets/translations/vi.json")
 	if err != nil {

@@ -97,7 +97,7 @@ func newGrid(img Image, width, height float64) *inkGrid {
 	return g
 }
 
-// sampleStepPixels returns the sampling stride in pixels.
+// sampleStepPixels returns the distance, in pixels, between the pixels that are sampled when the image is scanned.
 func (img Image) sampleStepPixels() int { return max(img.W/maxSamplesPerRow, 1) }
 
 // backgroundColour returns the most frequent colour.
@@ -147,7 +147,7 @@ func (g *inkGrid) markInk(img Image) {
 	}
 }
 
-// clearWord marks the cells under a word, including its diacritics, as empty.
+// clearWord marks the grid cells that a word covers, including its diacritics, as containing no ink.
 func (g *inkGrid) clearWord(b Box) {
 	up := 0.25 * (b[3] - b[1])
 	x0, x1 := g.column(b[0]-2), g.column(b[2]+2)
@@ -171,7 +171,8 @@ func clampIndex(v float64, length int) int {
 	return int(min(v, float64(length-1)))
 }
 
-// connectedInkArea is a connected area of ink.
+// connectedInkArea is a group of neighbouring grid cells that contain ink, that is, pixels that differ from the page
+// background.
 type connectedInkArea struct {
 	box   Box
 	cells []int
@@ -205,7 +206,7 @@ func (g *inkGrid) findConnectedInkAreas() []connectedInkArea {
 	return out
 }
 
-// isPageBorder reports whether a component is only a border around the page.
+// isPageBorder reports whether a connected area of ink is only a border drawn around the page.
 func (g *inkGrid) isPageBorder(s connectedInkArea) bool {
 	if s.box[2]-s.box[0] < 0.8*g.width || s.box[3]-s.box[1] < 0.8*g.height {
 		return false

@@ -33,7 +33,7 @@ func (s pageImage) drawOutline(x0, y0, x1, y1 float64) {
 	s.fill(x1-1, y0, x1, y1, color.Black)
 }
 
-// drawText draws a bar for each letter.
+// drawText simulates text in the page image by drawing a bar in place of each letter.
 func (s pageImage) drawText(p protocol.PageText, c color.Color) {
 	for _, l := range p.Lines {
 		for _, w := range l.Words {
@@ -114,7 +114,7 @@ func TestFiguresWithoutImage(t *testing.T) {
 	}
 }
 
-// Invalid boxes and pages full of ink must be handled safely.
+// FindFigures must safely handle invalid word boxes and pages that are completely covered with ink.
 func TestFiguresWithInvalidInput(t *testing.T) {
 	s := newPageImage(color.White)
 	for y := 0; y < 2*a4H; y += 26 {

@@ -44,7 +44,7 @@ func (p *page) buildBlocks() []Block {
 	return out
 }
 
-// regionBlock returns the block for a region, with a small margin.
+// regionBlock returns the Block for a page region that is shown as an image. It adds a small margin around the region.
 func (p *page) regionBlock(regionIndex int) Block {
 	const room = 3 // points
 	r := p.regions[regionIndex].box
@@ -64,8 +64,8 @@ type paragraph struct{ lines []line }
 
 func (g paragraph) lastLine() line { return g.lines[len(g.lines)-1] }
 
-// continuesParagraph reports whether a line continues a paragraph: it is directly below, has the same style, and its
-// first word would not have fitted on the previous line.
+// continuesParagraph reports whether a line continues a paragraph. The line must be directly below the paragraph and
+// have the paragraph's style. Also, the line's first word must be too long to fit at the end of the previous line.
 func (p *page) continuesParagraph(para paragraph, l line) bool {
 	last := para.lastLine()
 	d := l.box[1] - last.box[1]
@@ -97,8 +97,8 @@ func haveSameCentre(a, b Box, lineHeight float64) bool {
 	return abs(a[0]+a[2]-b[0]-b[2]) < lineHeight
 }
 
-// nextWordWouldFit reports whether the next line's first word would have fitted on the previous line, which indicates
-// a deliberate break.
+// nextWordWouldFit reports whether the first word of the next line would have fitted at the end of the paragraph's last
+// line. If so, the author broke the line on purpose.
 func (p *page) nextWordWouldFit(para paragraph, next line) bool {
 	right := next.box[2]
 	for _, l := range para.lines {
@@ -141,7 +141,8 @@ func (g paragraph) toBlock(p *page) Block {
 	case first.isHeaderOrFooter:
 		out.Kind = Margin
 	case p.isHeading(g, out.Text):
-		// A heading keeps its number as part of its text.
+		// Only a list item has its leading number or bullet split from its text. A numbered heading keeps the number in
+		// its text.
 		if out.Kind == ListItem {
 			out.Text, out.Marker = strings.TrimSpace(out.Marker+" "+out.Text), ""
 		}
@@ -209,7 +210,8 @@ const (
 	definiteMarker
 )
 
-// bulletCharacters are the bullet characters. Symbol fonts add more in the private use area.
+// bulletCharacters lists the characters that can mark an item of a bulleted list. Symbol fonts also use characters from
+// Unicode's private use area as bullets; those are not listed here.
 const bulletCharacters = "-–—+*•●▪◦○■□▫‣·➢✓❖"
 
 // classifyListMarker checks whether a word is a bullet, a number or letter followed by a dot or bracket, or a dotted

@@ -76,7 +76,8 @@ func newLine(index int, l protocol.TextLine, pageBox Box) (line, bool) {
 	return out, seen > 0
 }
 
-// joinListMarkersWithText joins a list marker with its text when a wide gap split them into two lines.
+// joinListMarkersWithText joins a list marker, such as a bullet, with the text of its list item. A wide gap between the
+// marker and the text can make them appear as two separate lines.
 func (p *page) joinListMarkersWithText() {
 	const reach = 6 // in line heights
 	out := p.lines[:0]
@@ -94,7 +95,7 @@ func (p *page) joinListMarkersWithText() {
 	p.lines = out
 }
 
-// markUnreliableLines marks the lines whose text may differ from what is displayed.
+// markUnreliableLines marks the lines whose extracted text may differ from what the rendered page shows.
 func (p *page) markUnreliableLines() {
 	for i := range p.lines {
 		l := &p.lines[i]

@@ -81,7 +81,8 @@ type page struct {
 	regions        []imageRegion
 }
 
-// line is a text line, possibly joined from a list marker and its text.
+// line is one line of text on the page. It may combine two extracted lines: a list marker and the text of its list
+// item.
 type line struct {
 	sourceLines       []int // indexes into the page's lines
 	words             []string
@@ -125,7 +126,7 @@ func intersect(a, b Box) Box {
 	return Box{max(a[0], b[0]), max(a[1], b[1]), min(a[2], b[2]), min(a[3], b[3])}
 }
 
-// overlapFraction returns the fraction of a that lies inside b, from 0 to 1.
+// overlapFraction returns the fraction of the first box's area that lies inside the second box, from 0 to 1.
 func overlapFraction(a, b Box) float64 {
 	c := intersect(a, b)
 	if c[2] < c[0] || c[3] < c[1] {

@@ -211,7 +211,8 @@ func generatePage(t *rapid.T) (protocol.PageText, []reflow.Box) {
 
 func removeSpaces(s string) string { return strings.ReplaceAll(s, " ", "") }
 
-// Every character is in exactly one block, in order, or inside an image region.
+// Reflowing loses no text. Every character of the page appears either in exactly one text block, in page order, or
+// inside a region that is shown as an image.
 func TestReflowKeepsEveryCharacter(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p, figures := generatePage(t)
@@ -260,8 +261,8 @@ func TestReflowKeepsEveryCharacter(t *testing.T) {
 // isOnPage reports whether a box lies entirely on the page.
 func isOnPage(b reflow.Box) bool { return b[0] >= 0 && b[1] >= 0 && b[2] <= a4W && b[3] <= a4H }
 
-// expectedOccurrences returns how often a line must appear: 1 if a word is on the page, 0 if it has no words, and -1
-// if either is acceptable.
+// expectedOccurrences returns how many times a line must appear in the reflowed output. It returns 1 if one of the
+// line's words is on the page, 0 if the line has no words, and -1 if the line may be either included or omitted.
 func expectedOccurrences(l protocol.TextLine) int {
 	if len(l.Words) == 0 {
 		return 0

@@ -2,7 +2,8 @@ package reflow
 
 import "slices"
 
-// markTableCells marks lines that share a baseline as table cells, except in columns of running text.
+// markTableCells marks lines that stand side by side on one baseline as table cells. It skips lines that belong to
+// columns of ordinary body text.
 func (p *page) markTableCells() {
 	p.markTextColumns()
 	for i := range p.lines {
@@ -91,7 +92,8 @@ func (p *page) buildRegions() {
 	}
 }
 
-// assignLinesToRegions assigns lines to the regions that contain them and reports whether a region grew.
+// assignLinesToRegions assigns each text line that lies in an image region to that region. It reports whether any
+// region had to be enlarged.
 func (p *page) assignLinesToRegions() bool {
 	grew := false
 	for i := range p.lines {
@@ -143,8 +145,8 @@ func (p *page) shouldMerge(a, b Box) bool {
 	return overlapsHorizontally(a, b) || onSameLine(a, b)
 }
 
-// insertionLine returns the line before which a region is inserted: its own first line, or else the first line below
-// its middle.
+// insertionLine returns the index of the text line before which an image region is inserted. This is the first line
+// inside the region or, if the region contains no line, the first line below the region's middle.
 func (p *page) insertionLine(regionIndex int) int {
 	box, below := p.regions[regionIndex].box, -1
 	for i, l := range p.lines {

@@ -39,8 +39,9 @@ func LocalizeKey(key, fallback string, _ ...any) string {
 	return fallback
 }
 
-// AddTranslationsForLocale adds the texts of a JSON object, replacing those with the same key. The locale is ignored,
-// because the client uses one language at a time. It fails only on invalid JSON.
+// AddTranslationsForLocale adds the translations in data, a JSON object. Each one replaces any existing translation
+// that has the same key. The locale is ignored, because the client uses one language at a time. The function fails only
+// on invalid JSON.
 func AddTranslationsForLocale(data []byte, _ fyne.Locale) error {
 	more := map[string]string{}
 	if err := json.Unmarshal(data, &more); err != nil {

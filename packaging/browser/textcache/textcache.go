@@ -41,16 +41,17 @@ type Renderer struct {
 	rasterizer     vector.Rasterizer
 }
 
-// NewRenderer returns a Renderer with empty caches. It never releases a font that it has used, so parse each font only
-// once.
+// NewRenderer returns a Renderer with empty caches. The Renderer keeps a reference to every font that it has used.
+// Callers should parse each font only once, or the copies accumulate in memory.
 func NewRenderer() *Renderer {
 	s := &Renderer{shapedRunCache: generationCache[shapedRunKey, shaping.Output]{maxWeight: maxCachedGlyphs}, glyphMaskCache: generationCache[glyphKey, *image.Alpha]{maxWeight: maxCachedMaskBytes}}
 	s.shaper.SetFontCacheSize(maxCachedFontFaces)
 	return s
 }
 
-// Split splits a text into runs of one direction, script and font, like shaping.Segmenter. It has a fast path for
-// purely Latin text, such as Vietnamese and English, where segmenting took as long as shaping.
+// Split splits a text into runs that each have one direction, script and font, like shaping.Segmenter. It has a fast
+// path for purely Latin text, such as Vietnamese and English. Without the fast path, splitting such text took as long
+// as shaping it.
 func Split(in shaping.Input, faces shaping.Fontmap) []shaping.Input {
 	script := language.Common
 	for _, r := range in.Text[in.RunStart:in.RunEnd] {
@@ -68,8 +69,8 @@ func Split(in shaping.Input, faces shaping.Fontmap) []shaping.Input {
 	return shaping.SplitByFace(in, faces)
 }
 
-// isLatin reports whether r is in the Latin blocks or is a dash, quote or ellipsis. None of these changes direction or
-// ends a paragraph.
+// isLatin reports whether r is in the Latin Unicode blocks or is a dash, quote or ellipsis. None of these characters
+// changes the text direction or ends a paragraph.
 func isLatin(r rune) bool {
 	return r >= ' ' && r <= '~' || r >= 0xa0 && r <= 0x24f || r >= 0x1e00 && r <= 0x1eff || r >= 0x2010 && r <= 0x2027
 }
@@ -132,7 +133,8 @@ func splitSubpixel(coordinate float32) (pixel, step int) {
 	return pixel, n - pixel*subpixelSteps
 }
 
-// glyphMask returns a glyph's alpha mask, relative to the pixel of its origin.
+// glyphMask returns a glyph's alpha mask. The mask's coordinates are relative to the pixel that contains the glyph's
+// origin.
 func (s *Renderer) glyphMask(glyph glyphKey) *image.Alpha {
 	out, ok := s.glyphMaskCache.get(glyph, maskCacheCost)
 	if ok {
@@ -182,7 +184,8 @@ func (s *Renderer) rasterize(outline []opentype.Segment, scale, x, y float32) *i
 	return out
 }
 
-// outlineBounds returns the pixel bounds of an outline. A curve always lies within its control points.
+// outlineBounds returns the pixel bounds of a glyph outline. It is enough to look at the control points, because a
+// curve always lies within their bounding box.
 func outlineBounds(outline []opentype.Segment, scale, x, y float32) image.Rectangle {
 	if len(outline) == 0 {
 		return image.Rectangle{}
@@ -200,8 +203,9 @@ func outlineBounds(outline []opentype.Segment, scale, x, y float32) image.Rectan
 	return image.Rect(down(lo[0]), down(lo[1]), up(hi[0]), up(hi[1]))
 }
 
-// generationCache approximates an LRU cache with two generations. When the young one is full it becomes the old one,
-// and entries that were not used since the previous rotation are dropped.
+// generationCache approximates an LRU cache with two sets of entries, a young generation and an old generation. When
+// the young generation is full, it replaces the old generation. This drops the entries that were not used since the
+// previous replacement.
 type generationCache[K comparable, V any] struct {
 	young, old        map[K]V
 	weight, maxWeight int

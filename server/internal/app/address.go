@@ -56,9 +56,9 @@ func (s *Server) addressesForBindIP(bindIP net.IP, port int) []discovery.Address
 	return out
 }
 
-// advertisedAddress returns the host:port that other devices should use, or "" if they can use this connection's local
-// address. They cannot use it if the operator configured a host name, or if the connection is from this machine, goes
-// through a container network or VPN, or uses IPv6.
+// advertisedAddress returns the host:port at which other devices should reach the server. It returns "" if they can use
+// the connection's local address. The local address is not suitable if the operator configured a host name. It is also
+// not suitable if the connection comes from this machine, goes through a container network or VPN, or uses IPv6.
 func (s *Server) advertisedAddress(local, remote netip.Addr) string {
 	local, remote = local.Unmap().WithZone(""), remote.Unmap().WithZone("")
 	if len(s.options.HostNames) == 0 && s.options.Cluster.Host == "" && local != remote && local.Is4() && !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.IsVirtual && p.Addr == local }) {
@@ -72,7 +72,8 @@ func (s *Server) advertisedAddress(local, remote netip.Addr) string {
 	return ""
 }
 
-// addressCacheTTL is how long the machine's addresses are cached, as many devices connect at once.
+// addressCacheTTL is how long the machine's IP addresses are cached. The cache avoids repeating the lookup when many
+// devices connect at once.
 const addressCacheTTL = 3 * time.Second
 
 // localAddresses returns the machine's IP addresses.

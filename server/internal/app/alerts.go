@@ -30,7 +30,7 @@ func (f *DataDir) maintenanceAlerts(backups *backup.Scheduler, now time.Time) *p
 	return &out
 }
 
-// setUpMaintenance registers the folder's metrics and connects the backup schedule to the room.
+// setUpMaintenance registers the metrics of the data directory and connects the backup scheduler to the room.
 func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Scheduler) {
 	gauge := func(name, help string, value func() float64) {
 		reg.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: name, Help: help}, value))

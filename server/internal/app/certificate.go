@@ -12,7 +12,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// certificateStore returns the store for certificates uploaded at run time, or nil if one was given at startup.
+// certificateStore returns the store for certificates that are uploaded while the server runs. It returns nil if the
+// server was started with a fixed certificate.
 func (s *Server) certificateStore() pages.CertificateStore {
 	if a, ok := s.identity.(*pki.Authority); ok {
 		return &persistentAuthority{a, s.dataDir.saveKeys}

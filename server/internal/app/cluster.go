@@ -38,7 +38,8 @@ func (c Cluster) hosts() []string {
 	return []string{c.Host}
 }
 
-// clusterDirectoryForAPI returns the directory of the cluster, or nil on a single server.
+// clusterDirectoryForAPI returns the api.Directory through which the API looks up the other rooms of the cluster. It
+// returns nil on a single server.
 func (s *Server) clusterDirectoryForAPI() api.Directory {
 	if s.dataDir.directory == nil {
 		return nil
@@ -46,7 +47,8 @@ func (s *Server) clusterDirectoryForAPI() api.Directory {
 	return linkCompletingDirectory{s.dataDir.directory, s.options}
 }
 
-// linkCompletingDirectory completes the addresses in links to other rooms.
+// linkCompletingDirectory wraps an api.Directory. It fills in missing parts of the network address in links to other
+// rooms.
 type linkCompletingDirectory struct {
 	api.Directory
 	options Options
@@ -72,9 +74,9 @@ const unknownHostText = `Không có phòng họp nào ở địa chỉ này. Hã
 There is no meeting room at this address. Open the room's host name (not an IP address), scan its QR code, or ask the secretary.
 `
 
-// NewUnknownHostHandler returns the handler for cluster.Config.ServeUnknownHost. It answers HTTP and HTTPS with status
-// 404 and an explanation, and logs at most one warning a minute. It uses the certificate of options, or else one of
-// its own in the data folder.
+// NewUnknownHostHandler returns the handler for cluster.Config.ServeUnknownHost. The handler answers HTTP and HTTPS
+// with status 404 and an explanation, and logs at most one warning a minute. It uses the certificate given in the
+// options. Without one, it uses a separate certificate that it keeps in the data folder.
 func NewUnknownHostHandler(dataDir string, options Options) (func(c net.Conn, host string), error) {
 	var identity Identity
 	var err error
@@ -105,7 +107,8 @@ func NewUnknownHostHandler(dataDir string, options Options) (func(c net.Conn, ho
 	}, nil
 }
 
-// answerUnknownHost ignores errors, which mean that the client has gone.
+// answerUnknownHost answers a request for a host name that belongs to no room. It ignores errors, because they mean
+// that the client has disconnected.
 func answerUnknownHost(c net.Conn, config *tls.Config) {
 	_ = c.SetDeadline(time.Now().Add(10 * time.Second))
 	in := bufio.NewReader(c)

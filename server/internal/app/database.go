@@ -21,8 +21,8 @@ type Location struct {
 	// DatabaseURL is the URL of a PostgreSQL database to use instead of phonghop.db.
 	DatabaseURL string
 	// DocumentStoreURL is where the documents are stored: s3://BUCKET/FOLDER?endpoint=https://HOST or, in a cluster,
-	// the absolute path of a shared folder. If it is empty, a cluster uses the database and a single server its data
-	// folder.
+	// the absolute path of a shared folder. If it is empty, a cluster stores documents in the database, and a single
+	// server stores them in its data folder.
 	DocumentStoreURL string
 
 	// Registry lists the rooms of a cluster. It is nil on a single server.
@@ -32,7 +32,8 @@ type Location struct {
 	// VoteKeys holds the secret-vote keys shared by the cluster's nodes. If it is set, ballots are stored in the
 	// database, otherwise in the data directory.
 	VoteKeys *keyring.Ring
-	// DocumentTools are shared by all rooms of the process. If it is nil, the room opens its own.
+	// DocumentTools are shared by all rooms of the process. If this field is nil, the room starts a separate set of
+	// tools.
 	DocumentTools *DocumentTools
 }
 
@@ -100,8 +101,8 @@ type postgresDB struct {
 // Close implements database.
 func (h *postgresDB) Close() error { return errors.Join(h.DB.Close(), h.unlockDir()) }
 
-// openSQLite opens the SQLite database in folder. It refuses a directory that belongs to PostgreSQL, or that has
-// documents but no database.
+// openSQLite opens the SQLite database in the given data directory. It returns an error if the directory belongs to a
+// room that uses PostgreSQL, or if it has documents but no database.
 func openSQLite(ctx context.Context, folder string) (*sqlite.DB, error) {
 	if id, err := postgres.ReadRoomMarkerFile(folder); err != nil || id != "" {
 		return nil, errors.Join(err, fmt.Errorf("%w: in PostgreSQL", postgres.ErrDirMismatch))

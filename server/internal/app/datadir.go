@@ -130,8 +130,8 @@ func (f *DataDir) open(ctx context.Context, location Location, deps Dependencies
 	return err
 }
 
-// openBallots opens the ballot database. A damaged one is moved aside and replaced, since vote results are in the
-// event log.
+// openBallots opens the database of secret ballots. If the database is damaged, openBallots moves it aside and creates
+// an empty one. No vote result is lost, because results are stored in the event log.
 func (f *DataDir) openBallots(ctx context.Context, log *slog.Logger) (err error) {
 	f.ballotStore, err = ballots.Open(ctx, f.Path)
 	if !errors.Is(err, ballots.ErrDamaged) {
@@ -151,8 +151,8 @@ func (f *DataDir) openBallots(ctx context.Context, log *slog.Logger) (err error)
 // ErrNoDatabase reports that a data directory has documents but no room.
 var ErrNoDatabase = errors.New("the room's database is missing or empty")
 
-// checkNoDocuments returns ErrNoDatabase if path has documents. Creating a new room there would hide the loss of its
-// meetings.
+// checkNoDocuments returns ErrNoDatabase if the data directory at path contains documents. Documents without a database
+// mean that the room's database was lost, and creating a new room there would hide that loss.
 func checkNoDocuments(path string) error {
 	found, err := filepath.Glob(filepath.Join(path, "documents", "[0-9a-f][0-9a-f]", "*"))
 	if err != nil || len(found) == 0 {

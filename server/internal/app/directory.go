@@ -18,12 +18,14 @@ import (
 	"phonghop/shared/text"
 )
 
-// Directory is a room's access to the other rooms of its cluster.
+// Directory lets a room exchange information about people and meetings with the other rooms of its cluster.
 type Directory interface {
 	api.Directory
-	// PublishPeople publishes the room's people to the cluster and detects ID conflicts.
+	// PublishPeople makes this room's people known to the other rooms of the cluster. It also detects person IDs that
+	// another room already uses.
 	PublishPeople(ctx context.Context, state roster.State) error
-	// Guests returns the people in this room whose home is another room. Their details come from their home room.
+	// Guests returns the people who were added to this room from another room. Their details come from that other room,
+	// called their home room.
 	Guests(ctx context.Context) ([]roster.Person, error)
 	// Refresh reloads the meetings of other rooms and reports whether they changed.
 	Refresh(ctx context.Context) (changed bool, err error)
@@ -102,7 +104,8 @@ func (s *Services) reservePersonID(ctx context.Context, person roster.PersonID) 
 	return s.directory.Claim(ctx, person)
 }
 
-// reserveFreePersonID reserves and returns preferred, or preferred with a numeric suffix if it is taken.
+// reserveFreePersonID reserves a person ID and returns it. It uses the preferred ID if that ID is free, and otherwise
+// appends a number to it.
 func (s *Services) reserveFreePersonID(ctx context.Context, preferred roster.PersonID) (roster.PersonID, error) {
 	for n, id := 2, preferred; ; n++ {
 		ok, err := s.reservePersonID(ctx, id)
@@ -131,8 +134,8 @@ func (f *DataDir) publishPeople(ctx context.Context, log *slog.Logger) error {
 	return nil
 }
 
-// HasAdmin reports whether the room has an administrator who can sign in. The administrator of an imported room cannot
-// sign in if another room already uses the same person ID.
+// HasAdmin reports whether the room has an administrator who can sign in. The administrator of a room that was imported
+// into a cluster cannot sign in if another room already uses the administrator's person ID.
 func (f *DataDir) HasAdmin() bool {
 	for id, p := range f.Registry.Roster().State().People {
 		if p.Admin && (f.directory == nil || !f.directory.HasIDConflict(id)) {
@@ -148,7 +151,8 @@ const clusterPollInterval = 2 * time.Second
 // clusterPollTimeout limits one round of pollCluster, so that a hung database cannot stall it.
 const clusterPollTimeout = 10 * time.Second
 
-// pollCluster tracks meetings, sessions and people of other rooms until ctx ends.
+// pollCluster periodically checks the other rooms of the cluster for changes to meetings, sessions and people. It runs
+// until ctx ends.
 func (s *Server) pollCluster(ctx context.Context) {
 	ticker := time.NewTicker(clusterPollInterval)
 	defer ticker.Stop()

@@ -39,8 +39,8 @@ type testTenant struct {
 
 const testPIN = "480263"
 
-// openTenants opens several rooms of one database, as a cluster node does. Their first secretaries all have the same
-// name.
+// openTenants opens several rooms that share one database, as a cluster node does. The first secretary of every room
+// has the same name.
 func openTenants(t *testing.T, names ...string) (out []*testTenant) {
 	t.Helper()
 	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
@@ -175,7 +175,8 @@ func (h *testTenant) signIn(person string) string {
 	return s.Token
 }
 
-// A person added from another room keeps their session and still belongs to their home room.
+// A person who is added to a second room can use their existing session there. The person still belongs to the room
+// that created them (their home room).
 func TestPersonInTwoRooms(t *testing.T) {
 	all := openTenants(t, "a", "b")
 	a, b := all[0], all[1]
@@ -254,8 +255,8 @@ func (h *testTenant) checkCannotAddPerson(id roster.PersonID, name string) {
 	h.expectResponse(http.StatusNotFound, protocol.CodeNotFound, h.adminToken, "POST", "/v1/people", protocol.CreatePersonRequest{Person: roster.Person{ID: id}}, nil)
 }
 
-// A person in an imported room has the same ID as a person in another room. The second person never gets the meetings
-// or notes of the first, even after the first is removed.
+// A person in an imported room has a person ID that another room already uses. Of these two people, the one who got the
+// ID later must never see the meetings or notes of the earlier one, even after the earlier one is removed.
 func TestPersonIDConflict(t *testing.T) {
 	url, folder, log := pgtest.Start(t).Database(t), t.TempDir(), slog.New(slog.DiscardHandler)
 	registry, err := postgres.OpenRegistry(t.Context(), url)
@@ -303,7 +304,8 @@ func TestPersonIDConflict(t *testing.T) {
 	h.checkCannotAddPerson(duplicateID, "van")
 }
 
-// A participant sees another room's meeting in their own room's list until it ends. Nobody else sees it.
+// A person who takes part in a meeting in another room sees that meeting in their home room's meeting list, until the
+// meeting ends. People who do not take part do not see the meeting.
 func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 	all := openTenants(t, "a", "b")
 	a, b := all[0], all[1]
@@ -351,7 +353,8 @@ func mustJSON(t *testing.T, v any) []byte {
 	return out
 }
 
-// checkGuestIsReadOnly checks which of a guest's details the room's administrators can and cannot change.
+// checkGuestIsReadOnly checks which details of a guest (a person from another room) this room's administrators can
+// change, and which they cannot.
 func (h *testTenant) checkGuestIsReadOnly(guest roster.Person) {
 	h.t.Helper()
 	path := "/v1/people/" + string(guest.ID)

@@ -17,7 +17,8 @@ import (
 	"phonghop/server/internal/store/postgres"
 )
 
-// s3MarkerFile marks a data directory whose documents are in S3, so the directory alone is incomplete.
+// s3MarkerFile is the name of a file that marks a data directory whose documents are stored in S3. A copy of such a
+// directory does not include the documents.
 const s3MarkerFile = "documents-in-s3"
 
 // ErrDocumentStoreMismatch reports that the data directory belongs to a different document store.
@@ -37,7 +38,7 @@ func (f *DataDir) openDocuments(ctx context.Context, location Location, log *slo
 	return files, checkDocumentStore(ctx, pg.DB, location.documentStoreName(), files)
 }
 
-// documentStoreSetting is the setting that holds the name of the document store that the room last used.
+// documentStoreSetting is the key of the database setting that records which document store the room last used.
 const documentStoreSetting = "document_store"
 
 const (
@@ -45,7 +46,7 @@ const (
 	dataFolderStoreName = "the data folder"
 )
 
-// documentStoreName identifies the document store. It contains no credentials.
+// documentStoreName returns a name that identifies the document store. The name contains no credentials.
 func (p Location) documentStoreName() string {
 	switch {
 	case p.DocumentStoreURL != "":
@@ -61,9 +62,10 @@ const (
 	storeCheckTimeout    = 10 * time.Second
 )
 
-// checkDocumentStore returns an error if the configured document store differs from the recorded one and lacks any of
-// the room's newest documents. Older versions recorded no store. In that case one of those documents is enough, and
-// the check is postponed to the next start if the store is unreachable.
+// checkDocumentStore detects a wrongly configured document store. It returns an error if the configured store differs
+// from the store recorded in the database and lacks any of the room's newest documents. If no store is recorded, as in
+// older versions, the store must contain only one of the newest documents. In that case, an unreachable store postpones
+// the check to the next start.
 func checkDocumentStore(ctx context.Context, db *postgres.DB, name string, files document.Blobs) error {
 	last, recorded, err := db.Setting(ctx, documentStoreSetting)
 	if err != nil || last == name {
@@ -152,7 +154,8 @@ func openLocalOrS3Store(ctx context.Context, location Location, room string, log
 		return nil, err
 	}
 	if !known {
-		// Backups and copies expect this directory, even if it is empty.
+		// Create the documents directory even if it stays empty, because the code that backs up or copies a data folder
+		// expects it.
 		err = errors.Join(os.MkdirAll(filepath.Join(location.Dir, "documents"), 0o700), os.WriteFile(marker, nil, 0o600))
 	}
 	return files, err

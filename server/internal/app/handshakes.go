@@ -8,8 +8,8 @@ import (
 )
 
 // handshakeSlotTimeout limits how long a connection waits for its turn to compute a TLS handshake. It is shorter than
-// the handshake timeout, so that no CPU is spent on a handshake that has timed out. After this timeout the client
-// reconnects.
+// the handshake timeout, so that no CPU is spent on a handshake that has already timed out. If the wait times out, the
+// client reconnects.
 const handshakeSlotTimeout = 8 * time.Second
 
 // handshakeLimiter is a listener that limits concurrent TLS key computations, so that a burst of connections leaves one
@@ -20,7 +20,8 @@ type handshakeLimiter struct {
 	slots chan struct{}
 }
 
-// limitHandshakes lets handshakes use all processors but one, and at least one.
+// limitHandshakes wraps l to limit the number of TLS handshakes that are computed at once. The limit is the number of
+// processors minus one, but at least one.
 func limitHandshakes(l net.Listener, processors int) handshakeLimiter {
 	return handshakeLimiter{l, make(chan struct{}, max(1, processors-1))}
 }

@@ -43,7 +43,8 @@ func (s *Server) doctorConfig() doctor.Config {
 	return c
 }
 
-// recordIfClientIsRemote records that another machine has connected, which shows that no firewall blocks all devices.
+// recordIfClientIsRemote records whether a client on another machine has connected. Such a connection proves that the
+// firewall lets at least some devices through.
 func (s *Server) recordIfClientIsRemote(c net.Conn, _ http.ConnState) {
 	if s.hasRemoteClient.Load() {
 		return

@@ -13,7 +13,8 @@ import (
 	"phonghop/server/internal/auth/pki"
 )
 
-// In a cluster the room's TLS keys are also stored in the database, so devices see the same identity on every node.
+// In a cluster, the room's TLS keys are also stored in the database. Every node can then present the same keys to the
+// devices.
 
 // tlsKeysSetting is the name of the database setting that stores the files of the tls directory.
 const tlsKeysSetting = "keys"
@@ -24,7 +25,8 @@ const keySaveTimeout = 10 * time.Second
 // they are missing.
 var regeneratedKeyFiles = map[string]bool{pki.ServerCertFile: true}
 
-// restoreKeys replaces the local TLS keys with those in the database, if it has any.
+// restoreKeys replaces the TLS keys in the local folder with the keys stored in the database. It does nothing if the
+// database has no keys.
 func (h *postgresDB) restoreKeys(ctx context.Context, folder string) error {
 	h.keysDir = filepath.Join(folder, "tls")
 	value, ok, err := h.Setting(ctx, tlsKeysSetting)
@@ -87,7 +89,8 @@ func (f *DataDir) saveKeys() error {
 	return nil
 }
 
-// persistentAuthority is a CA that saves certificate changes to the database before acknowledging them.
+// persistentAuthority wraps the room's certificate authority. It saves each certificate change to the database before
+// it reports success.
 type persistentAuthority struct {
 	*pki.Authority
 	saveKeys func() error

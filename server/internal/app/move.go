@@ -30,8 +30,8 @@ func checkMoveComplete(ctx context.Context, db *postgres.DB) error {
 }
 
 // MoveToPostgres copies a stopped room from its data directory to PostgreSQL, including its keys and sessions. Open
-// secret votes must be closed first. The directory keeps its data and is marked so that no server opens it by mistake.
-// Move can be repeated after an interruption, and does nothing after success.
+// secret votes must be closed first. The directory keeps its data, but is marked so that no server opens it by mistake.
+// It is safe to call MoveToPostgres again after an interruption. After a successful move, another call does nothing.
 func MoveToPostgres(ctx context.Context, folder string, to Location, log *slog.Logger) (err error) {
 	marker, err := postgres.ReadRoomMarkerFile(folder)
 	if err != nil {
@@ -124,7 +124,7 @@ func copyBallotsToPostgres(ctx context.Context, votes []string, from *ballots.St
 	return nil
 }
 
-// copyDocumentFiles copies all files of a blob directory to another store.
+// copyDocumentFiles copies all document files from a local folder to the given document store.
 func copyDocumentFiles(ctx context.Context, folder string, to document.Blobs) error {
 	found, err := filepath.Glob(filepath.Join(folder, "[0-9a-f][0-9a-f]", "*"))
 	for _, path := range found {

@@ -43,7 +43,7 @@ func TestMove(t *testing.T) {
 	createMeeting(t, f, who.ID)
 	mustClose(t, f)
 	hash := addDocument(t, folder)
-	// Simulate a log from an older version, where only the last entry is in the hash chain.
+	// Simulate an event log from an older version, in which only the last entry has a hash.
 	sqlitetest.Alter(t, folder, `UPDATE entry SET hash = NULL WHERE id < (SELECT max(id) FROM entry)`)
 	if f, err = app.OpenDataDir(t.Context(), folder, log); err != nil {
 		t.Fatal(err)
@@ -93,8 +93,8 @@ func TestMove(t *testing.T) {
 	}
 }
 
-// checkRepeatedMove moves a room with a damaged document, then retries as after an interruption. Only the target's
-// database is kept between attempts.
+// checkRepeatedMove tries to move a room that has a damaged document. Then it repeats the move, as an operator would
+// after an interruption. At the destination, only the database is kept between the attempts.
 func checkRepeatedMove(t *testing.T, folder, hash string, to app.Location) {
 	t.Helper()
 	log, path := slog.New(slog.DiscardHandler), filepath.Join(folder, "documents", hash[:2], hash)

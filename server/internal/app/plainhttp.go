@@ -43,8 +43,8 @@ func (s *Server) listenPlainHTTP(ctx context.Context) (err error) {
 	return nil
 }
 
-// listenACME listens for ACME HTTP challenges and redirects other requests to the room. Failure is not fatal, because
-// the CA can also validate on port 443.
+// listenACME listens for ACME HTTP challenges and redirects all other requests to the room. A failure to listen is not
+// fatal, because the certificate authority can also validate the host name on port 443.
 func (s *Server) listenACME(ctx context.Context) {
 	if s.acmeRenewer == nil || s.options.ACMEListenAddr == "" || s.options.ACMEListenAddr == s.options.PlainHTTPAddr {
 		return
@@ -87,6 +87,7 @@ func (s *Server) PlainHTTPPort() int {
 // configureHTTP sets a server's handler, timeouts and header limit.
 func configureHTTP(s *http.Server, handler http.Handler, log *slog.Logger) {
 	s.Handler, s.ReadHeaderTimeout, s.IdleTimeout, s.MaxHeaderBytes = handler, 10*time.Second, 2*time.Minute, 32<<10
-	// Handshake errors from devices that do not trust the certificate yet are routine.
+	// Log the HTTP server's errors at debug level only. Devices that do not trust the certificate yet cause TLS
+	// handshake errors all the time.
 	s.ErrorLog = slog.NewLogLogger(log.Handler(), slog.LevelDebug)
 }

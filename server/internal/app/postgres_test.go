@@ -65,7 +65,7 @@ func TestRoomInPostgreSQL(t *testing.T) {
 	}
 }
 
-// A node can take over a room for the first time while the document store is unavailable.
+// A cluster node can open a room that it has never served before, even while the document store is unavailable.
 func TestRoomOpensWithoutDocumentStore(t *testing.T) {
 	url, store, folder := pgtest.Database(t), s3test.New(t), t.TempDir()
 	store.SetUnavailable(true)
@@ -142,8 +142,8 @@ func obtainSignedBallot(t *testing.T, dataDir *app.DataDir, person string, seed 
 	return ballotbox.Ballot{Vote: testVoteName, Token: r.Token(), Signature: signature, Marks: []int{0}}
 }
 
-// A secret vote continues after a failover. One failover happens after the voter gets a credential, and another after
-// the ballot is cast.
+// A secret vote continues when the room moves to another node (a failover). The first failover happens after the voter
+// gets a voting credential. The second happens after the voter casts the ballot.
 func TestSecretVoteSurvivesFailover(t *testing.T) {
 	url := pgtest.Start(t).Database(t)
 	first, folder := openNode(t, url, "a")

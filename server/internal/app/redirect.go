@@ -14,8 +14,9 @@ import (
 	"phonghop/server/internal/web/pages"
 )
 
-// redirectListener wraps the TLS port's listener. It redirects plain HTTP requests, from users who omit https://, to
-// the same URL over TLS. The pages needed to trust the room's CA are served directly.
+// redirectListener wraps the listener of the TLS port. A user who omits https:// sends plain HTTP to that port, and the
+// listener redirects the request to its HTTPS URL. The pages that help users install the room's CA certificate are
+// served without a redirect.
 type redirectListener struct {
 	net.Listener
 	handler http.Handler
@@ -30,8 +31,8 @@ func (l redirectListener) Accept() (net.Conn, error) {
 	return &httpDetectingConn{Conn: c, handler: l.handler}, nil
 }
 
-// httpDetectingConn detects plain HTTP from the first byte. The TLS handshake makes the first read, so the handshake's
-// deadline applies and no other read runs concurrently.
+// httpDetectingConn inspects the first byte of a connection to detect plain HTTP. The inspection happens in the first
+// Read, which the TLS handshake calls. The handshake's deadline therefore applies, and no other Read runs concurrently.
 type httpDetectingConn struct {
 	net.Conn
 	handler          http.Handler
@@ -97,6 +98,7 @@ func redirectToHTTPS(c net.Conn, r *http.Request) {
 	if !strings.HasPrefix(r.URL.RequestURI(), "/") {
 		to = "https://" + host + "/"
 	}
-	// Use status 307, not 308. Browsers cache a 308 redirect, but the operator may later reconfigure the port.
+	// Use the temporary redirect 307, not the permanent redirect 308. Browsers cache a permanent redirect, which would
+	// become wrong if the operator later reconfigures the port.
 	_, _ = fmt.Fprintf(c, "HTTP/1.1 307 Temporary Redirect\r\nLocation: %s\r\nCache-Control: no-store\r\nContent-Length: 0\r\nConnection: close\r\n\r\n", to)
 }

@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// newReminderServices creates the task reminder services: email if a mail server is configured, and the webhook if
-// there is one.
+// newReminderServices creates the services that send task reminders. One sends email, if a mail server is configured.
+// Another calls the webhook, if a webhook is configured.
 func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *reminder.Webhook, log *slog.Logger) (out []*reminder.Service) {
 	by := func(name string, notifier reminder.Notifier) {
 		out = append(out, &reminder.Service{Tasks: f.Registry.Tasks(), Settings: f.db, Notifier: roomScopedNotifier{notifier, f.RoomID}, Name: name, Now: time.Now, Log: log})
@@ -27,8 +27,8 @@ func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *remind
 	return out
 }
 
-// roomScopedNotifier adds the room ID to reminder IDs. Otherwise a member of two rooms would get two messages with one
-// ID, and the mailbox would drop one.
+// roomScopedNotifier adds the room ID to each reminder ID. Without it, a member of two rooms could get two different
+// messages with the same ID, and the mailbox would drop one as a duplicate.
 type roomScopedNotifier struct {
 	reminder.Notifier
 	roomID string
@@ -40,7 +40,7 @@ func (w roomScopedNotifier) Remind(ctx context.Context, batch reminder.Batch) er
 	return w.Notifier.Remind(ctx, batch)
 }
 
-// reminderMailQueue adds contact lookup to the mail queue.
+// reminderMailQueue wraps the mail queue and adds a method that looks up people's contact details.
 type reminderMailQueue struct{ *mailqueue.Service }
 
 // Contacts implements reminder.MailQueue.

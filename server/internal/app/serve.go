@@ -67,7 +67,8 @@ type Identity interface {
 	TLSConfig(now func() time.Time) *tls.Config
 	Fingerprint() string      // of the key that clients pin
 	ShortFingerprint() string // short form of the fingerprint
-	// CertificatePEM returns the CA certificate for browsers to install, or nil if they already trust the server.
+	// CertificatePEM returns the CA certificate that users install in their browsers. It returns nil if browsers
+	// already trust the server's certificate.
 	CertificatePEM() []byte
 	// InstitutionCert returns the institution's certificate, or nil if there is none.
 	InstitutionCert() *x509.Certificate
@@ -99,7 +100,8 @@ type Server struct {
 	plainHTTP, metrics, acme *plainHTTPServer // nil if disabled
 }
 
-// New opens the listeners; Run starts serving. The caller must still close dataDir.
+// New creates a Server and opens its listeners. Call Run to start serving. The caller remains responsible for closing
+// dataDir.
 func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error) {
 	if !dataDir.HasRoom() {
 		return nil, ErrNoRoom
@@ -204,8 +206,8 @@ func NewHTTPServer(handler http.Handler, identity Identity, log *slog.Logger) *h
 // Fingerprint returns the fingerprint of the key that clients pin.
 func (s *Server) Fingerprint() keypin.Fingerprint { return s.fingerprint }
 
-// Run serves until ctx ends, then shuts down gracefully: WebSockets get a restart code and pending requests are
-// completed.
+// Run serves until ctx ends, and then shuts down gracefully. It completes pending requests, and closes each WebSocket
+// with a code that tells the client that the server is restarting.
 func (s *Server) Run(ctx context.Context) error {
 	var wait sync.WaitGroup
 	defer wait.Wait()

@@ -80,7 +80,8 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	return &Services{Registry: registry, Accounts: accounts, AuditLog: audit.New(deps.AuditStore, deps.Now), KV: deps.KV, Documents: docs, Notes: notes, Ballots: box, Mail: deps.Mail, Stats: stats, directory: deps.Directory}, nil
 }
 
-// Close stops the meetings, then the document service. All acknowledged changes are already durable.
+// Close stops the meetings and then the document service. No data is lost, because every change is stored before it is
+// acknowledged.
 func (s *Services) Close() error {
 	s.Notes.Close()
 	s.Registry.Close()

@@ -39,7 +39,8 @@ func (s *Services) HasRoom() bool {
 	return false
 }
 
-// CreateRoom names the room and adds its first secretary. It can be repeated after an interruption.
+// CreateRoom sets the room's name and adds its first secretary. If a call is interrupted, it is safe to call CreateRoom
+// again.
 func (s *Services) CreateRoom(ctx context.Context, setup RoomSetup) (roster.Person, error) {
 	owner := roster.Actor{IsOwner: true}
 	if err := s.Registry.Roster().Do(ctx, owner, roster.SetRoomName{Name: setup.RoomName}); err != nil {
@@ -56,7 +57,8 @@ func (s *Services) CreateRoom(ctx context.Context, setup RoomSetup) (roster.Pers
 	return s.Registry.Roster().State().People[p.ID], nil
 }
 
-// AddPerson adds a person without a permission check. It stores the PIN first, so that no person ever lacks one.
+// AddPerson adds a person without a permission check. It stores the PIN before the person, so that an interruption
+// cannot leave a person without a PIN.
 func (s *Services) AddPerson(ctx context.Context, p roster.Person, pin string) error {
 	owner := roster.Actor{IsOwner: true}
 	if _, err := roster.Decide(s.Registry.Roster().State(), owner, roster.SetPerson{Person: p}); err != nil {

@@ -17,9 +17,9 @@ import (
 // ErrInvalidDocumentStore means that Location.DocumentStoreURL is not a location that all nodes can share.
 var ErrInvalidDocumentStore = errors.New("--files must be s3://BUCKET or an absolute path such as /srv/share; omit it to store documents in the database")
 
-// ForRoom returns the location of one room of a cluster: its database schema, its document directory or prefix, and a
-// local cache directory. claim is the registry entry that makes this node the room's owner. With a nil claim, the room
-// must not be in use on any node.
+// ForRoom returns the storage location of one room of a cluster: its database schema, its document directory or prefix,
+// and a local cache directory. The claim argument is the registry entry that gives this node the right to serve the
+// room. If claim is nil, no node may be serving the room.
 func (p Location) ForRoom(room string, claim *cluster.Room) (Location, error) {
 	if filepath.IsAbs(p.DocumentStoreURL) {
 		p.DocumentStoreURL = filepath.Join(p.DocumentStoreURL, room)
@@ -75,6 +75,6 @@ func (h *Tenant) Run(ctx context.Context) error {
 	return errors.Join(h.Server.Run(ctx), h.dataDir.Close())
 }
 
-// Idle reports whether no client is connected. An open secret vote does not count, because the vote can continue on
-// another node.
+// Idle reports whether no client is connected. A room with an open secret vote can still be idle, because the vote can
+// continue on another node.
 func (h *Tenant) Idle() bool { return h.web.OpenSocketCount() == 0 }

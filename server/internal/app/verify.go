@@ -62,8 +62,8 @@ func Verify(ctx context.Context, location Location, room string, knownHeads []st
 // roomIDSetting is the setting in which both databases keep the room's id.
 const roomIDSetting = "room"
 
-// verifyDocumentFiles verifies the document files. It finds them as openDocumentStore does, but writes nothing to the
-// server's folders.
+// verifyDocumentFiles verifies the room's document files. It locates the files in the same way as openDocumentStore,
+// but writes nothing to the server's folders.
 func verifyDocumentFiles(ctx context.Context, location Location, room string, settings map[string]string, report *verifylog.Report) (err error) {
 	if room != "" {
 		if location, err = location.ForRoom(room, nil); err != nil {

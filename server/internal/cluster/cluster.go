@@ -74,14 +74,15 @@ type Registry interface {
 	// false if the stored term differs from r.OwnershipTerm, or if the previous owner's latest heartbeat is not
 	// lastSeenHeartbeat. It never runs concurrently with a heartbeat of the previous owner.
 	Acquire(ctx context.Context, r Room, lastSeen, owner Member) (bool, error)
-	// Release clears the owner of r if its owner and term are still those of r.
+	// Release clears the owner of room r in the registry. It does so only if the stored owner and ownership term (a
+	// counter of owner changes) still equal the values in r.
 	Release(ctx context.Context, r Room) error
 	// Deregister removes a member that has released all its rooms.
 	Deregister(ctx context.Context, m Member) error
 }
 
-// Timeouts are the timing settings of one node. Nodes may use different values: each
-// publishes its Lease, and the others wait for that duration rather than their own.
+// Timeouts are the timing settings of one node. Nodes may use different values. Each node publishes its Lease duration,
+// and the other nodes wait for that published duration before they take over its rooms.
 type Timeouts struct {
 	Heartbeat time.Duration // interval between heartbeats
 	Request   time.Duration // deadline of one call to the registry or to another node
@@ -110,6 +111,6 @@ func (t Timeouts) Validate() error {
 	return nil
 }
 
-// leaseExpiry returns when the lease from a heartbeat sent at the given time ends. It is 2 % early, in case the clock
-// of another node runs faster.
+// leaseExpiry returns when a lease ends, given the time at which the heartbeat that renewed it was sent. The result is
+// 2 % earlier than the full lease duration, in case the clock of another node runs faster.
 func (t Timeouts) leaseExpiry(sentAt time.Time) time.Time { return sentAt.Add(t.Lease - t.Lease/50) }

@@ -8,8 +8,9 @@ import (
 	"time"
 )
 
-// rebalanceExclusionPeriod is how long rebalancing skips a node that failed to acquire or open a room. Otherwise rooms
-// would be released for that node repeatedly, and have no owner each time.
+// rebalanceExclusionPeriod is how long a node gets no rooms from rebalancing after it failed to acquire or open a room.
+// Without this pause, other nodes would keep releasing rooms for the failing node, and each time the room would be left
+// unserved.
 const rebalanceExclusionPeriod = 5 * time.Minute
 
 // failureDetector decides which other nodes have failed, and plans which rooms this node acquires. It counts only the
@@ -34,7 +35,8 @@ type memberObservation struct {
 
 func (o memberObservation) isLeaseExpired() bool { return o.timeWithoutHeartbeat >= o.leaseDuration }
 
-// orphanedRoom records how long a room has had no live owner since its last change of owner.
+// orphanedRoom records how long a room has been without a running node that serves it. The measurement restarts
+// whenever the room's owner changes.
 type orphanedRoom struct {
 	ownershipTerm    int64
 	timeWithoutOwner time.Duration
@@ -65,7 +67,8 @@ func (d *failureDetector) recordSnapshot(v RegistrySnapshot, now time.Time) {
 
 func (d *failureDetector) observeMembers(v RegistrySnapshot, elapsed time.Duration, outage bool) {
 	current := map[string]memberObservation{}
-	// A new process may have registered the owner's address while the old process still runs with a valid lease.
+	// Also track the owner recorded for each room, even if it is missing from the member list. A new process may have
+	// replaced the owner's member entry while the old process still runs with a valid lease.
 	for _, r := range v.Rooms {
 		if r.OwnerID != "" {
 			current[r.OwnerID] = memberObservation{leaseDuration: r.LeaseDuration}
@@ -88,7 +91,8 @@ func (d *failureDetector) observeMembers(v RegistrySnapshot, elapsed time.Durati
 	d.members = current
 }
 
-// isAlive reports whether a node may still hold a lease.
+// isAlive reports whether the node with the given ID may still have a valid lease. While it may, no other node can take
+// over its rooms.
 func (d *failureDetector) isAlive(id string) bool { return !d.members[id].isLeaseExpired() }
 
 // lastSeenHeartbeat returns the last heartbeat seen from a node, for Registry.Acquire.
@@ -106,9 +110,10 @@ func (d *failureDetector) hasRunLongEnoughToOwnRooms(id string) bool {
 	return d.uptime-o.uptimeWhenFirstSeen >= 2*o.leaseDuration
 }
 
-// planAcquisitions distributes the rooms without a live owner evenly, and returns those for the node self. Nodes with
-// the same view compute the same plan. A room that stays without an owner is offered to every node, because the
-// planned one may be unable to open it. overloaded means that self should release a room to another node.
+// planAcquisitions returns the rooms that this node (self) should acquire. It distributes the rooms that have no live
+// owner evenly among the nodes, and every node computes the same plan from the same snapshot. A room that stays without
+// an owner is offered to every node, because the planned node may be unable to open it. The overloaded result is true
+// if this node should release a room to another node.
 func (d *failureDetector) planAcquisitions(v RegistrySnapshot, self string) (wanted []Room, overloaded bool) {
 	load := map[string]int{self: 0}
 	for _, m := range v.Members {

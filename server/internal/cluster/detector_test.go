@@ -8,7 +8,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// simulatedFleet is a set of detectors that observe one registry, stepped by the test.
+// simulatedFleet simulates several nodes, each with a failure detector that observes one shared registry. The test
+// advances the simulation step by step.
 type simulatedFleet struct {
 	now                  time.Time
 	view                 RegistrySnapshot
@@ -72,7 +73,8 @@ func (c *simulatedFleet) step(elapsed time.Duration, paused func(id string) bool
 	}
 }
 
-// acquirePlannedRooms applies every node's plan, and returns how many nodes wanted each room.
+// acquirePlannedRooms lets every node acquire the rooms in its plan. It returns a map from room name to the number of
+// nodes that tried to acquire that room.
 func (c *simulatedFleet) acquirePlannedRooms() map[string]int {
 	wantedBy := map[string]int{}
 	view := RegistrySnapshot{Members: c.view.Members, Rooms: append([]Room(nil), c.view.Rooms...)}
@@ -96,8 +98,8 @@ func (c *simulatedFleet) acquirePlannedRooms() map[string]int {
 
 func neverPaused(string) bool { return false }
 
-// runUntilStable runs the nodes without faults for two lease durations, and returns how many nodes wanted each room in
-// that time.
+// runUntilStable runs the nodes without faults for two lease durations. It returns a map from room name to the number
+// of nodes that tried to acquire that room during this time.
 func (c *simulatedFleet) runUntilStable() map[string]int {
 	wantedBy := map[string]int{}
 	for range 2*testTimeouts.Lease/testTimeouts.Heartbeat + 3 {
@@ -172,7 +174,7 @@ func TestDistributionIsEven(t *testing.T) {
 	})
 }
 
-// A live node keeps its rooms across a database outage, even if it reconnects last.
+// A running node keeps its rooms after a database outage, even if it is the last node to reconnect to the database.
 func TestOutageMovesNoRooms(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := newFleet(rapid.IntRange(2, 4).Draw(t, "nodes"), 6)

@@ -15,9 +15,9 @@ import (
 	"github.com/pires/go-proxyproto"
 )
 
-// A connection is forwarded byte for byte, so TLS ends at the room's owner. It starts
-// with a PROXY protocol v2 header, which has the client's address and one custom field:
-// an HMAC followed by the request.
+// A client's connection is forwarded unchanged, so TLS is decrypted only by the node that serves the room. The
+// forwarded connection starts with a PROXY protocol v2 header. The header has the client's address and one custom
+// field, which contains an HMAC followed by the request to the receiving node.
 
 // A request to another node is one of: a room name, relayPrefix followed by a room name, or probeRequest.
 const (
@@ -43,8 +43,8 @@ func dialTCP(ctx context.Context, address string) (net.Conn, error) {
 	return d.DialContext(ctx, "tcp", address)
 }
 
-// dialPeer connects to another node on behalf of client, which is nil for a probe.
-// It reads nothing from client, so the caller may try again.
+// dialPeer connects to another node in order to forward the client connection. For a health probe, client is nil.
+// dialPeer reads nothing from the client connection, so the caller may try again after a failure.
 func (n *Node) dialPeer(ctx context.Context, address string, client net.Conn, request string) (net.Conn, error) {
 	n.mu.Lock()
 	secret := n.peerSecret

@@ -7,10 +7,9 @@ import (
 	"time"
 )
 
-// Lease is the period in which no other node can own a room, so that the room's state
-// in memory is current. An expired lease becomes valid again if a heartbeat shows that
-// the room has had no other owner; a revoked lease never does. It is safe for concurrent
-// use.
+// Lease is the period in which no other node can take over a room from this node. During that period, the room's state
+// in this node's memory is up to date. An expired lease becomes valid again if a heartbeat shows that no other node has
+// owned the room in the meantime. A revoked lease never becomes valid again. Lease is safe for concurrent use.
 type Lease struct {
 	mu           sync.Mutex
 	expiresAt    time.Time
@@ -63,8 +62,8 @@ func (l *Lease) revoke() {
 	l.guardedConns.closeAll()
 }
 
-// WaitUntilValid reports whether the lease is valid. If it has expired, Wait blocks until it is renewed or revoked, or
-// ctx ends.
+// WaitUntilValid reports whether the lease is valid. If the lease has expired, WaitUntilValid first blocks until the
+// lease is renewed or revoked, or until ctx ends.
 func (l *Lease) WaitUntilValid(ctx context.Context) bool {
 	for {
 		valid, revoked, changed := l.state()
@@ -79,8 +78,9 @@ func (l *Lease) WaitUntilValid(ctx context.Context) bool {
 	}
 }
 
-// GuardConn wraps a long-lived connection that carries live state. Nothing is written to it without a valid lease, and
-// it is closed when the lease expires, so that the client shows that it is offline.
+// GuardConn wraps a long-lived connection that sends live meeting state to a client. The wrapper writes only while the
+// lease is valid. It closes the connection when the lease expires, so that the client tells its user that it is
+// offline.
 func (l *Lease) GuardConn(c net.Conn) net.Conn { return guardedConn{l.guardedConns.add(c), l} }
 
 type guardedConn struct {
@@ -88,8 +88,8 @@ type guardedConn struct {
 	lease *Lease
 }
 
-// Write implements net.Conn. It checks the lease itself, because after a pause of the process a write may run before
-// the expiry timer closes the connection.
+// Write implements net.Conn. It checks the lease before every write. The timer that closes the connection on expiry is
+// not enough: after the process was paused, a write may run before that timer fires.
 func (c guardedConn) Write(p []byte) (int, error) {
 	if valid, _, _ := c.lease.state(); !valid {
 		c.lease.guardedConns.closeAll()

@@ -12,7 +12,8 @@ import (
 
 func withLongLease(n *simNode) { n.timeouts.Lease = 10 * time.Second }
 
-// A firewall rejects the connections of the room's owner, so the owner cannot detect that the other node is healthy.
+// The node that owns a room loses its database connection, so its heartbeats fail. It also cannot reach the second
+// node, as if a firewall blocked it. Its lease must still expire on time.
 func TestFailedHeartbeatDoesNotRenewLease(t *testing.T) {
 	runClusterSimulation(t, 1, func(t *testing.T, s *simCluster) {
 		a, b := s.startOwnerAndPeer()
@@ -66,8 +67,8 @@ func TestLeaseCountsFromBeforeTheHeartbeat(t *testing.T) {
 	})
 }
 
-// A heartbeat may be committed although its reply is lost. The next heartbeat must have a different count, so that
-// other nodes notice it.
+// The database may commit a heartbeat although the node never gets the reply. The node's next heartbeat must then have
+// a different count, or the other nodes would not see it as a new heartbeat.
 func TestHeartbeatAfterLostReplyIsVisible(t *testing.T) {
 	runClusterSimulation(t, 1, func(t *testing.T, s *simCluster) {
 		a, _ := s.startOwnerAndPeer()
@@ -80,7 +81,8 @@ func TestHeartbeatAfterLostReplyIsVisible(t *testing.T) {
 	})
 }
 
-// Acquiring a room must not extend the lease, because the other nodes measure the lease only from heartbeats.
+// Acquiring a room must not extend the node's lease. The other nodes compute the end of the lease only from the node's
+// heartbeats, so they would not know about the extension.
 func TestAcquisitionDoesNotRenewLease(t *testing.T) {
 	runClusterSimulation(t, 0, func(t *testing.T, s *simCluster) {
 		a, b := s.startOwnerAndPeer()
@@ -116,7 +118,7 @@ func TestOwnersLeaseSettingApplies(t *testing.T) {
 	})
 }
 
-// The database is silent for 22 s, as in a Patroni failover.
+// The database does not respond for 22 s, as happens when Patroni switches PostgreSQL to a standby server.
 func TestDatabaseOutage(t *testing.T) {
 	runClusterSimulation(t, 1, func(t *testing.T, s *simCluster) {
 		a, b := s.startOwnerAndPeer()
@@ -165,7 +167,8 @@ func TestNodeWithoutDatabaseRelaysClients(t *testing.T) {
 	})
 }
 
-// Nodes with different settings suffer random faults. Afterwards every room is served.
+// Nodes with different timeout settings suffer random faults. Two nodes must never have a valid lease on one room at
+// the same time. After the faults end, every room must be served.
 func TestLeasesNeverOverlap(t *testing.T) {
 	for seed := range uint64(30) {
 		runClusterSimulation(t, 4, func(t *testing.T, s *simCluster) {

@@ -19,7 +19,8 @@ type endpoint struct {
 	host string
 }
 
-// updateRoutes opens and closes ports, and points each room's route at its owner.
+// updateRoutes opens and closes client ports as the rooms require. It also updates each room's route, so that
+// connections go to the node that now serves the room.
 func (n *Node) updateRoutes(ctx context.Context, detector *failureDetector, rooms []Room) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -127,7 +128,7 @@ func (n *Node) findRoute(port int, host string) *route {
 	return n.routeByEndpoint[endpoint{port: port}]
 }
 
-// IsMisdirected reports whether a request that arrived at the given room is addressed to another one. That happens
+// IsMisdirected reports whether a request that arrived at the given room is addressed to a different room. That happens
 // when a client or a proxy reuses a connection to the shared port for a different host name (RFC 9110, 7.4).
 func (n *Node) IsMisdirected(room string, r *http.Request) bool {
 	local, ok := r.Context().Value(http.LocalAddrContextKey).(*net.TCPAddr)
@@ -178,10 +179,12 @@ type replayConn struct {
 // Read implements net.Conn.
 func (c replayConn) Read(p []byte) (int, error) { return c.reader.Read(p) }
 
-// CloseWrite lets splice half-close the connection.
+// CloseWrite closes the writing side of the wrapped connection. copyBothWays needs this method to half-close a
+// forwarded connection.
 func (c replayConn) CloseWrite() error { return closeWrite(c.Conn) }
 
-// readOnlyConn discards writes, so that the client does not get the alert of the aborted handshake.
+// readOnlyConn is a connection that sends nothing. peekHostName starts a TLS handshake only to read the host name and
+// then aborts it. This type keeps the resulting TLS alert from reaching the client.
 type readOnlyConn struct{ net.Conn }
 
 // Write implements net.Conn.

@@ -39,7 +39,9 @@ func TestRouteByHostName(t *testing.T) {
 	})
 }
 
-// An installation older than host name routing may have a room at the default port of --listen.
+// A room's dedicated port may equal the shared port, on which rooms are selected by host name. This happens in
+// installations from before host name routing, where a room may use the default port of --listen. Both kinds of room
+// must stay reachable.
 func TestDedicatedPortEqualsSharedPort(t *testing.T) {
 	runClusterSimulation(t, 2, func(t *testing.T, s *simCluster) {
 		s.editRegistry(func(v *RegistrySnapshot) { v.Rooms[0].Port, v.Rooms[1].Host = sharedPort, "b.example" })
@@ -50,7 +52,8 @@ func TestDedicatedPortEqualsSharedPort(t *testing.T) {
 	})
 }
 
-// oneByteAtATimeWriter sends one byte at a time, and records them.
+// oneByteAtATimeWriter is a connection that sends its data one byte at a time. It also records the bytes that it has
+// sent.
 type oneByteAtATimeWriter struct {
 	net.Conn
 	sent bytes.Buffer

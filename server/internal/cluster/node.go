@@ -16,7 +16,7 @@ import (
 
 // Tenant is a room that is open on this node.
 type Tenant interface {
-	// Run serves the room until ctx ends or the room is lost, and then closes it.
+	// Run serves the room until ctx ends or this node loses ownership of the room. Then it closes the room.
 	Run(ctx context.Context) error
 	// Idle reports whether the room can move to another node without anybody noticing.
 	Idle() bool
@@ -30,13 +30,13 @@ type Config struct {
 	Listen func(ctx context.Context, port int) (net.Listener, error)
 	// SharedPort is the port for rooms that have a host name; 0 disables it.
 	SharedPort int
-	// ServeUnknownHost answers and closes a connection to the shared port that names no room.
+	// ServeUnknownHost answers and closes a connection to the shared port whose host name does not belong to any room.
 	ServeUnknownHost func(c net.Conn, host string)
-	// PeerListener accepts connections from other nodes, which dial Address.
+	// PeerListener accepts connections from other nodes. They reach this listener at the address in the Address field.
 	PeerListener net.Listener
 	Address      string
-	// OpenTenant opens a room that this node has acquired. The tenant accepts clients from l, and must send them
-	// meeting state only while lease is valid.
+	// OpenTenant opens a room that this node has acquired. The returned Tenant accepts clients from l. It may send
+	// meeting state to those clients only while the given lease is valid.
 	OpenTenant func(ctx context.Context, r Room, l net.Listener, lease *Lease) (Tenant, error)
 	Log        *slog.Logger
 }
@@ -78,9 +78,9 @@ func New(c Config) *Node {
 	}
 }
 
-// FallbackAddr returns host:port of a room's dedicated port on another live node, for clients that cannot reach this
-// one. It returns "" if there is no other node, or if port is 0: an IP address cannot select a room on the shared
-// port.
+// FallbackAddr returns the host:port at which another live node accepts clients on a room's dedicated port. Clients use
+// it when they cannot reach this node. It returns "" if there is no other node. It also returns "" if port is 0,
+// because a room on the shared port is selected by host name and cannot be reached by IP address.
 func (n *Node) FallbackAddr(port int) string {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -101,8 +101,8 @@ func (n *Node) Rooms() []string {
 	return slices.Sorted(maps.Keys(n.tenantByRoom))
 }
 
-// Run serves rooms until ctx ends, and then releases each as soon as it has shut down. It returns nil or
-// ErrNodeReplaced.
+// Run serves rooms until ctx ends. Then it shuts the rooms down, and releases each room to the other nodes as soon as
+// that room has stopped. It returns nil or ErrNodeReplaced.
 func (n *Node) Run(ctx context.Context) error {
 	serving, stop := context.WithCancel(context.WithoutCancel(ctx)) // rooms shut down gracefully
 	defer stop()
@@ -121,8 +121,8 @@ func (n *Node) Run(ctx context.Context) error {
 	return err
 }
 
-// heartbeatLoop sends heartbeats. It continues after shutdown until all rooms are released, so that their leases do
-// not expire during the last requests.
+// heartbeatLoop sends heartbeats to the registry. After shutdown begins, it continues until all rooms are released.
+// Otherwise the rooms' leases could expire while their last requests are still running.
 func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) error {
 	tick := time.NewTicker(n.Timeouts.Heartbeat)
 	defer tick.Stop()

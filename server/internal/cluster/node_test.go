@@ -78,7 +78,8 @@ func TestShortPauseKeepsConnections(t *testing.T) {
 	})
 }
 
-// A node that starts at the address of another process must wait until the lease of that process expires.
+// A new node process starts with the address of a process that is already registered. The new process may take over
+// rooms only after the lease of the old process has expired.
 func TestReplacedNode(t *testing.T) {
 	runClusterSimulation(t, 2, func(t *testing.T, s *simCluster) {
 		a, _ := s.startOwnerAndPeer(withLongLease)

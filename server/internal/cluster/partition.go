@@ -47,7 +47,8 @@ func (n *Node) checkForNetworkPartition(ctx context.Context) {
 	})
 }
 
-// setRelay sends all clients through peer, or stops relaying if it is "". The caller must hold n.mu.
+// setRelay makes this node forward all client connections through the given peer node. An empty peer stops this
+// forwarding. The caller must hold n.mu.
 func (n *Node) setRelay(peer string) {
 	if peer == n.relayAddr {
 		return
@@ -65,8 +66,8 @@ func (n *Node) setRelay(peer string) {
 	}
 }
 
-// findHealthyPeer returns the address of a peer that reaches the database, or "". It
-// prefers the current relay, because a change disconnects the clients.
+// findHealthyPeer returns the address of another node that can reach the database, or "" if there is none. It prefers
+// the node through which clients are already forwarded, because switching to another node disconnects the clients.
 func (n *Node) findHealthyPeer(ctx context.Context) string {
 	n.mu.Lock()
 	peers, relay := n.peers, n.relayAddr
@@ -92,7 +93,8 @@ func (n *Node) findHealthyPeer(ctx context.Context) string {
 	return ""
 }
 
-// probePeer reports whether a new heartbeat of the peer succeeds.
+// probePeer asks the node at address whether it can reach the database. It returns true if a new heartbeat of that node
+// succeeds.
 func (n *Node) probePeer(ctx context.Context, address string) bool {
 	c, err := n.dialPeer(ctx, address, nil, probeRequest)
 	if err != nil {

@@ -14,8 +14,8 @@ const (
 	retryDelay = 100 * time.Millisecond
 )
 
-// connSource says whether a connection came from a client or from another node. The source limits how often the
-// connection is forwarded again.
+// connSource says whether a connection came from a client or from another node. The source determines whether the
+// connection may be forwarded again, which limits the number of hops.
 type connSource int
 
 const (
@@ -31,8 +31,8 @@ type routeTarget struct {
 	ownerID       string          // Member.ID of another live node that owns the room, or ""
 }
 
-// nextHop returns the peer for a connection, and the prefix of the request. The peer is
-// "" if the connection stays on this node.
+// nextHop returns the address of the node to which a connection is forwarded, and the prefix to put before the room
+// name in the forwarding request. The address is "" if the connection stays on this node.
 func (t routeTarget) nextHop(source connSource) (peer, prefix string) {
 	switch {
 	case source == fromClient && t.relayAddr != "":
@@ -43,7 +43,7 @@ func (t routeTarget) nextHop(source connSource) (peer, prefix string) {
 	return "", ""
 }
 
-// route delivers the connections of one room to its owner.
+// route delivers the client connections of one room to the node that serves the room.
 type route struct {
 	room string
 	dial func(ctx context.Context, address string, client net.Conn, request string) (net.Conn, error)
@@ -70,8 +70,8 @@ func (r *route) update(change func(*routeTarget)) {
 	}
 }
 
-// deliverConn hands c to the local tenant or forwards it, waiting for an owner if necessary. It closes c if that
-// fails; the client then reconnects.
+// deliverConn passes c to the room if the room is open on this node, and otherwise forwards c to another node. If no
+// node serves the room yet, it waits for one. If delivery fails, it closes c, and the client reconnects.
 func (r *route) deliverConn(ctx context.Context, c net.Conn, source connSource) {
 	ctx, cancel := context.WithTimeout(ctx, ownerWaitTimeout)
 	defer cancel()
@@ -102,8 +102,9 @@ func (r *route) deliverConn(ctx context.Context, c net.Conn, source connSource) 
 	}
 }
 
-// forward copies data between the two connections until the route no longer leads to peer. It must watch the route,
-// because a paused or unreachable peer never closes its side.
+// forward copies data between the client connection and the upstream connection to the peer node. It stops when the
+// room's route no longer leads to that peer. Waiting for the connection to end is not enough, because a paused or
+// unreachable peer never closes its side.
 func (r *route) forward(c, upstream net.Conn, source connSource, peer string) {
 	done := make(chan struct{})
 	go func() { copyBothWays(c, upstream); close(done) }()
@@ -158,7 +159,8 @@ func (l *tenantListener) Accept() (net.Conn, error) {
 	}
 }
 
-// Close implements net.Listener. The port stays open: new clients wait for the next owner.
+// Close implements net.Listener. It does not close the network port. New clients can still connect, and wait until a
+// node serves the room again.
 func (l *tenantListener) Close() error {
 	l.once.Do(func() {
 		close(l.closed)

@@ -101,7 +101,8 @@ type simRegistry struct {
 	replyDelay      atomic.Int64                  // a time.Duration
 }
 
-// pause blocks the node's calls, past their deadlines, until resume is called.
+// pause blocks the node's calls to the registry until resume is called. The calls stay blocked even after their
+// deadlines have passed.
 func (r *simRegistry) pause() (resume func()) {
 	until := make(chan struct{})
 	r.paused.Store(&until)
@@ -277,7 +278,8 @@ func (s *simCluster) start(number int, options ...func(*simNode)) *simNode {
 	return n
 }
 
-// startOwnerAndPeer starts a node that acquires all rooms and keeps them busy. It then starts a second node.
+// startOwnerAndPeer starts a first node, which acquires all rooms. The rooms are kept busy, so that rebalancing does
+// not move them. Then it starts a second node.
 func (s *simCluster) startOwnerAndPeer(ownerOptions ...func(*simNode)) (owner, peer *simNode) {
 	owner = s.start(1, append(ownerOptions, withBusyRooms)...)
 	time.Sleep(2 * owner.timeouts.Lease)
@@ -298,7 +300,8 @@ func (n *simNode) open(_ context.Context, r Room, l net.Listener, lease *Lease) 
 	return &simTenant{n, r, l, lease}, nil
 }
 
-// simTenant answers the lines "state", "document" and "room". Only "state" needs the lease.
+// simTenant is a simulated room. It answers the one-line requests "state", "document" and "room". It answers "state"
+// only while the node's lease is valid.
 type simTenant struct {
 	node     *simNode
 	room     Room

@@ -68,7 +68,8 @@ func (n *Node) acquireRoom(ctx context.Context, r Room, lastSeen Member) error {
 	n.mu.Lock()
 	isOpen := n.tenantByRoom[r.Name] != nil
 	canOpen := n.listenerByPort[cmp.Or(r.Port, n.SharedPort)] != nil && !n.isShuttingDown && !time.Now().Before(n.openRetryTimeByRoom[r.Name])
-	// The other nodes measure the lease from the last heartbeat, not from the acquisition.
+	// Compute the lease's end from this node's last heartbeat, not from the time of acquisition, because the other
+	// nodes compute it that way.
 	until := n.Timeouts.leaseExpiry(n.lastHeartbeat)
 	n.mu.Unlock()
 	isOwner := r.OwnerID == n.self.ID()

@@ -18,8 +18,8 @@ import (
 	"phonghop/server/internal/store/blob"
 )
 
-// RendererVersion must be incremented whenever rendering or text extraction improves. It invalidates the server's
-// image cache and, as part of the image URL, the client caches.
+// RendererVersion must be incremented whenever rendering or text extraction improves. A new value invalidates the
+// server's image cache. It also invalidates the clients' caches, because the version is part of each image URL.
 const RendererVersion = 3
 
 // imageCache is a size-limited LRU disk cache of rendered images. Files are written atomically. A file corrupted by a
@@ -41,8 +41,8 @@ type cacheEntry struct {
 	lastUsed  time.Time // the file's modification time
 }
 
-// modTimeRefreshInterval is how often the modification time of a used file is updated. That time only restores the LRU
-// order after a restart, so it need not be exact.
+// modTimeRefreshInterval is how often the cache updates the modification time of a file that is being read. The cache
+// uses modification times only to restore the LRU order after a restart, so they need not be exact.
 const modTimeRefreshInterval = time.Hour
 
 func openImageCache(dir string, limit int64) (*imageCache, error) {
@@ -149,7 +149,8 @@ func (c *imageCache) has(key string) bool {
 // evictionsPerPutOnLowDisk is the number of old images evicted per put while disk space is low.
 const evictionsPerPutOnLowDisk = 4
 
-// put caches an image. If disk space is low, put stores nothing and evicts old images, which can be rendered again.
+// put stores an image in the cache. If disk space is low, put stores nothing and instead evicts old images to free
+// space. Evicted images can be rendered again.
 func (c *imageCache) put(key string, img Image) error {
 	if !c.hasFreeSpace() {
 		c.mu.Lock()
@@ -178,8 +179,8 @@ func (c *imageCache) put(key string, img Image) error {
 	return nil
 }
 
-// writeFileAtomic writes a temporary file and renames it. It does not fsync: get detects corruption after a power
-// failure.
+// writeFileAtomic writes a temporary file and renames it to path. It does not call fsync, because imageCache.get
+// detects a file that a power failure has corrupted.
 func writeFileAtomic(path string, data []byte) (err error) {
 	f, err := os.CreateTemp(filepath.Dir(path), "*"+tempSuffix)
 	if err != nil {
@@ -267,8 +268,9 @@ const cacheHeaderSize = 20
 
 var crc32cTable = crc32.MakeTable(crc32.Castagnoli)
 
-// checksum returns the CRC of key and data. A file that was copied to another page's path therefore fails the check,
-// and the page is rendered again. The CRC does not protect against deliberate tampering.
+// checksum returns the CRC of a cache key and its data. Because the CRC covers the key, a file that was copied to
+// another page's path fails the check, and the page is rendered again. The CRC does not protect against deliberate
+// tampering.
 func checksum(key string, data []byte) uint32 {
 	return crc32.Update(crc32.Checksum([]byte(key), crc32cTable), crc32cTable, data)
 }

@@ -15,8 +15,9 @@ func (s *Service) blobPath(hash string) (string, error) {
 	return path, s.trackDamage(hash, err)
 }
 
-// trackDamage marks the document as damaged if err means a missing or corrupt file, and then returns a refusal with
-// CodeDamaged. A nil err removes the mark. Uploading the same file again repairs the document.
+// trackDamage records the result of reading a document's file. If err means that the file is missing or corrupt, it
+// marks the document as damaged and returns a refusal with CodeDamaged. If err is nil, it removes the mark. Uploading
+// the file again repairs the document.
 func (s *Service) trackDamage(hash string, err error) error {
 	if err == nil {
 		s.clearDamaged(hash)
@@ -48,7 +49,8 @@ func (s *Service) Reverify(hash string) {
 	_, _ = s.blobPath(hash) // records any damage
 }
 
-// DamagedHashes returns the hashes of documents found corrupt or missing since startup and not uploaded again.
+// DamagedHashes returns the hashes of the documents whose files were found corrupt or missing since startup. It omits
+// documents that have since been uploaded again.
 func (s *Service) DamagedHashes() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -101,7 +101,8 @@ func (f *fakeRenderer) callOrder() []string {
 	return append([]string(nil), f.calls...)
 }
 
-// NewTestStore returns an empty in-memory Store. TestMain sets it, because importing memstore here would be a cycle.
+// NewTestStore returns an empty in-memory Store. TestMain sets this variable, because importing package memstore in
+// this file would create an import cycle.
 var NewTestStore func() Store
 
 type fixture struct {

@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// ErrNotFound is returned by a Store when the requested item does not exist.
+// ErrNotFound is returned by a Store when a document, its original file or the text of a page is not stored.
 var ErrNotFound = errors.New("not in the store")
 
 // Record is the stored, immutable metadata of a document.
@@ -49,7 +49,8 @@ type Store interface {
 	PutOriginal(ctx context.Context, hash string, o Original) error
 	// Original returns the file that a document was converted from, or ErrNotFound if it was uploaded as a PDF.
 	Original(ctx context.Context, hash string) (Original, error)
-	// ConvertedFrom returns the hash of the latest document converted from a file, or ErrNotFound.
+	// ConvertedFrom returns the hash of the latest PDF that was converted from an uploaded file. The argument is the
+	// hash of the uploaded file. It returns ErrNotFound if there is no such PDF.
 	ConvertedFrom(ctx context.Context, original string) (hash string, err error)
 	// DeleteDocument removes a record with its texts and uploaders, if it exists.
 	DeleteDocument(ctx context.Context, hash string) error
@@ -62,11 +63,12 @@ type Store interface {
 	ListPendingText(ctx context.Context) ([]PendingText, error)
 	// ListOutdatedText returns the documents that have text from an older renderer version, newest document first.
 	ListOutdatedText(ctx context.Context, rendererVersion int) ([]PendingText, error)
-	// Search calls found for each page that matches q, in the order of hashes and then of pages, until found returns
-	// false. It skips the first skip matches and ignores unknown documents.
+	// Search passes each page that matches q to the found callback, until the callback returns false. It visits the
+	// documents in the order of the hashes argument, and their pages in page order. The skip argument is the number of
+	// initial matches to omit. Unknown documents are ignored.
 	Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text Text) bool) error
-	// SearchAll returns the number of matching pages per document, across all documents. Documents without a match are
-	// omitted.
+	// SearchAll searches all documents and returns a map from document hash to the number of pages that match q.
+	// Documents without a match are omitted.
 	SearchAll(ctx context.Context, q text.Query) (pages map[string]int, err error)
 	// Coverage returns, for each document, how many pages it has and how many of them have extracted text. Unknown
 	// documents are omitted.
@@ -85,19 +87,20 @@ type Blobs interface {
 	Delete(hash string) error
 }
 
-// Converter converts other file formats to PDF. Convert calls use with the PDF's path and the names of substituted
-// fonts, then deletes the PDF. It returns a *Refusal if the file is at fault, with CodeNotPDF for an unknown format.
+// Converter converts files of other formats to PDF. Its Convert method passes the PDF's path and the names of
+// substituted fonts to a callback, and then deletes the PDF. If the input file causes the failure, the error is a
+// *Refusal. An unknown format gives the code CodeNotPDF.
 type Converter interface {
 	Convert(ctx context.Context, file string, use func(pdf string, replacedFonts []string) error) error
 }
 
-// Renderer reads PDF files. Its methods return a *Refusal if the file is at fault. Page numbers are 1-based.
+// Renderer reads PDF files. If the PDF file causes a failure, the methods return a *Refusal. Page numbers start at 1.
 type Renderer interface {
 	// Inspect returns a document's page sizes (at least one), outline and title.
 	Inspect(ctx context.Context, file string) (Info, error)
-	// Draw renders a page scaled to width pixels. If tile is not zero, Draw renders only that rectangle of the scaled
-	// page (see PixelSize). It refuses a tile with CodeBadRequest if width is above TileWidthXL, the page has only
-	// images, and width is more than twice their resolution.
+	// Draw renders a page scaled to the given width in pixels. If tile is not zero, Draw renders only that rectangle of
+	// the scaled page (see PixelSize). Draw refuses a tile with CodeBadRequest if three conditions are all true: width
+	// is above TileWidthXL, the page contains only images, and width is more than twice the resolution of those images.
 	Draw(ctx context.Context, file string, page, width int, tile Rect) (Image, error)
 	// Text returns the text of a page.
 	Text(ctx context.Context, file string, page int) (Text, error)

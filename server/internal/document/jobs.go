@@ -10,9 +10,9 @@ import (
 // ErrClosed is returned by a Service after Close.
 var ErrClosed = errors.New("document service is closed")
 
-// jobQueue runs jobs on a fixed number of goroutines. Foreground jobs run first. If there are several goroutines,
-// background jobs never use all of them. Jobs with the same key run once and share the result. A queued job is dropped
-// when no caller waits for it any more.
+// jobQueue runs jobs on a fixed number of goroutines. Foreground jobs run before background jobs. If there are several
+// goroutines, at least one is kept free of background jobs. Callers that submit the same key share one job and its
+// result. A queued job is dropped when no caller waits for it any more.
 type jobQueue struct {
 	ctx    context.Context
 	cancel context.CancelFunc
@@ -48,8 +48,9 @@ func newJobQueue(workers int) *jobQueue {
 	return q
 }
 
-// runJob queues the function run and returns its result. If a job with the same key exists, runJob waits for that job
-// instead. If ctx is done first, a job that has started keeps running.
+// runJob queues a function as a job and returns the function's result. If a job with the given key is already queued or
+// running, runJob waits for that job instead. If ctx is done first, runJob returns, but a job that has started keeps
+// running.
 func runJob[T any](ctx context.Context, q *jobQueue, key string, background bool, run func(context.Context) (T, error)) (T, error) {
 	var zero T
 	j, err := q.joinOrEnqueue(key, background, func(ctx context.Context) (any, error) { return run(ctx) })
@@ -89,7 +90,8 @@ func (q *jobQueue) joinOrEnqueue(key string, background bool, run func(context.C
 	return j, nil
 }
 
-// removeWaiter removes a waiter, and drops the job if it has no waiters and has not started.
+// removeWaiter records that one caller no longer waits for job j. It drops the job if no other caller is waiting and
+// the job has not started.
 func (q *jobQueue) removeWaiter(j *job) {
 	q.mu.Lock()
 	defer q.mu.Unlock()

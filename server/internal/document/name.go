@@ -19,7 +19,8 @@ const (
 // runes, without invisible or bidirectional control characters. Slashes become hyphens, because document numbers such
 // as "12/TTr" contain them. Truncation keeps the extension.
 func CleanName(name string) string {
-	// Limit the input before normalizing it; keep the end, which has the extension.
+	// Limit the length of the name before normalizing it. Keep the end of the name, because it contains the file
+	// extension.
 	const maxBytes = 4 * utf8.UTFMax * maxNameRunes
 	if len(name) > maxBytes {
 		name = name[:maxBytes/2] + name[len(name)-maxBytes/2:]

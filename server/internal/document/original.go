@@ -11,16 +11,16 @@ import (
 	"phonghop/server/internal/store/blob"
 )
 
-// convertUpload converts a stored non-PDF file and keeps both: the PDF for reading and the original for download. A
-// file is converted only once.
+// convertUpload converts an uploaded non-PDF file to PDF. It keeps the PDF for reading and the original file for
+// download. A file that is uploaded again is not converted again.
 func (s *Service) convertUpload(ctx context.Context, name string, file blob.Info) (Record, error) {
 	return runJob(ctx, s.conversions, file.Hash, false, func(ctx context.Context) (Record, error) {
 		record, err := s.findOrConvert(ctx, file.Hash)
 		if err != nil {
 			return Record{}, err
 		}
-		// The original is recorded inside the job. A concurrent upload of the same file therefore either waits for this
-		// job or finds the record.
+		// Record the original file before the conversion job ends. A concurrent upload of identical content then either
+		// waits for this job or finds the record, and does not convert the file again.
 		if err := s.config.Store.PutOriginal(ctx, record.Hash, Original{Hash: file.Hash, Name: CleanName(name), SizeBytes: file.SizeBytes}); err != nil {
 			return Record{}, fmt.Errorf("cannot save original file record: %w", err)
 		}
@@ -28,7 +28,8 @@ func (s *Service) convertUpload(ctx context.Context, name string, file blob.Info
 	})
 }
 
-// findOrConvert returns the PDF of an earlier conversion of the file with that hash, or converts it.
+// findOrConvert returns the record of the PDF that was converted from the file with the given hash. If no such PDF
+// exists yet, it converts the file.
 func (s *Service) findOrConvert(ctx context.Context, hash string) (Record, error) {
 	path, err := s.blobPath(hash)
 	if err != nil {

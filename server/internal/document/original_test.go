@@ -86,7 +86,7 @@ func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 	}
 }
 
-// slowPutOriginalStore signals when an original is about to be recorded, and delays the write.
+// slowPutOriginalStore is a Store that signals the test when PutOriginal is called, and then delays the write.
 type slowPutOriginalStore struct {
 	Store
 	saveStarted chan struct{}

@@ -121,7 +121,8 @@ func TestTilesCoverThePage(t *testing.T) {
 	})
 }
 
-// Foreground jobs run first, including a job that was first queued as background work.
+// Foreground jobs run before background jobs. This includes a job that was queued in the background and later requested
+// in the foreground.
 func TestForegroundJobsRunFirst(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -190,7 +191,8 @@ func TestBackgroundJobsLeaveOneWorkerFree(t *testing.T) {
 	})
 }
 
-// A queued job without waiters never starts. A running job finishes for the remaining waiters.
+// A queued job never starts if no caller waits for it any more. If one caller stops waiting for a running job, the job
+// still finishes for the other callers.
 func TestJobWithoutWaitersIsDropped(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {

@@ -179,8 +179,8 @@ func BenchmarkCachedPage(b *testing.B) {
 	}
 }
 
-// scannedPDF generates one page per character of pages: blank for "-", text for "T", otherwise a noise image seeded by
-// the character.
+// scannedPDF generates a PDF with one page for each character in the pages argument. "-" gives a blank page and "T"
+// gives a text page. Any other character gives an image of random noise, with the character as the seed.
 func scannedPDF(t testing.TB, pages string) []byte {
 	t.Helper()
 	doc := fpdf.New("P", "mm", "A4", "")

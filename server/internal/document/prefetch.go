@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// prefetchStage is a step in the background processing of a document. Earlier stages of all documents run before any
-// later stage, so that new uploads can be opened at once.
+// prefetchStage is a step in the background processing of a document. A later stage starts only when no document has an
+// earlier stage left. The first stages of a new upload thus run first, and users can open it at once.
 type prefetchStage int
 
 const (
@@ -22,11 +22,12 @@ const (
 
 const (
 	priorityPageCount = 10
-	// After a failure that is not caused by the document, work is retried after retryDelay. After maxAttempts failures
-	// in a row, the document waits for the next server start.
+	// If background work fails and the document is not the cause, the work is retried after retryDelay. After
+	// maxAttempts failures in a row, the document is not processed again until the server restarts.
 	retryDelay  = 10 * time.Second
 	maxAttempts = 5
-	// textRefreshInterval is the pause between pages when text is extracted again. That work is not urgent.
+	// textRefreshInterval is the pause between pages while text from an older renderer version is extracted again. This
+	// refresh is not urgent, so it may run slowly.
 	textRefreshInterval = 100 * time.Millisecond
 )
 
@@ -135,8 +136,8 @@ func (p *prefetcher) run() {
 	}
 }
 
-// queueUnfinishedDocuments queues two kinds of work: first the text extraction that the previous server run did not
-// finish, then a new extraction of text that an older renderer version stored.
+// queueUnfinishedDocuments first queues the documents whose text extraction the previous server run did not finish. It
+// then queues the documents whose text came from an older renderer version and must be extracted again.
 func (p *prefetcher) queueUnfinishedDocuments() {
 	pending, err := p.service.config.Store.ListPendingText(p.ctx)
 	if err != nil && p.ctx.Err() == nil {

@@ -12,11 +12,13 @@ import (
 	"phonghop/shared/text"
 )
 
-// maxCachedPageMaps limits the maps held in memory. A map for 400 pages takes about 50 kB.
+// maxCachedPageMaps limits how many position maps between two document versions are kept in memory. A map for 400 pages
+// takes about 50 kB.
 const maxCachedPageMaps = 100
 
-// pageMapCache caches position maps between document versions. Maps are computed one at a time, because all clients
-// request the same map when a document is replaced.
+// pageMapCache caches the maps that translate positions from one document version to another. When a document is
+// replaced, all clients request the same map at once. The cache computes one map at a time, so that this map is
+// computed only once.
 type pageMapCache struct {
 	sem chan struct{}
 
@@ -101,11 +103,12 @@ func (s *Service) pageLayouts(ctx context.Context, hash string) ([]reanchor.Page
 	return out, nil
 }
 
-// minPageTextBytes is the least text a page needs to be matched by its words. A scanned page may contain only a
-// signature stamp.
+// minPageTextBytes is the minimum amount of text for matching a page to another document version by its words. A page
+// with less text may be a scan whose only text is a signature stamp.
 const minPageTextBytes = 100
 
-// anchorLines returns the lines of a page, or nil if its text is too short or illegible.
+// anchorLines returns the text lines that are used to match a page to another document version. It returns nil if the
+// page's text is too short or illegible.
 func anchorLines(t Text) []reanchor.Line {
 	content := t.String()
 	if len(content) < minPageTextBytes || !text.IsLegible(content) {
@@ -123,7 +126,8 @@ func anchorLines(t Text) []reanchor.Line {
 	return out
 }
 
-// pageFingerprint returns a hash of the rendered page. A page that cannot be rendered gets a unique value.
+// pageFingerprint returns a hash of the page's rendered image. A page that cannot be rendered gets a unique value, so
+// that it matches no other page.
 func (s *Service) pageFingerprint(ctx context.Context, hash string, page int) (string, error) {
 	p, err := s.getOrRender(ctx, imageRequest{hash: hash, page: page, width: WidthSmall}, true)
 	var refusal *Refusal

@@ -5,7 +5,8 @@ import "fmt"
 // Code identifies why a document or request was refused. Codes are part of the HTTP API and never change meaning.
 type Code string
 
-// Refusal codes, with the remedy for the secretary.
+// These are the refusal codes. The comments on the codes say what the secretary who uploads a document can do about the
+// problem.
 const (
 	CodeEncrypted    Code = "pdf_encrypted"      // the file is password-protected; it must be saved without a password
 	CodeBroken       Code = "pdf_broken"         // corrupt, truncated or without pages: export it again

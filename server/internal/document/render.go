@@ -11,7 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Rendering sizes in pixels. All clients use the same sizes, so each image is rendered once.
+// These are the sizes, in pixels, at which pages are rendered. All clients choose from this fixed set, so they can
+// share each rendered image.
 const (
 	WidthThumb = 200
 	WidthSmall = 800
@@ -19,7 +20,8 @@ const (
 	TileSize   = 512 // tiles at the right and bottom edges are smaller
 )
 
-// Widths lists the valid widths of whole pages, and TileWidths those of tiled pages.
+// Widths lists the valid widths, in pixels, for rendering a page as one image. TileWidths lists the valid page widths
+// for rendering a page as tiles.
 var (
 	Widths     = []int{WidthThumb, WidthSmall, WidthLarge}
 	TileWidths = protocol.TileWidths
@@ -57,9 +59,10 @@ func (s *Service) Page(ctx context.Context, hash string, page, width int) (Rende
 	return s.getOrRender(ctx, imageRequest{hash: hash, page: page, width: width}, false)
 }
 
-// Tile returns one tile of a page (1-based) rendered at one of TileWidths. x and y are the 0-based column and row in a
-// grid of TileSize pixels from the top left; see PixelSize. It returns a *Refusal if the tile does not exist or cannot be
-// rendered, or if the width is finer than the page needs.
+// Tile returns one tile of a page (1-based). The page is scaled to width, which must be one of TileWidths. x and y are
+// the tile's 0-based column and row in a grid of TileSize pixels, counted from the top left; see PixelSize. Tile
+// returns a *Refusal if the tile does not exist or cannot be rendered. It also refuses a width that is too large for
+// the resolution of a scanned page.
 func (s *Service) Tile(ctx context.Context, hash string, page, width, x, y int) (RenderedImage, error) {
 	if !slices.Contains(TileWidths, width) {
 		return RenderedImage{}, Refuse(CodeBadRequest, "width %d: tiles are drawn at %v", width, TileWidths)

@@ -17,10 +17,10 @@ type UploadProgress struct {
 // ErrUploadOffsetMismatch is returned when an upload resumes at an offset that does not match the bytes received.
 var ErrUploadOffsetMismatch = errors.New("upload offset does not match the bytes received")
 
-// ResumeUpload is the resumable form of Upload. r holds the bytes that start at offset from. size is the total length,
-// or -1 if unknown. Partial data is kept for a day under key, which only the uploader may know. After
-// ErrUploadOffsetMismatch, call UploadProgress. If an earlier attempt still waits for bytes, ResumeUpload aborts it by
-// calling its interrupt function.
+// ResumeUpload is the resumable form of Upload. r supplies the file's bytes, starting at the given offset. size is the
+// total length, or -1 if unknown. Partial data is kept for a day under key, which must be known only to the uploader.
+// After ErrUploadOffsetMismatch, call UploadProgress to get the correct offset. If an earlier call with this key is
+// still waiting for bytes, ResumeUpload aborts it through that call's interrupt function.
 func (s *Service) ResumeUpload(ctx context.Context, key, name string, from, size int64, r io.Reader, interrupt func()) (Document, error) {
 	info, err := s.config.Blobs.ResumeUpload(ctx, key, from, size, r, s.config.MaxUploadBytes, interrupt)
 	if errors.Is(err, blob.ErrWrongResumeOffset) {

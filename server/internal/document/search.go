@@ -13,14 +13,15 @@ type TextCoverage struct {
 	BlankPages     int // extracted pages without text, such as scans
 }
 
-// Search calls found for each page that matches q, in the order of hashes and then of pages, until found returns
-// false. It skips the first skip matches. Only pages with extracted text are searched; see Coverage. found must not
-// block.
+// Search passes each page that matches q to the found callback, until the callback returns false. The callback must not
+// block. Search visits the documents in the order of the hashes argument, and their pages in page order. The skip
+// argument is the number of initial matches to omit. Only pages with extracted text are searched; see Coverage.
 func (s *Service) Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text Text) bool) error {
 	return s.config.Store.Search(ctx, hashes, q, skip, found)
 }
 
-// SearchAll returns the number of matching pages per document. The caller must check access rights.
+// SearchAll searches all documents and returns a map from document hash to the number of pages that match q. The caller
+// must check access rights.
 func (s *Service) SearchAll(ctx context.Context, q text.Query) (pages map[string]int, err error) {
 	return s.config.Store.SearchAll(ctx, q)
 }

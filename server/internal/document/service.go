@@ -54,7 +54,8 @@ func (c Config) withDefaults() Config {
 	return c
 }
 
-// Document is an uploaded file. Name is specific to the upload; the other fields depend only on the content.
+// Document describes an uploaded file. Name can differ between two uploads of identical content. All other fields
+// depend only on the content.
 type Document struct {
 	Hash      string
 	Name      string // see CleanName
@@ -100,8 +101,8 @@ func (s *Service) Close() error {
 	return nil
 }
 
-// Upload stores and inspects a file. If the file is rejected, it returns a *Refusal and stores nothing. Errors from r
-// and ctx are returned unchanged. Known content is not stored or inspected again.
+// Upload stores and inspects a file. If the file is rejected, Upload returns a *Refusal and stores nothing. Errors from
+// r and ctx are returned unchanged. If identical content was uploaded before, it is not stored or inspected again.
 func (s *Service) Upload(ctx context.Context, name string, r io.Reader) (Document, error) {
 	info, err := s.config.Blobs.Put(ctx, r, s.config.MaxUploadBytes)
 	return s.finishUpload(ctx, name, info, err)
@@ -185,8 +186,8 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.Info, replacedFo
 	return record, nil
 }
 
-// beginUpload registers a received upload. It waits while the same content is being deleted, so that the deletion
-// cannot remove a newly accepted file.
+// beginUpload records that an upload with this hash is being processed. If a file with this hash is being deleted,
+// beginUpload first waits for the deletion to finish. Otherwise the deletion could remove the newly accepted file.
 func (s *Service) beginUpload(hash string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -228,8 +229,8 @@ func (s *Service) discard(ctx context.Context, hash string) error {
 	if _, err := s.config.Store.Document(ctx, hash); !errors.Is(err, ErrNotFound) {
 		return err
 	}
-	// Another server may own the tenant by now and be receiving the same file. In that case this write fails, and the
-	// file is left for that server.
+	// Another server may have taken over the tenant and may be receiving an upload of this file. In that case
+	// DeleteDocument fails, and the file is kept for the other server.
 	if err := s.config.Store.DeleteDocument(ctx, hash); err != nil {
 		return err
 	}

@@ -210,7 +210,8 @@ func TestTextExtractionResumesAfterRestart(t *testing.T) {
 	}
 }
 
-// Outdated text is extracted again at startup or on request. A page that is now unreadable keeps its old text.
+// Text that an older renderer version extracted is extracted again, at startup or on request. If the page can no longer
+// be read, its old text is kept.
 func TestOutdatedTextIsExtractedAgain(t *testing.T) {
 	t.Parallel()
 	store := NewTestStore()
@@ -293,7 +294,8 @@ func (b *hookStore) Document(ctx context.Context, hash string) (Record, error) {
 	return r, err
 }
 
-// An acknowledged upload keeps its file, even while a failed upload of the same content is being cleaned up.
+// The file of a successful upload is not deleted, even if a failed upload of identical content is being cleaned up at
+// that moment.
 func TestAcknowledgedUploadKeepsItsFile(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		store := &hookStore{}
@@ -328,7 +330,8 @@ func TestAcknowledgedUploadKeepsItsFile(t *testing.T) {
 	})
 }
 
-// A corrupt or missing file is refused until it is uploaded again. Cached pages are still served.
+// If a document's file is corrupt or missing, requests for the document are refused until it is uploaded again. Page
+// images that are already cached are still served.
 func TestDamagedDocument(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
@@ -369,7 +372,8 @@ var errFenced = errors.New("the room has another server")
 func (fencedStore) PutDocument(context.Context, Record) error    { return errFenced }
 func (fencedStore) DeleteDocument(context.Context, string) error { return errFenced }
 
-// A server that loses its tenant during an upload leaves the file for the new owner.
+// If another server takes over the tenant during an upload, this server must not delete the uploaded file. The other
+// server may need it.
 func TestFencedServerDoesNotDeleteUpload(t *testing.T) {
 	f := newService(t, func(c *Config) { c.Store = fencedStore{c.Store} })
 	if _, err := f.Upload(t.Context(), "a.pdf", strings.NewReader("3 pages")); !errors.Is(err, errFenced) {

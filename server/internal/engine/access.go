@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Access checks run outside the actor's goroutine, so users can keep reading while a commit waits for a slow disk or
-// database.
+// Each meeting has one goroutine (its actor) that writes events to the log. Access checks run outside that goroutine,
+// so users can keep reading while a write waits for a slow disk or database.
 
 // committedState is a meeting's state as of its last commit.
 type committedState struct {
@@ -18,7 +18,7 @@ type committedState struct {
 	state meeting.State
 }
 
-// set stores the committed state. Call it before the commit is published.
+// set stores the meeting's state after a commit. Call it before the committed events are sent to subscribers.
 func (c *committedState) set(s meeting.State) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -47,8 +47,8 @@ func (reg *Registry) committedStateOf(ctx context.Context, id string) (meeting.S
 	return s, nil
 }
 
-// VisibleState returns the meeting as person's device would hold it, without annotation layers and the personal inbox.
-// ok is false if they may not see the meeting.
+// VisibleState returns the meeting state that the given person's device would receive, without annotation layers and
+// the personal inbox. ok is false if the person may not see the meeting.
 func (reg *Registry) VisibleState(ctx context.Context, person, id string) (visible meeting.State, ok bool, err error) {
 	s, err := reg.committedStateOf(ctx, id)
 	if err != nil {
@@ -92,8 +92,9 @@ func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, er
 	return events, nil
 }
 
-// MayReadFile reports whether person may read a file, and returns its name. The file must be a document version of an
-// item they may see, or a submission made by or to them.
+// MayReadFile reports whether the person may read a file, and returns the file's name. The file must be a version of a
+// document in an agenda item that the person may see. A file that the person submitted, or that was submitted to the
+// person, is also readable.
 func (reg *Registry) MayReadFile(ctx context.Context, person, id, item, hash string) (name string, ok bool, err error) {
 	s, err := reg.committedStateOf(ctx, id)
 	if err != nil {
@@ -131,9 +132,9 @@ type ReadableFile struct {
 	Hash     string
 }
 
-// ReadableFiles lists the newest version of each document that person may read, in agenda order and without duplicate
-// files. A non-empty hash selects that file, even in an older version; a non-empty item selects that item. ok is false
-// if they may not see the meeting, item or file.
+// ReadableFiles lists the newest version of each document that the person may read, in agenda order and without
+// duplicate files. If hash is not empty, only that file is listed, even if it is an older version. If item is not
+// empty, only that agenda item's files are listed. ok is false if the person may not see the meeting, item or file.
 func (reg *Registry) ReadableFiles(ctx context.Context, person, id, item, hash string) (files []ReadableFile, ok bool, err error) {
 	s, err := reg.committedStateOf(ctx, id)
 	who := meeting.PersonID(person)

@@ -158,8 +158,9 @@ func (a *MeetingActor) feedFor(name string) *streamFeed {
 	return f
 }
 
-// recordEntryForResume keeps an entry for subscribers who reconnect and ask for missed events. They never get events
-// from before an item became restricted, or from the time when an annotation layer was hidden.
+// recordEntryForResume stores a log entry so that it can be sent to subscribers who reconnect and ask for missed
+// events. These subscribers never get events from before an agenda item became restricted. They also never get events
+// from a period in which an annotation layer was hidden.
 func (a *MeetingActor) recordEntryForResume(feed *streamFeed, e Entry, event meeting.Event) {
 	feed.storedSnapshot.eventBytesSinceSnapshot += int64(len(e.Body))
 	if event.Sealed {

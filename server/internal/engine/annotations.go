@@ -7,8 +7,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// PageBounds returns the page counts and sizes of a document's versions, and whether person may see the meeting. A
-// document they may not see looks like a missing one.
+// PageBounds returns the page counts and page sizes of a document's versions. It also reports whether the person may
+// see the meeting. If the person may not see the document, the result is the same as for a missing document.
 func (reg *Registry) PageBounds(ctx context.Context, person, id, item, document string) (bounds ink.PageBounds, isParticipant bool, err error) {
 	var versions []meeting.Version
 	var canSeeMeeting bool

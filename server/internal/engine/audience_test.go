@@ -66,7 +66,8 @@ func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
 				t.Errorf("%v: %v %v", c, ok, err)
 			}
 		}
-		// The meeting stream reveals nothing about the restricted item.
+		// The meeting's main event stream, which all participants receive, reveals nothing about the restricted agenda
+		// item.
 		if s := string(fx.view("head", "m1")["meeting/m1"].Snapshot); strings.Contains(s, "Kín") || strings.Contains(s, "kin.pdf") {
 			t.Errorf("meeting snapshot leaks restricted content: %s", s)
 		}

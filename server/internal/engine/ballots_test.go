@@ -108,7 +108,8 @@ func TestLateSubscriberMissesNoBallot(t *testing.T) { // [S3] [R3]
 	})
 }
 
-// Old clients take one event per message and have a bounded queue, so their ballots are not buffered.
+// Old clients accept only one event per message and have a queue of limited size. A batch of ballots could overflow
+// that queue, so the server sends them each ballot immediately.
 func TestOldClientGetsBallotsUnbuffered(t *testing.T) { // [S3a]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		people := fx.openMeetingWithVoters(20)

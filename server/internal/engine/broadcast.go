@@ -13,8 +13,9 @@ import (
 // maxEventGroupBytes limits the total size of the event bodies in one message.
 const maxEventGroupBytes = 256 << 10
 
-// eventGroup is a sequence of consecutive events of one stream and one commit, which is sent as one message. No event
-// of another subscribed stream lies between them. A thousand ballots thus need only a few messages per device.
+// eventGroup is a sequence of consecutive events that is sent as one message. All its events belong to one stream and
+// one commit, and no event of another subscribed stream lies between them. With grouping, a thousand ballots need only
+// a few messages per device.
 type eventGroup struct {
 	feed                   *streamFeed
 	events                 []protocol.Event
@@ -44,8 +45,8 @@ func (g *eventGroup) add(feed *streamFeed, e Entry, event meeting.Event) {
 // their queue.
 const minBallotBroadcastInterval = 50 * time.Millisecond
 
-// ballotBroadcastIntervalPerSubscriber lengthens the time between ballot broadcasts for each subscriber. This limits
-// ballot messages to 5,000 per second.
+// ballotBroadcastIntervalPerSubscriber is the time that each subscriber adds to the interval between ballot broadcasts.
+// The interval thus grows with the audience, and the server sends at most 5,000 ballot messages per second.
 const ballotBroadcastIntervalPerSubscriber = 200 * time.Microsecond
 
 // ballotDelay returns how long further ballots are buffered after this group is sent.
@@ -56,8 +57,9 @@ func (g *eventGroup) ballotDelay() time.Duration {
 	return max(minBallotBroadcastInterval, time.Duration(g.feed.subscribers.len())*ballotBroadcastIntervalPerSubscriber)
 }
 
-// ballotBuffer holds committed ballots that only their voters have received so far. Sending every ballot to every
-// device would stall a vote of a thousand people. Any other event flushes the buffer first.
+// ballotBuffer contains committed ballots that have so far been sent only to the people who cast them. Sending each
+// ballot separately to every device would stall a vote of a thousand people. The buffered ballots are sent before any
+// event that is not a ballot.
 type ballotBuffer struct {
 	eventGroup
 	timer      *time.Timer
@@ -112,9 +114,9 @@ func (a *MeetingActor) onBallotTimer() {
 	}
 }
 
-// broadcast sends a group to its stream's subscribers: as one message, or event by event to old clients. If onlyPeople is
-// set, it sends just to those people and to old clients; those people later get the events again and skip the
-// duplicates.
+// broadcast sends a group of events to the subscribers of its stream. Old clients get one message per event, and all
+// others get a single message. If onlyPeople is set, only the people in that set and old clients get the events now.
+// The people in the set get the events again in a later broadcast, and their devices skip the duplicates.
 func (a *MeetingActor) broadcast(g eventGroup, onlyPeople map[string]bool) {
 	if len(g.events) == 0 {
 		return

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// clock provides the time that is sent to devices and written to the log. It follows the system clock, which may jump,
-// except during a vote countdown, when it advances monotonically.
+// clock provides the time that is sent to devices and written to the log. It normally follows the system clock, which
+// may jump. During a vote countdown, it ignores such jumps and advances monotonically.
 type clock struct {
 	systemNow func() time.Time
 	startedAt time.Time // base for monotonic time
@@ -31,7 +31,8 @@ func (c *clock) now() time.Time {
 	return c.syncedAt.Add(elapsed - c.syncedElapsed)
 }
 
-// setIgnoreSystemClock stops (true) or resumes (false) following the system clock. Calls nest.
+// setIgnoreSystemClock makes the clock stop following the system clock (true) or follow it again (false). Calls nest:
+// each call with true needs a matching call with false.
 func (c *clock) setIgnoreSystemClock(enabled bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -26,8 +26,8 @@ type Command struct {
 	Key     CommandKey
 	Actor   meeting.Actor
 	Payload meeting.Command
-	// AfterCommandID is the ID of an earlier command from the same client. Until that command has a final result, this
-	// one fails with a retryable error, which preserves their order.
+	// AfterCommandID is the ID of an earlier command that this client sent. Until the earlier command has a final
+	// result, this command fails with a retryable error. The two commands therefore always run in order.
 	AfterCommandID string
 	// OnResult is called once, on the actor's goroutine, after the events have been delivered. It must not block.
 	OnResult func(Result)
@@ -151,9 +151,9 @@ func (a *MeetingActor) addEventsToBatch(c *Command, events []meeting.Event) {
 	a.replyAfterCommit(c, receipt.result(a.epoch.Name()))
 }
 
-// checkAgainstServerData refuses a command that conflicts with the server's data, such as one that names a missing
-// file or a point outside the page. Permission errors come first, so that an unauthorized user learns nothing about
-// that data.
+// checkAgainstServerData refuses a command that conflicts with the server's data, such as a command that refers to a
+// missing file or a point outside the page. It checks permissions first, so that the error tells an unauthorized user
+// nothing about files or pages.
 func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting.Refusal {
 	refusal := c.refusal
 	if refusal == nil {
@@ -173,8 +173,9 @@ func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting
 	return refusal
 }
 
-// replyFromReceipt answers a duplicate command in order. If the original is in the same batch, the result is valid
-// only once that batch is durable.
+// replyFromReceipt answers a duplicate command with the stored result (receipt) of its first execution, and keeps the
+// replies in order. If the first execution is in the pending batch, the result is valid only after that batch is
+// durable.
 func (a *MeetingActor) replyFromReceipt(c *Command, receipt Receipt) {
 	r := receipt.result(a.epoch.Name())
 	a.replyAfterCommit(c, r)
@@ -183,8 +184,8 @@ func (a *MeetingActor) replyFromReceipt(c *Command, receipt Receipt) {
 	}
 }
 
-// refuse answers with a refusal and records it for retries. Refusals of the server's own commands are not recorded, so
-// they can be tried again.
+// refuse answers a command with a refusal and stores the refusal, so that a retry gets the same answer. If the server
+// issued the command, the refusal is not stored, so the server can try the command again.
 func (a *MeetingActor) refuse(c *Command, refusal *meeting.Refusal) {
 	r := Receipt{CommandKey: c.Key, Code: string(refusal.Code), RefusalSubject: refusal.What}
 	if !c.Actor.IsServer {
@@ -193,15 +194,17 @@ func (a *MeetingActor) refuse(c *Command, refusal *meeting.Refusal) {
 	a.replyAfterCommit(c, r.result(a.epoch.Name()))
 }
 
-// replyAfterCommit queues r for when the batch is durable. If the commit fails, the command gets that failure instead.
+// replyAfterCommit queues r, to be sent as the command's result after the pending batch is durable. If the commit
+// fails, the command gets the commit error instead.
 func (a *MeetingActor) replyAfterCommit(c *Command, r Result) {
 	a.batch.onSuccess = append(a.batch.onSuccess, func() { c.OnResult(r) })
 	a.batch.onFailure = append(a.batch.onFailure, c.OnResult)
 	a.batch.commands = append(a.batch.commands, c)
 }
 
-// eventTime returns the current time at millisecond precision, never earlier than the last logged event. If the clock
-// was set back, the result stays constant until the clock catches up, except during a vote countdown.
+// eventTime returns the current time at millisecond precision. The result is never earlier than the last logged event.
+// If the clock was set back, the result stays constant until the clock catches up. During a vote countdown, however,
+// the result keeps advancing.
 func (a *MeetingActor) eventTime() time.Time {
 	now := a.options.clock.now().UTC().Truncate(time.Millisecond)
 	if !a.voteScheduler.isCountdownRunning {
@@ -330,8 +333,8 @@ func (a *MeetingActor) appendBatchToLog(b pendingBatch) error {
 	return nil
 }
 
-// publish delivers a committed batch to subscribers. Those who lost access in this batch are dropped first, so they
-// receive no later event.
+// publish delivers a committed batch to subscribers. It first unsubscribes the people who lost access through this
+// batch, so that they receive no further events.
 func (a *MeetingActor) publish(b pendingBatch) {
 	a.state = b.state
 	a.lastCommittedState.set(b.state)

@@ -15,13 +15,13 @@ const (
 	// unresponsive.
 	reconnectGracePeriod = 10 * time.Second
 	// opinionPollGracePeriod is the extra time for a written opinion poll (a vote over several days) whose deadline
-	// passed while the server was unresponsive. The clock may have been set wrongly, and a closed poll cannot be
-	// reopened.
+	// passed while the server was unresponsive. The poll is not closed at once, because the system clock may be wrong
+	// and a closed poll cannot be reopened.
 	opinionPollGracePeriod = 10 * time.Minute
 )
 
-// hasCountdown reports whether a vote with a time limit in seconds is open. Written opinion polls end on a date and do
-// not count.
+// hasCountdown reports whether a vote with a time limit in seconds is open. It ignores written opinion polls, which end
+// on a date instead.
 func hasCountdown(s meeting.State) bool {
 	for _, c := range s.Contents {
 		if v, ok := c.ActiveVote(); ok && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0 && !v.Plan.InAdvance {
@@ -31,7 +31,8 @@ func hasCountdown(s meeting.State) bool {
 	return false
 }
 
-// setCountdownRunning keeps the clock monotonic while a countdown runs in this meeting.
+// setCountdownRunning records whether a vote countdown is running in this meeting. While a countdown runs, the room's
+// clock ignores jumps of the system clock.
 func (a *MeetingActor) setCountdownRunning(enabled bool) {
 	if a.voteScheduler.isCountdownRunning != enabled {
 		a.voteScheduler.isCountdownRunning = enabled

@@ -83,7 +83,8 @@ func TestVoteAfterTheClockWasSetBack(t *testing.T) {
 	})
 }
 
-// The disk hangs past a vote's deadline. Ballots cast meanwhile count, even from devices that must reconnect first.
+// A disk write blocks until after a vote's deadline. Ballots cast during that time are still counted, even if the
+// device must reconnect to send them.
 func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
@@ -118,8 +119,8 @@ func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 	})
 }
 
-// A written opinion poll ends at its deadline. If the server was down then, or the clock jumped past it, a grace
-// period applies.
+// A written opinion poll closes at its deadline. If the server was down at the deadline, or the clock jumped past the
+// deadline, the poll stays open for a grace period.
 func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 	const day = 24 * time.Hour
 	for name, c := range map[string]struct {

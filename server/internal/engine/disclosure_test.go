@@ -44,7 +44,7 @@ func TestRefusalsRevealNoRestrictedData(t *testing.T) { // [H4] [C8]
 				t.Errorf("%s: %s got %s %q, want the refusal for a missing target, %s %q", name, c.who, got.Code, got.RefusalSubject, want.Code, want.RefusalSubject)
 			}
 		}
-		// A user who prepares the meeting gets the real reason.
+		// A user who is allowed to prepare the meeting is told the real reason for the refusal.
 		if r := fx.submitAndWait("clerk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")}); r.Code != string(meeting.NotFound) || r.RefusalSubject != "hash" {
 			t.Errorf("the clerk: %s %q", r.Code, r.RefusalSubject)
 		}

@@ -44,8 +44,8 @@ func TestNothingIsSeenBeforeItIsDurable(t *testing.T) { // [C5]
 	})
 }
 
-// While a commit is pending, reads use the committed permissions. New permissions apply once the command is
-// acknowledged.
+// While a command waits to be written to the log, read requests do not block and use the old permissions. The command's
+// permission changes apply once the command is acknowledged.
 func TestReadsDoNotWaitForCommit(t *testing.T) { // [C5] [A1]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
@@ -97,7 +97,7 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 				assertEqual(t, "state", fx.view("desk", "m1"), before)
 				assertEqual(t, "list", fx.registry.Meetings("desk"), list)
 				time.Sleep(20 * time.Second)
-				// The command can be retried with the same ID.
+				// The write failed, so the client can retry the command with its original command ID.
 				if again := <-fx.send(key, "m1", showPageCommand(2)); again.Code != "" {
 					t.Errorf("again: %+v", again)
 				}
@@ -169,7 +169,8 @@ func TestCommandKeyIsIdempotent(t *testing.T) { // [C4]
 	})
 }
 
-// A command from a client's old connection may arrive after its retry was rejected.
+// A client resends a command on a new connection, and the server refuses it. The first copy may still arrive later on
+// the old connection, and must be refused too.
 func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()

@@ -10,9 +10,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Epoch identifies one history of the room's event log. A new epoch begins when the log may have lost events, as after
-// a restore, so that clients discard their old sequence numbers. All streams share the epoch. It is safe for concurrent
-// use.
+// Epoch identifies the current history of the room's event log with a random ID. A new epoch begins when the log may
+// have lost events, for example after a restore from backup. Clients that see a new epoch discard their old sequence
+// numbers. All streams of the log share one epoch. An Epoch is safe for concurrent use.
 type Epoch struct {
 	log  Log
 	name atomic.Pointer[string]
@@ -43,9 +43,9 @@ func (e *Epoch) OnNewEpoch(f func()) {
 	e.onRenew = f
 }
 
-// LastPositionSharedWithPreviousEpoch returns the last position of a stream that the previous and the current epoch
-// (history of the log) have in common. It returns nil if position is in the current epoch or the answer is unknown.
-// person is set only for private notes.
+// LastPositionSharedWithPreviousEpoch returns the last position up to which a stream is identical in the previous and
+// the current history (epoch) of the log. It returns nil if the given position belongs to the current epoch, or if the
+// shared position is unknown. The person argument is set only for a stream of private notes.
 func (e *Epoch) LastPositionSharedWithPreviousEpoch(person string, position protocol.Position) *protocol.Position {
 	if position.Epoch == "" || position.Epoch == e.Name() {
 		return nil

@@ -15,14 +15,15 @@ import (
 // idleCheckInterval is how often an actor checks whether it is idle. It is evicted after a full interval without use.
 const idleCheckInterval = 5 * time.Minute
 
-// With more than maxMeetingsInMemory in memory, each new actor triggers an idle check in evictionSampleSize others, so
-// that browsing the archive does not fill memory.
+// If more than maxMeetingsInMemory meetings are loaded, loading another one makes evictionSampleSize loaded meetings
+// check whether they are idle. Idle meetings are evicted, so browsing many old meetings does not fill the memory.
 const (
 	maxMeetingsInMemory = 32
 	evictionSampleSize  = 4
 )
 
-// errEvicted is returned by an evicted actor. The caller should get a new one from the registry.
+// errEvicted is returned by a meeting's actor after the meeting was removed from memory. The caller should get a new
+// actor from the registry.
 var errEvicted = errors.New("the meeting was evicted")
 
 // idleTracker tracks whether a meeting is in use.
@@ -130,8 +131,8 @@ func (reg *Registry) removeEvicted(actor *MeetingActor) {
 	delete(reg.actorByMeeting, actor.id)
 }
 
-// withActor calls f with a meeting's actor, and retries with a new actor if that one was evicted before accepting the
-// request.
+// withActor calls f with a meeting's actor. If the actor was evicted from memory before it accepted the request,
+// withActor calls f again with a new actor.
 func (reg *Registry) withActor(ctx context.Context, id string, create bool, f func(*MeetingActor) error) error {
 	for {
 		actor, err := reg.getOrStartActor(ctx, id, create)
@@ -145,8 +146,8 @@ func (reg *Registry) withActor(ctx context.Context, id string, create bool, f fu
 	}
 }
 
-// withRunningActor calls f with a meeting's actor if it is running. Otherwise the meeting has no subscribers and
-// nothing happens.
+// withRunningActor calls f with a meeting's actor, if the actor is running. A meeting without a running actor has no
+// subscribers, so withRunningActor does nothing in that case.
 func (reg *Registry) withRunningActor(id string, f func(*MeetingActor) error) error {
 	actor := reg.runningActor(id)
 	if actor == nil {

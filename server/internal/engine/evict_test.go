@@ -41,7 +41,8 @@ func TestIdleMeetingIsEvicted(t *testing.T) {
 	})
 }
 
-// Clients disconnect all the time in a busy room. A disconnect delays the eviction of that client's meetings only.
+// Clients disconnect all the time in a busy room. A disconnect resets the idle time only of the meetings that the
+// client was subscribed to. Other idle meetings are still evicted from memory on time.
 func TestDisconnectDoesNotDelayOtherEvictions(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()

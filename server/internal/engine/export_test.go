@@ -31,8 +31,8 @@ func (reg *Registry) EvictIdle() {
 	}
 }
 
-// evictNow evicts the meeting if possible. It returns true if a concurrent request interfered and it must be called
-// again.
+// evictNow removes the meeting from memory if possible. It returns true if a concurrent request prevented the eviction;
+// the caller must then call evictNow again.
 func (a *MeetingActor) evictNow() (retry bool) {
 	evictable := false
 	err := a.runOnActorGoroutine(context.Background(), func() {

@@ -22,7 +22,8 @@ func (fx *fixture) takeEncodedFrameCount() (n int) {
 	return n
 }
 
-// A subscribe response is encoded once for all clients at the same position, outside the actor's goroutine.
+// Clients that subscribe from one stream position share one response, which is encoded only once. The encoding runs
+// outside the meeting's goroutine.
 func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
@@ -73,7 +74,8 @@ func TestSubscribeResponseIsEncodedOnce(t *testing.T) { // [S3] [R2]
 	})
 }
 
-// A subscription between commands does not force a commit: queued commands are still committed together.
+// A subscribe request that is queued between two commands does not force an early commit. The commands are still
+// committed in one batch.
 func TestSubscribeDoesNotSplitBatch(t *testing.T) { // [S3] [C5]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()

@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Frame is a message that is encoded once for all recipients, either eagerly or on first send. It is safe for
-// concurrent use.
+// Frame is a message that is encoded only once for all recipients. It is encoded either when it is created or when it
+// is first sent. A Frame is safe for concurrent use.
 type Frame struct {
 	queuedSizeBytes int64
 	isEncoded       bool
@@ -42,8 +42,8 @@ func (f *Frame) QueuedSizeBytes() int64 { return f.queuedSizeBytes }
 type Subscriber interface {
 	// Revision returns the negotiated protocol revision. It does not change after the first subscription.
 	Revision() int
-	// Deliver queues a frame. A subscriber that cannot keep up closes itself and later resumes from its position, so
-	// nothing is lost.
+	// Deliver queues a frame for sending. If the client reads too slowly, the subscriber closes the connection. The
+	// client later reconnects and resumes from its last stream position, so no event is lost.
 	Deliver(*Frame)
 	// Person returns the ID of the connected person.
 	Person() string
@@ -63,8 +63,8 @@ func (e frameEncoder) encodeFrame(msg protocol.Message) (*Frame, error) {
 	return NewFrame(data, e.prepare(data)), nil
 }
 
-// lazyFrame returns a frame that is encoded by the first goroutine to send it. If encoding fails, refusal is sent
-// instead.
+// lazyFrame returns a frame that is encoded later, by the first goroutine that sends it. If encoding fails, the given
+// refusal message is sent instead.
 func (e frameEncoder) lazyFrame(weight int64, encode func() (protocol.Message, error), refusal protocol.Message) *Frame {
 	return &Frame{queuedSizeBytes: weight, content: sync.OnceValues(func() ([]byte, any) {
 		msg, err := encode()
@@ -105,8 +105,8 @@ type subscribeResponseKey struct {
 	isOtherEpoch bool   // the client's position is in another epoch
 }
 
-// maxCachedSubscribeResponses limits the responses cached per sequence number. Clients that reconnect after an outage
-// mostly share one position.
+// maxCachedSubscribeResponses limits how many subscribe responses a stream caches for its current sequence number. A
+// few are enough, because most clients that reconnect after an outage resume from one position.
 const maxCachedSubscribeResponses = 16
 
 func newFeed(name string, epoch *Epoch, seq uint64) *streamFeed {
@@ -116,7 +116,7 @@ func newFeed(name string, epoch *Epoch, seq uint64) *streamFeed {
 // setSeq moves the stream to seq and clears its caches.
 func (f *streamFeed) setSeq(seq uint64) { f.seq, f.snapshot, f.cachedResponses = seq, nil, nil }
 
-// addRecentEvent records an event for clients that resume.
+// addRecentEvent stores an event so that it can be sent to clients that missed it and reconnect.
 func (f *streamFeed) addRecentEvent(e protocol.Event) {
 	f.setSeq(e.Seq)
 	if len(f.recentEvents) >= 2*protocol.MaxResume {
@@ -138,8 +138,9 @@ func (f *streamFeed) eventsAfter(at uint64) (events []protocol.Event, ok bool) {
 	return events, protocol.TotalBodySize(events) <= protocol.MaxResumeSize
 }
 
-// subscribeResponse returns the response to a subscription at position: the missed events or a snapshot. Clients at
-// the same position share a frame. It does not block: snapshot is called on first send, from any goroutine.
+// subscribeResponse returns the response for a client that subscribes from the given position. The response has either
+// the missed events or a snapshot. Clients with equal positions share one frame. The method does not block: the
+// snapshot callback runs later, on the goroutine that first sends the frame.
 func (f *streamFeed) subscribeResponse(sub Subscriber, position protocol.Position, encoder frameEncoder, snapshot func() ([]byte, error)) *Frame {
 	if position.Seq > f.seq {
 		f.epoch.HandleClientAheadOfLog(sub.Person(), position, f.seq)

@@ -18,7 +18,8 @@ type fileAccessProof struct {
 	itemsWithFile []meeting.ItemID
 }
 
-// isValid reports whether the claim is valid in state s. A nil claim is valid.
+// isValid reports whether the proof allows the person to add the file to a meeting in state s. A nil proof is always
+// valid.
 func (c *fileAccessProof) isValid(s meeting.State, person meeting.PersonID) bool {
 	if c == nil || c.isUploadedOrReadableElsewhere {
 		return true
@@ -31,8 +32,9 @@ func (c *fileAccessProof) isValid(s meeting.State, person meeting.PersonID) bool
 	return s.People[person].HasRole(meeting.Secretary) && slices.ContainsFunc(c.itemsWithFile, func(i meeting.ItemID) bool { return s.MaySeeItem(person, i) })
 }
 
-// collectFileAccessProof collects the evidence for a command that names a file. Access within the command's own
-// meeting is checked later, when the actor decides the command.
+// collectFileAccessProof collects the evidence that the person may use the file that a command refers to. It does not
+// check the person's access to the file in the command's target meeting. That meeting's actor checks this later, when
+// it executes the command.
 func (reg *Registry) collectFileAccessProof(ctx context.Context, person meeting.PersonID, id string, cmd meeting.Command) (*fileAccessProof, error) {
 	c := &fileAccessProof{}
 	switch wish := cmd.(type) {

@@ -8,8 +8,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Knowing a hash is not enough: only the uploader or a current reader may attach a file, and a secretary may restore a
-// removed one.
+// Knowing a file's hash is not enough to attach the file to a meeting. The user must have uploaded the file or be
+// allowed to read it now. A secretary may also restore a removed document.
 func TestAttachFilePermissions(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft() // "desk" has uploaded a (in i1) and b (in i2, which is restricted to "deputy" and "desk")
@@ -53,7 +53,8 @@ func TestAttachFilePermissions(t *testing.T) {
 		try("desk", "m1", meeting.RemoveDocument{Item: "i3", Document: "c2"}, "")
 		fx.crash()
 		try("clerk", "m1", attach("i1", "d1", "a"), "")
-		// A person removed from the file's meetings loses access, but earlier command results stay the same.
+		// A person who is removed from all meetings that contain the file loses access to the file. The results of that
+		// person's earlier commands do not change.
 		fx.mustSubmit("desk", "m1", meeting.RemoveParticipant{Person: "clerk"})
 		fx.mustSubmit("desk", "m2", meeting.RemoveDocument{Item: "x", Document: "c2"})
 		fx.mustSubmit("desk", "m3", meeting.Create{Description: meeting.Description{Title: "Phiên thứ ba"}})

@@ -108,15 +108,15 @@ func (d *faultyLog) Append(ctx context.Context, b engine.Batch) error {
 	return err
 }
 
-// hasLostReceipts reports whether saving the results of no-op commands has failed. A retry may execute such a command
-// again.
+// hasLostReceipts reports whether the log failed to save the results (receipts) of commands that changed nothing. If
+// so, a retry may execute such a command again.
 func (d *faultyLog) hasLostReceipts() bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.lostReceipts
 }
 
-// fakeFiles holds the uploaded files. Each hash is one character repeated 64 times.
+// fakeFiles maps file hashes to the metadata of uploaded files. Each hash is one character repeated 64 times.
 type fakeFiles map[string]engine.FileInfo
 
 func (a fakeFiles) File(_ context.Context, hash string) (engine.FileInfo, bool, error) {
@@ -141,7 +141,8 @@ type fixture struct {
 	clockOffset  atomic.Int64 // clock offset in nanoseconds
 	registry     *engine.Registry
 	commandCount int
-	// encodeCountByMessage counts the messages encoded as shared frames.
+	// encodeCountByMessage maps each message to the number of times that it was encoded as a frame shared by several
+	// subscribers.
 	encodeCountByMessage map[string]int
 	mu                   sync.Mutex
 }

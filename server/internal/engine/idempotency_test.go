@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// After a lost connection the device resends its commands in order. A resent command that changed nothing the first
-// time must not overwrite later changes.
+// After a lost connection, the device resends its commands in order. A command that changed nothing the first time must
+// not be executed again, because it could then overwrite later changes.
 func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 	open, closed := meeting.SetAudience{ID: "i3"}, meeting.SetAudience{ID: "i3", Restricted: true}
 	vote := func(mark int) meeting.Command {
@@ -80,8 +80,8 @@ func TestNoOpCommandsCauseNoWrite(t *testing.T) {
 	})
 }
 
-// A write fails while the next command is in flight. That command is deferred, so the order is preserved when both are
-// retried.
+// The log write for one command fails while the client's next command is already on its way. The server does not
+// execute the next command yet, so the two commands still run in order when the client retries both.
 func TestOrderIsPreservedAfterRetryableFailure(t *testing.T) { // [C6]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
@@ -105,8 +105,8 @@ func TestOrderIsPreservedAfterRetryableFailure(t *testing.T) { // [C6]
 	})
 }
 
-// A new state-changing command needs no receipt lookup. A duplicate gets its original result in any batch and is not
-// executed twice.
+// The server executes a new state-changing command without searching the log for an earlier result (receipt). A
+// duplicate command still gets its original result and is not executed twice, whichever batch it arrives in.
 func TestCommandWithoutReceiptLookupIsIdempotent(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()

@@ -14,8 +14,9 @@ func layerIDOf(n protocol.StreamName) meeting.LayerID {
 	return meeting.LayerID{Item: meeting.ItemID(n.Item), Document: meeting.DocumentID(n.Document)}
 }
 
-// hiddenLayerEpoch is the placeholder epoch (log history ID) that is sent for a hidden annotation layer. It matches no
-// real epoch, so subscribers get a full snapshot when the layer is shown again.
+// hiddenLayerEpoch is a placeholder that is sent instead of the epoch (the ID of the log's history) for a hidden
+// annotation layer. It never equals a real epoch. When the layer is shown again, clients therefore cannot resume from
+// their position and get a full snapshot.
 const hiddenLayerEpoch = "hidden"
 
 // isLayerHiddenFrom reports whether the stream is an annotation layer whose strokes must not be sent to person.
@@ -92,7 +93,8 @@ func isValidLiveStroke(s protocol.LiveStroke) bool {
 	return err == nil && len(points) <= protocol.MaxLivePoints
 }
 
-// flushLiveStrokes sends the buffered segments of each layer, in one frame for all writers.
+// flushLiveStrokes sends the buffered segments of strokes that are still being drawn. It sends one message per
+// annotation layer, with the segments of everyone who draws on that layer.
 func (a *MeetingActor) flushLiveStrokes() {
 	for stream, segments := range a.presence.liveStrokesByStream {
 		delete(a.presence.liveStrokesByStream, stream)

@@ -184,7 +184,7 @@ func liveStrokePresence(t testingT, id string, from int, points ...ink.Point) pr
 	}}}
 }
 
-// Live strokes are batched, sent to everyone who has the document open, and not stored.
+// Strokes that are still being drawn are sent in batches to everyone who has the document open. They are not stored.
 func TestLiveStrokes(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
@@ -252,7 +252,7 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 		fx.mustSubmit("head", "m1", meeting.LockLayer{Item: "i1", Document: "d1", On: true})
 		checkFrames("locked", member, segment, 0)
 		checkFrames("locked, the chair", head, segment, 1)
-		// When a writer floods the server, only the newest segments are kept.
+		// If one user sends stroke segments too fast, the server keeps only the newest segments.
 		head.takeMessages(t)
 		for n := range 50 {
 			fx.sendPresence(head, layerStream, liveStrokePresence(t, "s", n, ink.Point{X: 1}))

@@ -12,16 +12,17 @@ import (
 var (
 	// ErrStorageFull reports that the disk is full. Nothing was written.
 	ErrStorageFull = errors.New("storage is full")
-	// ErrConflict reports that a sequence number or receipt already exists: another server writes to the log, or a
-	// command is a duplicate.
+	// ErrConflict reports that a sequence number or a command result (receipt) is already in the log. Either another
+	// server is writing to the log, or a command is a duplicate.
 	ErrConflict = errors.New("log: sequence conflict")
 )
 
 // Log is the durable event store. Streams are stored in groups, and the name of a group is called its owner. All
 // streams of a meeting have the owner "meeting/ID", and the room's stream has the owner "room".
 type Log interface {
-	// Load reads a group of streams (see Log for owner). It returns each stream's newest snapshot for reducerVersion,
-	// and all later entries in the order in which they were appended. An unknown owner gives an empty result.
+	// Load reads the group of event streams that has the name owner (see Log). For each stream, it returns the newest
+	// snapshot made with reducerVersion. It also returns all entries after those snapshots, in the order in which they
+	// were appended. An unknown group gives an empty result.
 	Load(ctx context.Context, owner string, reducerVersion int) (LoadResult, error)
 
 	// Append writes b and b.OtherOwners atomically and durably. On success all of it survives a power cut; on error none of
@@ -31,12 +32,12 @@ type Log interface {
 	// Receipt returns the stored result of a command, if there is one.
 	Receipt(ctx context.Context, owner string, k CommandKey) (Receipt, bool, error)
 
-	// StreamsWithFile lists, latest first, the item streams to which the file with this hash was ever added as a
-	// document or version.
+	// StreamsWithFile returns the event streams of the agenda items that have or once had the file with this hash, as a
+	// document or a document version. The latest comes first.
 	StreamsWithFile(ctx context.Context, hash string) (streams []string, err error)
 
-	// SaveSnapshots replaces the snapshots of the given streams and leaves the owner's others alone. Snapshots are
-	// only a cache.
+	// SaveSnapshots replaces the snapshots of the given streams. The other snapshots in the stream group (owner) are
+	// not changed. Snapshots are only a cache.
 	SaveSnapshots(ctx context.Context, owner string, reducerVersion int, snapshots []Snapshot) error
 
 	// Summaries returns the latest summary of every meeting.
@@ -45,8 +46,8 @@ type Log interface {
 	// Tasks returns the matching task rows, ordered by ID.
 	Tasks(ctx context.Context, filter TaskFilter) ([]TaskRow, error)
 
-	// Epoch returns the random ID of the log's current history. The ID changes if the log differs from the one that the
-	// server last closed, as after a restore.
+	// Epoch returns the random ID of the log's current history. The ID changes if the log was modified or replaced
+	// after the server last closed it, for example by a restore from backup.
 	Epoch(ctx context.Context) (string, error)
 
 	// RenewEpoch gives the log a new history ID (epoch) and returns it.

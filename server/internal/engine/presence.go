@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// presenceInterval is how often presence changes are sent. They are coalesced into one frame, so the cost does not grow
-// with the audience.
+// presenceInterval is how often changes of transient state, such as the presenter's viewport, are sent. The changes in
+// one interval are combined into one message, so the cost does not grow with the audience.
 const presenceInterval = 50 * time.Millisecond
 
 // presence holds transient state that is never logged: who follows the presenter, and the presenter's viewport.
@@ -167,8 +167,8 @@ func (a *MeetingActor) flushPresence() {
 	}
 }
 
-// sendFollowerCounts sends follower counts to the presenter and the chair. A person with several devices counts once,
-// and follows if any device does.
+// sendFollowerCounts tells the presenter and the chair how many people follow the presenter's page. A person with
+// several devices is counted once, and is a follower if any of the devices follows the presenter.
 func (a *MeetingActor) sendFollowerCounts(item string, i *itemPresence, feed *streamFeed) {
 	presenter := a.state.Contents[meeting.ItemID(item)].Presenter
 	people := map[meeting.PersonID]bool{}

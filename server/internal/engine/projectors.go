@@ -9,11 +9,12 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// closedMeetingProjectorListDuration is how long a closed meeting stays in the projectors' list, so that they can show
-// that it has ended.
+// closedMeetingProjectorListDuration is how long a closed meeting stays in the meeting list of projector accounts.
+// During this time, a projector can show that the meeting has ended.
 const closedMeetingProjectorListDuration = 12 * time.Hour
 
-// refreshProjectors updates the list of projectors and unsubscribes accounts that no longer are one.
+// refreshProjectors updates the meeting's list of projector accounts. It unsubscribes accounts that are no longer
+// projectors.
 func (a *MeetingActor) refreshProjectors() {
 	projectors := a.options.projectors()
 	if slices.Equal(projectors, a.state.RoomProjectors) {

@@ -9,7 +9,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A sitting always opens with the committee's quorum rule.
+// The server ignores a quorum rule that the client sends. A sitting always opens with the rule that is configured for
+// the committee.
 func TestClientQuorumRuleIsIgnored(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()

@@ -15,8 +15,8 @@ type receiptCache struct {
 
 const (
 	maxCachedReceipts = 2048
-	// maxUnsavedReceipts limits the command results that wait for the next write. It is small enough that all of them
-	// stay in the cache.
+	// maxUnsavedReceipts limits how many command results (receipts) may wait for the next log write. The limit is low
+	// enough that every unsaved receipt stays in the receipt cache.
 	maxUnsavedReceipts = maxCachedReceipts/2 - maxRequestsPerBatch
 )
 
@@ -68,9 +68,9 @@ func (a *MeetingActor) isOutOfOrder(c *Command) bool {
 	return err != nil || !answered
 }
 
-// deferReceipts queues the results (receipts) of commands that changed nothing, to be written together with the next
-// state change. Before that change, a retried command sees the same state and gets the same result. After that change
-// the receipt is needed, or the retried command could overwrite newer data.
+// deferReceipts queues the results (receipts) of commands that changed nothing. They are written to the log with the
+// next state change. Until then, a retried command sees an unchanged state and gets its original result again. After
+// the state changes, the stored receipt prevents a retried command from overwriting newer data.
 func (a *MeetingActor) deferReceipts(receipts []Receipt) {
 	for _, r := range receipts {
 		a.receipts.put(r)

@@ -52,7 +52,8 @@ type Options struct {
 	onSummary     func(Summary)
 	storedSummary func(id string) []byte // returns the stored summary body
 	clock         *clock
-	// roomName and projectors return the current values. onProjectorsChanged must not block.
+	// roomName returns the room's current name, and projectors returns its current projector accounts.
+	// onProjectorsChanged must not block.
 	roomName            func() string
 	projectors          func() []roster.PersonID
 	onProjectorsChanged func()
@@ -227,9 +228,9 @@ func (reg *Registry) getOrStartActor(ctx context.Context, id string, create bool
 
 var errNotFound = &meeting.Refusal{Code: meeting.NotFound, What: "meeting"}
 
-// queryActor runs f on a meeting's goroutine. For an unknown meeting it skips f and returns nil, so users cannot
-// distinguish a missing meeting from a forbidden one. If query returns an error, f may still run later, so the caller
-// must not read what f writes.
+// queryActor runs f on a meeting's goroutine. For an unknown meeting, it skips f and returns nil, so users cannot
+// distinguish a missing meeting from a forbidden one. If queryActor returns an error, f may still run later, so the
+// caller must not read what f writes.
 func (reg *Registry) queryActor(ctx context.Context, id string, f func(*MeetingActor)) error {
 	err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error { return actor.runOnActorGoroutine(ctx, func() { f(actor) }) })
 	if errors.Is(err, errNotFound) {
@@ -267,8 +268,8 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 		cmd, err = reg.fillSecretVoteKey(ctx, actor, open, person.ID)
 	}
 	if errors.As(err, &c.refusal) {
-		// Queue the command despite the error. An earlier attempt may have succeeded, and the actor then replies with
-		// the stored result.
+		// Queue the command despite the error. The command may be a retry of one that already succeeded. In that case
+		// the actor replies with the stored result instead of the error.
 		return actor.enqueueRequest(ctx, &c)
 	}
 	if err == nil {
@@ -281,8 +282,8 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 	return actor.enqueueRequest(ctx, &c)
 }
 
-// fillTrustedFields overwrites the fields that clients are not trusted with: names come from the roster, page and byte
-// counts from the uploaded file.
+// fillTrustedFields overwrites the command fields for which the server does not trust the client's values. It takes
+// people's names from the roster, and page counts and file sizes from the uploaded file.
 func (reg *Registry) fillTrustedFields(ctx context.Context, c meeting.Command, actor roster.Person) (meeting.Command, error) {
 	switch c := c.(type) {
 	case meeting.Create:
@@ -330,7 +331,8 @@ func withRosterDetails(p meeting.Participant, r roster.Person) meeting.Participa
 	return p
 }
 
-// Subscribe subscribes sub to a stream. It receives one stream message, then every later event.
+// Subscribe subscribes sub to an event stream. The subscriber first receives one message with a snapshot or the events
+// that it missed. It then receives every later event.
 func (reg *Registry) Subscribe(ctx context.Context, sub Subscriber, position protocol.Position) error {
 	name, ok := protocol.ParseStream(position.Stream)
 	ok = ok && !name.Private

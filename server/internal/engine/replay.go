@@ -14,7 +14,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// ErrReplayMismatch reports that stored data is not what the events produce.
+// ErrReplayMismatch reports that a stored snapshot, summary or task row differs from the result of replaying the logged
+// events.
 var ErrReplayMismatch = errors.New("it differs from the replayed events")
 
 // Replay rebuilds the state of one group of streams from its events alone, so that the stored snapshots and summaries
@@ -24,12 +25,12 @@ type Replay interface {
 	ReducerVersion() int
 	// Apply applies the next entry, in log order.
 	Apply(e Entry) error
-	// Check returns an error unless s is the current state of its stream.
+	// Check returns an error if snapshot s differs from the state that the replay has built for the snapshot's stream.
 	Check(s Snapshot) error
 }
 
-// NewReplay returns a *MeetingReplay, a *TasksReplay or a replay of the roster, depending on the name of the stream
-// group (owner). It returns nil for a group that the server never loads.
+// NewReplay returns the Replay for the group of event streams that has the name owner. Depending on the name, this is a
+// *MeetingReplay, a *TasksReplay or a replay of the roster. It returns nil for a group that the server never loads.
 func NewReplay(owner string) Replay {
 	name, ok := protocol.ParseStream(owner)
 	switch {
@@ -82,7 +83,8 @@ func (r *MeetingReplay) Check(s Snapshot) error {
 // Summary returns the body of the meeting's row in the meeting list.
 func (r *MeetingReplay) Summary() ([]byte, error) { return summaryOf(r.ID, r.State) }
 
-// CheckSummary returns an error unless body is equivalent to Summary.
+// CheckSummary returns an error if body, a stored row of the meeting list, is not equivalent to the row that the
+// Summary method builds from the replayed events.
 func (r *MeetingReplay) CheckSummary(body []byte) error {
 	want, err := r.Summary()
 	if err != nil {
@@ -165,7 +167,8 @@ func (r *rosterReplay) Check(s Snapshot) error {
 	return CheckSnapshot(s.State, r.state, roster.Restore)
 }
 
-// CheckSnapshot returns an error unless stored restores to the replayed state.
+// CheckSnapshot decodes a stored snapshot and returns an error if the result differs from the state built by replaying
+// the events.
 func CheckSnapshot[S interface{ Snapshot() ([]byte, error) }](stored []byte, replayed S, restore func([]byte) (S, error)) error {
 	want, err := replayed.Snapshot()
 	if err != nil {
@@ -180,9 +183,9 @@ func CheckSnapshot[S interface{ Snapshot() ([]byte, error) }](stored []byte, rep
 	})
 }
 
-// checkSameState compares two JSON encodings of a state. If the bytes differ, it normalizes both with roundTrip and
-// compares again. roundTrip must use the server's own decoder, because a generic decoder treats duplicate keys and
-// letter case differently.
+// checkSameState compares the JSON of a stored state with the JSON of a replayed state. If the bytes differ, it decodes
+// and re-encodes both with roundTrip and compares them again. roundTrip must use the server's decoder for that state,
+// because a generic decoder treats duplicate keys and letter case differently.
 func checkSameState(stored, want []byte, roundTrip func([]byte) ([]byte, error)) error {
 	if bytes.Equal(stored, want) {
 		return nil
@@ -205,8 +208,8 @@ func checkSameState(stored, want []byte, roundTrip func([]byte) ([]byte, error))
 	return nil
 }
 
-// emptyAsNull replaces empty arrays and objects by null. Whether a slice or map is nil
-// or empty depends on whether the state was restored from a snapshot in between.
+// emptyAsNull replaces empty arrays and objects in decoded JSON with null, so that nil and empty values compare as
+// equal. Restoring a state from a snapshot can change a slice or map from nil to empty, or the reverse.
 func emptyAsNull(tree any) any {
 	switch v := tree.(type) {
 	case []any:

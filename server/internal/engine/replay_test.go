@@ -15,8 +15,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// TestReplayedStateEqualsLiveState runs random commands with disk failures and restarts. The state must survive
-// restarts and equal a replay of the log, and retried commands must get the same result without changing anything.
+// TestReplayedStateEqualsLiveState runs random commands with disk failures and restarts. The state must survive each
+// restart and must equal the state built by replaying the log. A retried command must get its original result and
+// change nothing.
 func TestReplayedStateEqualsLiveState(t *testing.T) { // [R3] [C4] [C6]
 	rapid.Check(t, func(t *rapid.T) {
 		fx := newFixture(t)
@@ -215,7 +216,7 @@ func generateRandomCommand(t *rapid.T) issuedCommand {
 	}
 }
 
-// namedVotePlan returns the plan of a named vote in which voters may change their ballots.
+// namedVotePlan returns the plan of a vote that records each voter's name and lets voters change their ballots.
 func namedVotePlan(live, closes bool) meeting.VotePlan {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: poll.NamedAfterResult, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule, AllowChanges: true}

@@ -20,7 +20,7 @@ import (
 	"phonghop/shared/replica"
 )
 
-// testClient is a device with its replica.
+// testClient simulates a device. It has a replica, which is the device's local copy of the server's state.
 type testClient struct {
 	fixture    *fixture
 	personID   string
@@ -103,7 +103,7 @@ func (s *testClient) failOnError(err error) {
 	}
 }
 
-// receive takes up to n messages, and reports how many there were.
+// receive processes up to n pending messages from the server and returns how many it processed.
 func (s *testClient) receive(n int) (received int) {
 	for ; s.conn != nil && received < n; received++ {
 		s.conn.mu.Lock()
@@ -158,9 +158,9 @@ func (s *testClient) submit(id string, n int, c meeting.Command) {
 	s.applyEffects(e)
 }
 
-// TestReplicasConvergeWithRegistry runs replicas over unreliable connections with disk failures and restarts. In the
-// end all replicas converge, every command is answered, refused commands leave no trace, and each device's order is
-// preserved.
+// TestReplicasConvergeWithRegistry runs several devices over unreliable connections, with disk failures and server
+// restarts. In the end, each device's local copy of the state (replica) equals the server's state. Every command has an
+// answer, refused commands have no effect, and each device's commands ran in order.
 func TestReplicasConvergeWithRegistry(t *testing.T) { // [R3] [C3] [C4] [C6] [C9] [A5]
 	cmds := rapid.Custom(generateRandomCommand)
 	for seed := range 60 {

@@ -91,8 +91,9 @@ func TestResume(t *testing.T) { // [R2]
 			"another history": {at("epoch-0", last), 0, true},
 		}
 		check("live", all)
-		// Events covered by a snapshot are not reloaded. A killed server has an intermediate snapshot; one that shut
-		// down cleanly has a final one.
+		// After a restart, the server does not reload events that are older than its last snapshot. A killed server has
+		// only a snapshot from partway through the log. A server that shut down cleanly has a snapshot of the final
+		// state.
 		fx.crash()
 		all["far behind"] = resumeCase{all["far behind"].position, 0, true}
 		check("after a crash", all)
@@ -102,7 +103,8 @@ func TestResume(t *testing.T) { // [R2]
 	})
 }
 
-// A rolled-back log reuses sequence numbers, so clients holding the old ones must not resume.
+// After the log is rolled back, new events reuse the sequence numbers of the lost events. A client that received the
+// lost events must therefore not resume from its old position.
 func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
@@ -250,7 +252,8 @@ func TestUnsubscribeAndLeave(t *testing.T) { // [S4]
 	})
 }
 
-// A few missed events can exceed the message size limit. Sending them would disconnect the client on every retry.
+// Even a few missed events can together exceed the message size limit. The server must not send them in one message,
+// because the client would be disconnected on every attempt to resume.
 func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()

@@ -19,7 +19,8 @@ const (
 	meetingListNotifyInterval = 300 * time.Millisecond
 )
 
-// RosterActor serializes changes to the room's stream: its name and its people. It is safe for concurrent use.
+// RosterActor applies changes to the room's name and list of people, one change at a time. It is safe for concurrent
+// use.
 type RosterActor struct {
 	options            Options
 	encoder            frameEncoder

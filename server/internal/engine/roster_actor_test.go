@@ -117,7 +117,7 @@ func TestCancelledCallerDoesNotRaceWithActor(t *testing.T) {
 	})
 }
 
-// A meeting's start and end times do not change with other updates to the list.
+// A meeting's start and end times in the meeting list stay unchanged when the list entry is updated for other reasons.
 func TestMeetingListHasSittingTimes(t *testing.T) { // [H14]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
@@ -185,7 +185,7 @@ func TestUnknownPersonIsRefused(t *testing.T) { // [C8]
 				t.Errorf("%q: %+v", id, r)
 			}
 		}
-		// The creator sent by the client is ignored.
+		// The server ignores the Creator field that the client sends.
 		create.Creator = meeting.Participant{Person: "head", Name: "x"}
 		fx.mustSubmit("desk", "m3", create)
 		var s meeting.State

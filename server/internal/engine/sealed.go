@@ -6,15 +6,17 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// serverOnlyStreamPrefix starts the names of server-only streams, one per item with hidden ballots or results. They
-// are stored like other streams, but the protocol cannot name them, so no client can subscribe.
+// serverOnlyStreamPrefix is the name prefix of event streams that only the server reads. Each agenda item with hidden
+// ballots or results has one such stream. They are stored like other streams. No client can subscribe to them, because
+// the protocol does not accept their names.
 const serverOnlyStreamPrefix = "sealed/"
 
 func serverOnlyStreamName(meeting, item string) string {
 	return serverOnlyStreamPrefix + meeting + "/" + item
 }
 
-// parseLogStream parses a stream name from the log, including sealed streams.
+// parseLogStream parses a stream name from the log. It also accepts the names of server-only ("sealed") streams, which
+// clients cannot subscribe to.
 func parseLogStream(stream string) (name protocol.StreamName, sealed, ok bool) {
 	if rest, isSealed := strings.CutPrefix(stream, serverOnlyStreamPrefix); isSealed {
 		name, ok = protocol.ParseStream("item/" + rest)

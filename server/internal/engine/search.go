@@ -58,7 +58,8 @@ func (m SearchableMeeting) matchesUnit(q text.Query) bool {
 	return q.Phrase() == "" || m.entry.index.MatchesUnit(m.entry.state, m.viewer, q)
 }
 
-// FindText returns the first matches of q in the meeting's text that the person may see.
+// FindText searches the parts of the meeting's text that the searching person may see. It returns the first matches of
+// q, up to limit.
 func (m SearchableMeeting) FindText(q text.Query, limit int) []protocol.MeetingHit {
 	return m.entry.index.Find(m.entry.state, m.viewer, q, limit)
 }
@@ -82,8 +83,8 @@ type searchEntry struct {
 	index        search.Index
 }
 
-// newSearchEntry keeps only the parts of s that search needs. Strokes and votes of hundreds of meetings would use too
-// much memory.
+// newSearchEntry builds a search entry from only the parts of s that search needs. Keeping the strokes and votes of
+// hundreds of meetings would use too much memory.
 func newSearchEntry(s meeting.State, stateVersion uint64) *searchEntry {
 	trimmed := meeting.State{Description: s.Description, Phase: s.Phase, People: s.People, Agenda: s.Agenda, Items: s.Items,
 		Contents: make(map[meeting.ItemID]meeting.Content, len(s.Contents))}
@@ -123,9 +124,9 @@ func (s *searchCache) put(id string, entry *searchEntry) *searchEntry {
 	return entry
 }
 
-// searchEntryFor returns the up-to-date search entry of a meeting. If the meeting's actor is running, it asks the
-// actor, so revoked access applies immediately. Otherwise the meeting cannot change, so it reads the log once and
-// starts no actor.
+// searchEntryFor returns the up-to-date search entry of a meeting. If the meeting's actor is running, the entry comes
+// from the actor, so that revoked access takes effect immediately. A meeting without a running actor cannot change. In
+// that case searchEntryFor reads the log once and does not start an actor.
 func (reg *Registry) searchEntryFor(ctx context.Context, id string) (*searchEntry, error) {
 	if actor := reg.runningActor(id); actor != nil {
 		var state meeting.State

@@ -48,7 +48,7 @@ func (fx *fixture) checkSearchMatchesAccess(when string) {
 	}
 }
 
-// Search uses the user's current permissions, for both loaded and stored meetings.
+// Search applies the user's current permissions, both to meetings in memory and to meetings that are only in the log.
 func TestSearchRespectsAccess(t *testing.T) { // [H24a] [A1] [A2]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
@@ -78,8 +78,8 @@ func TestSearchRespectsAccess(t *testing.T) { // [H24a] [A1] [A2]
 	})
 }
 
-// Search matches titles, kinds, venues, document titles and the current conclusion. Restricted items match only for
-// their audience.
+// Search matches meeting titles, kinds, venues, document titles and the current conclusion. A restricted agenda item is
+// found only by the people who may see it.
 func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()

@@ -14,11 +14,12 @@ import (
 
 const (
 	eventsBetweenSnapshotChecks = 500 // events between checks for due snapshots
-	// A snapshot is rewritten once the newer events reach 1/snapshotGrowthDivisor of its size, so a large layer is not
-	// rewritten for a few strokes.
+	// A stream's snapshot is saved again when the events after it total 1/snapshotGrowthDivisor of the snapshot's size.
+	// A few new strokes therefore do not cause a large annotation layer to be saved again.
 	snapshotGrowthDivisor = 4
-	// maxSnapshotWriteBytes limits the snapshot data in one database write. A command therefore waits for at most one
-	// such write, or for one snapshot that is larger than this limit.
+	// maxSnapshotWriteBytes limits the snapshot data in one database write. Commands must wait while snapshots are
+	// written, and the limit keeps that wait short. A single snapshot that is larger than the limit is still written in
+	// one piece.
 	maxSnapshotWriteBytes = 256 << 10
 )
 
@@ -80,8 +81,8 @@ type pendingSnapshot struct {
 	encode func() ([]byte, error)
 }
 
-// snapshotsToSave lists the streams that have grown by 1/divisor of their snapshot size. With divisor 0, any change
-// counts.
+// snapshotsToSave lists the streams whose new events total at least 1/divisor of the size of the stored snapshot. If
+// divisor is 0, it lists every stream that has changed.
 func (a *MeetingActor) snapshotsToSave(divisor int64) (out []pendingSnapshot) {
 	for name, f := range a.feedByStream {
 		if f.seq == f.storedSnapshot.seq || f.storedSnapshot.seq > 0 && f.storedSnapshot.eventBytesSinceSnapshot*divisor < f.snapshotBytes.Load() && divisor > 0 {
@@ -122,8 +123,8 @@ func (a *MeetingActor) writeSnapshots(snapshots []pendingSnapshot) (ok bool) {
 	return true
 }
 
-// snapshotEncoder returns a function that encodes the stream's current snapshot. States are immutable, so it may run
-// on any goroutine.
+// snapshotEncoder returns a function that encodes the stream's current snapshot. The returned function may run on any
+// goroutine, because the state that it reads is immutable.
 func (a *MeetingActor) snapshotEncoder(stream string) func() ([]byte, error) {
 	s := a.state
 	return func() ([]byte, error) { return snapshotOf(s, stream) }

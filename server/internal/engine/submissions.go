@@ -10,7 +10,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// submissionRequests lists, by person and in agenda order, the items that currently accept submissions.
+// submissionRequests returns a map from person ID to the agenda items for which that person may currently submit
+// documents. The items are in agenda order.
 func submissionRequests(id string, s meeting.State) map[string][]protocol.SubmissionRequest {
 	var out map[string][]protocol.SubmissionRequest
 	for _, item := range s.Agenda {

@@ -8,7 +8,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// subscribeRequest subscribes to a stream and sends its current position in one step, so that no event is missed.
+// subscribeRequest adds a subscriber to an event stream and sends the stream's current position to that subscriber.
+// Both happen in one step, so that the subscriber misses no event.
 type subscribeRequest struct {
 	subscriber Subscriber
 	name       protocol.StreamName
@@ -54,7 +55,8 @@ func (s *subscribeRequest) reply(msg protocol.Message) {
 	s.subscriber.Deliver(frame)
 }
 
-// isItemStream reports whether name is an item's main stream, whose subscribers are counted.
+// isItemStream reports whether name is the main event stream of an agenda item. The server counts the subscribers of
+// such streams.
 func isItemStream(name protocol.StreamName) bool {
 	return name.Item != "" && name.Document == "" && !name.Secretariat
 }

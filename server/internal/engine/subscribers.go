@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// subscriberSet holds a stream's subscribers in arrival order, so that existing clients are served before a burst of
-// new ones. The zero value is empty.
+// subscriberSet contains a stream's subscribers in the order in which they subscribed. When many new clients connect at
+// once, the earlier clients therefore still get each message first. The zero value is an empty set.
 type subscriberSet struct {
 	order   []Subscriber
 	members map[Subscriber]struct{}

@@ -12,14 +12,14 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A meeting must always have someone who can run it. The engine reports when everyone who may chair is disconnected,
-// and reassigns meetings whose secretaries were removed from the roster.
+// A meeting must always have someone who can run it. The engine reports when everyone who may chair a meeting is
+// disconnected. It also gives a meeting a new secretary if all its secretaries were removed from the roster.
 
 const (
 	// chairCheckInterval is how often the chair's connection is checked during a sitting.
 	chairCheckInterval = 5 * time.Second
-	// chairAbsenceTimeout is how long the chair may be offline before it is reported. It allows for Wi-Fi roaming and
-	// app restarts.
+	// chairAbsenceTimeout is how long the chair may be offline before the server reports the chair as absent. The delay
+	// avoids false reports when a device changes Wi-Fi access points or the app restarts.
 	chairAbsenceTimeout = 20 * time.Second
 )
 
@@ -62,8 +62,8 @@ func (reg *Registry) ReassignOrphanedMeetings(ctx context.Context, successor ros
 	return reg.reassignOrphanedMeetings(ctx, successor, func(summaryBody) bool { return true })
 }
 
-// reassignOrphanedMeetings implements ReassignOrphanedMeetings. Meetings that still have a secretary are handled only
-// if include returns true.
+// reassignOrphanedMeetings implements ReassignOrphanedMeetings. It repairs every meeting that has no secretary. A
+// meeting that still has a secretary is repaired only if the include callback returns true for it.
 func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, successor roster.Person, include func(summaryBody) bool) error {
 	people := reg.rosterActor.State().People
 	removedByMeeting := map[string][]meeting.PersonID{}
@@ -98,8 +98,9 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, successor ros
 	return nil
 }
 
-// reassignOrphanedMeetingsAtStart finishes reassignments that a shutdown interrupted, with the first administrator as
-// successor. Closed meetings are handled only if they have no secretary.
+// reassignOrphanedMeetingsAtStart repairs meetings that lost their secretaries or readers, in case a shutdown
+// interrupted the repair. The first administrator becomes the secretary of each meeting that has none. A closed meeting
+// is repaired only if it has no secretary.
 func (reg *Registry) reassignOrphanedMeetingsAtStart(ctx context.Context) {
 	for _, p := range reg.rosterActor.State().SortedPeople() {
 		if !p.Admin {

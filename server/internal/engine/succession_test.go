@@ -32,8 +32,8 @@ func (fx *fixture) disconnect(subscriber *fakeSubscriber) {
 	fx.waitIdle("m1")
 }
 
-// When the chair's device disconnects, the participants are notified. A secretary can then chair in their own name,
-// until the chair returns and takes control back.
+// When the chair's device disconnects, the participants are notified. A secretary can then chair the meeting until the
+// chair returns and takes control back. The secretary's actions are recorded under the secretary's name.
 func TestChairDisconnects(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
@@ -70,7 +70,8 @@ func TestChairDisconnects(t *testing.T) {
 	})
 }
 
-// The chair's return clears the absence notice. A handover to a deputy is not recorded on anyone's behalf.
+// When the chair reconnects, the notice that the chair is absent is cleared. When control is handed to a deputy, the
+// event does not say that it was done on behalf of another person.
 func TestChairReconnects(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
@@ -89,7 +90,7 @@ func TestChairReconnects(t *testing.T) {
 	})
 }
 
-// When the last secretary of a draft meeting is removed from the room, the meeting is reassigned.
+// When the last secretary of a draft meeting is removed from the room, the meeting gets a new secretary.
 func TestAMeetingIsNeverWithoutSecretary(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()
@@ -115,8 +116,8 @@ func TestAMeetingIsNeverWithoutSecretary(t *testing.T) {
 	})
 }
 
-// When the last reader of a restricted item is removed, the meeting's secretary gets access, but not while another
-// reader remains.
+// When the last person who may read a restricted agenda item is removed, the meeting's secretary gets access to the
+// item. The secretary gets no access while another reader remains.
 func TestARestrictedItemIsNeverWithoutAReader(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()

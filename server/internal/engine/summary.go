@@ -12,16 +12,17 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// summaryBody is a meeting's stored entry in the meeting list. verify-log compares it with a
-// replay, so a new field needs the stored rows rebuilt (see verifylog.EnsureBaseline).
+// summaryBody is a meeting's stored entry in the meeting list. The verify-log command compares each stored entry with
+// one rebuilt from the events. After adding a field, the stored entries must be rebuilt, or the comparison fails (see
+// verifylog.EnsureBaseline).
 type summaryBody struct {
 	protocol.MeetingSummary
 	RolesByPerson map[string][]string `json:"people"` // roles by person
-	// RSVPByPerson holds the replies to the invitation, by person.
+	// RSVPByPerson maps a person's ID to that person's reply to the invitation.
 	RSVPByPerson map[string]string `json:"answers,omitempty"`
 	// HasPendingVote is true if the meeting's actor must be running so that it can close or count a vote.
 	HasPendingVote bool `json:"due,omitempty"`
-	// SubmissionRequests holds the open submission requests, by person.
+	// SubmissionRequests maps a person's ID to the open requests for that person to submit documents.
 	SubmissionRequests map[string][]protocol.SubmissionRequest `json:"to_hand_in,omitempty"`
 }
 
@@ -61,8 +62,9 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 	return out, nil
 }
 
-// affectsSummary reports whether an event may change the meeting's list entry. It is false for the frequent events of a
-// running meeting, because rebuilding the entry takes time for each participant.
+// affectsSummary reports whether an event may change the meeting's entry in the meeting list. It returns false for the
+// frequent events of a running meeting. Rebuilding the entry for those events would be slow, because the cost grows
+// with the number of participants.
 func affectsSummary(e meeting.Event) bool {
 	if e.Document != "" || e.Sealed {
 		return false
@@ -115,12 +117,13 @@ func (reg *Registry) Meetings(person string) []protocol.MeetingSummary {
 	return out
 }
 
-// closedMeetingTakeoverPeriod is how long other secretaries can still take over a closed meeting, for example to add
-// missing conclusions.
+// closedMeetingTakeoverPeriod is how long after a meeting closes another user can still become its secretary, for
+// example to add missing conclusions.
 const closedMeetingTakeoverPeriod = 90 * 24 * time.Hour
 
-// TakeoverCandidates lists the meetings of which person is not a secretary. Each entry names the meeting's
-// secretaries. Unfinished meetings come first, by start time; recently closed meetings follow, latest first.
+// TakeoverCandidates lists the meetings that the person could take over, which are those where the person is not yet a
+// secretary. Each entry lists the meeting's current secretaries. Unfinished meetings come first, by start time.
+// Recently closed meetings follow, latest first.
 func (reg *Registry) TakeoverCandidates(person string) (out []protocol.TakeoverCandidate) {
 	now := reg.Now()
 	reg.mu.Lock()
@@ -182,8 +185,8 @@ func isSittingInterrupted(phase string) bool {
 	return phase == string(meeting.Paused) || phase == string(meeting.Adjourned) || isClosed(phase)
 }
 
-// SittingStatus reports whether any meeting is in session, including its breaks. breaks counts how often meetings have
-// been paused, adjourned or closed since Open.
+// SittingStatus reports whether any meeting is in session; a meeting that is on a break is still in session. The second
+// result is the number of times that meetings were paused, adjourned or closed since the registry was opened.
 func (reg *Registry) SittingStatus() (active bool, breaks uint64) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()

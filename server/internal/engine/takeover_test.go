@@ -39,7 +39,8 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 	})
 }
 
-// A finished meeting can still be taken over for a while. It is listed after upcoming meetings.
+// For a limited time after a meeting has finished, another user can still become its secretary. In the list of meetings
+// to take over, finished meetings come after upcoming ones.
 func TestFinishedMeetingCanBeTakenOver(t *testing.T) { // [C35] [H14]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()

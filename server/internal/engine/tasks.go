@@ -22,8 +22,9 @@ const (
 	rootTaskStreamPrefix       = "task/" // followed by the root task's ID; clients cannot name it
 )
 
-// Tasks executes all task commands, one at a time. A top-level task and its subtasks (a family) share one server-only
-// stream. The same transaction copies each event to the streams of the people involved.
+// Tasks executes all task commands, one at a time. A top-level task and its subtasks (a family) share one event stream,
+// which only the server reads. Each event is also copied to the task stream of every person involved, in the
+// transaction that stores the event.
 type Tasks struct {
 	registry   *Registry
 	background sync.WaitGroup // background work
@@ -50,12 +51,13 @@ func newTasks(reg *Registry) *Tasks {
 type TaskCommand struct {
 	Key     CommandKey
 	Payload task.Command
-	// AfterCommandID is the id of an earlier command of the same client, as in Command.
+	// AfterCommandID is the ID of an earlier command from this client that must finish first. See
+	// Command.AfterCommandID.
 	AfterCommandID string
 }
 
-// Do executes a command. If the result has positions, the change is durable and visible. An error means that the room
-// is closed or ctx is done, and the command may be retried.
+// Do executes a task command. If the result contains stream positions, the change is durable and visible to readers. An
+// error means that the room is closed or ctx is done; the command may then be retried.
 func (t *Tasks) Do(ctx context.Context, c TaskCommand) (Result, error) {
 	who := t.registry.rosterActor.State().People[roster.PersonID(c.Key.PersonID)]
 	if who.ID == "" {
@@ -113,8 +115,8 @@ type resolvedTaskCommand struct {
 	refusal   *meeting.Refusal
 }
 
-// decide returns the command's events. Permission errors come before refusals that depend on the server's data, so that
-// an unauthorized user learns nothing about that data.
+// decide returns the events that the command produces, or a refusal. It checks permissions before it checks the command
+// against the server's data, so that a refusal tells an unauthorized user nothing about that data.
 func (o resolvedTaskCommand) decide(list task.List, at time.Time) ([]task.Event, error) {
 	if o.refusal == nil {
 		return task.Decide(list, o.actor, o.resolved, at)
@@ -160,7 +162,8 @@ func (t *Tasks) now() time.Time {
 	return laterTime(t.registry.options.clock.now().UTC().Truncate(time.Millisecond), t.lastEventAt)
 }
 
-// rootTaskStreamOf returns the stream that c's task shares with its top-level task and subtasks.
+// rootTaskStreamOf returns the event stream that stores the task of command c. One stream stores a top-level task and
+// all its subtasks.
 func (t *Tasks) rootTaskStreamOf(ctx context.Context, c task.Command) (*taskStream, error) {
 	ids := []task.ID{c.TaskID()}
 	if assign, ok := c.(task.Assign); ok && assign.Parent != "" {

@@ -22,13 +22,14 @@ type TaskQuery struct {
 	IncludeFinished bool   // also list finished tasks
 	OnlyOwn         bool   // only tasks that involve the person
 	// ForPublicReview selects the tasks whose progress is reviewed in front of everyone at a meeting of kind
-	// MeetingKind. These are the top-level tasks, open or recently finished, from unrestricted items of meetings of
-	// that kind. Such meetings have the same participants.
+	// MeetingKind. These are the open or recently finished top-level tasks from unrestricted agenda items of meetings
+	// of that kind. All meetings of one kind have the same participants.
 	ForPublicReview bool
 	MeetingKind     string
 }
 
-// finishedTaskReviewPeriod is how long a finished task stays in the review.
+// finishedTaskReviewPeriod is how long a finished task stays in the list of tasks whose progress is reviewed at
+// meetings.
 const finishedTaskReviewPeriod = 40 * 24 * time.Hour
 
 // ListForBoard lists the tasks that person may browse, in order of assignment and without their progress history. It
@@ -120,8 +121,8 @@ func (reg *Registry) meetingsManagedBy(person roster.PersonID) (out []string) {
 	return out
 }
 
-// visibleTaskSourceFilter returns a predicate for the task sources that person may see in a meeting. It loads the
-// meeting lazily, as most have no tasks.
+// visibleTaskSourceFilter returns a function that reports whether the person may see the part of a meeting that a task
+// comes from. The meeting is loaded only on the first call, because most meetings have no tasks.
 func (reg *Registry) visibleTaskSourceFilter(ctx context.Context, person roster.PersonID, id string) func(task.Source) bool {
 	known := map[meeting.ItemID]bool{}
 	return func(source task.Source) bool {

@@ -23,7 +23,8 @@ type taskChanges struct {
 	byStream map[string]*streamChange
 }
 
-// add appends event e to the named stream. after is the task with e applied. load loads the stream on first use.
+// add appends event e to the task stream with the given name. The after argument is the task's state once e is applied.
+// The load callback loads the stream if this is its first change.
 func (c *taskChanges) add(name, command string, e task.Event, after task.Task, load func(name string) (*taskStream, error)) error {
 	change := c.byStream[name]
 	if change == nil {
@@ -81,7 +82,7 @@ func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command str
 	return plan, nil
 }
 
-// taskRowOf returns the index row of a task, which omits its steps.
+// taskRowOf returns the row that represents a task in the task index. The row omits the task's progress history.
 func taskRowOf(t task.Task) (TaskRow, error) {
 	t.Steps, t.Result = nil, task.Step{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.Result.At}
 	row := TaskRow{
@@ -156,7 +157,7 @@ func (t *Tasks) saveSnapshot(ctx context.Context, f *taskStream) {
 	f.eventsSinceSnapshot = 0
 }
 
-// subscribe subscribes sub to its own task stream.
+// subscribe subscribes sub to the task stream of the person who is connected through sub.
 func (t *Tasks) subscribe(ctx context.Context, sub Subscriber, position protocol.Position) error {
 	refuse := func(code string) error {
 		frame, err := frameEncoder{}.encodeFrame(subscriptionRefusedMessage(position.Stream, code))

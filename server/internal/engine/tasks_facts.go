@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// taskActor returns a person's task permissions. Chairs and administrators may assign tasks in their own name, and a
-// meeting's secretary in the name of its chairs.
+// taskActor returns a person's task permissions. Chairs and administrators may assign tasks on their own behalf. A
+// meeting's secretary may assign tasks on behalf of that meeting's chairs.
 func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task.Command) (task.Actor, error) {
 	a := task.Actor{Person: person.ID, IsAdmin: person.Admin, MayAssign: person.Admin}
 	assign, ok := c.(task.Assign)
@@ -44,8 +44,9 @@ func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task
 	return a, err
 }
 
-// fillTrustedTaskFields overwrites the fields that clients are not trusted with: names come from the roster, page and
-// byte counts from the user's own uploads. The user must be able to see the task's source.
+// fillTrustedTaskFields overwrites the command fields for which the server does not trust the client's values. It takes
+// names from the roster, and page counts and file sizes from files that the user uploaded. The user must be allowed to
+// see the meeting or item that the task comes from.
 func (reg *Registry) fillTrustedTaskFields(ctx context.Context, person roster.Person, c task.Command) (task.Command, error) {
 	var err error
 	switch c := c.(type) {
@@ -148,8 +149,8 @@ func (reg *Registry) fillTaskFileMetadata(ctx context.Context, person roster.Per
 	return files, nil
 }
 
-// onPersonRemoved records in the background, on all of a person's open tasks, that they were removed from the roster.
-// Work interrupted by shutdown resumes at the next start.
+// onPersonRemoved is called when a person is removed from the roster. It records the removal on each of the person's
+// open tasks, in the background. If a shutdown interrupts this work, the work resumes at the next start.
 func (t *Tasks) onPersonRemoved(person roster.PersonID) {
 	t.runInBackground(func() {
 		rows, err := t.registry.options.Log.Tasks(context.Background(), TaskFilter{Person: string(person), OnlyOpen: true})
@@ -183,7 +184,8 @@ func (t *Tasks) markPersonRemoved(c task.RemovePerson) error {
 	return err
 }
 
-// reconcileRemovedPeople updates the tasks of people whose removal was interrupted by a shutdown.
+// reconcileRemovedPeople finds people who were removed from the roster but whose tasks were not updated before a
+// shutdown. It records the removal on those tasks.
 func (t *Tasks) reconcileRemovedPeople() {
 	t.runInBackground(func() {
 		rows, err := t.registry.options.Log.Tasks(context.Background(), TaskFilter{OnlyOpen: true})

@@ -51,7 +51,8 @@ func (fx *fixture) tasksOf(person string) task.List {
 	return b
 }
 
-// A task that the secretary records for the chair reaches the assignee at once, or on reconnection.
+// The secretary creates a task on behalf of the chair. A connected assignee receives the task at once, and an offline
+// assignee receives it after reconnecting.
 func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()

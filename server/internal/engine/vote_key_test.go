@@ -7,8 +7,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// A vote may be changed to secret after the server has looked up the key for the open command. The vote must not open
-// without a key.
+// The server looks up a vote's key before it executes the command that opens the vote. If the vote is changed to secret
+// between these two steps, the command has no key. The vote must then not open.
 func TestSecretVoteIsNotOpenedWithoutKey(t *testing.T) {
 	for _, c := range []struct {
 		mode    poll.Mode
@@ -33,8 +33,8 @@ func TestSecretVoteIsNotOpenedWithoutKey(t *testing.T) {
 	}
 }
 
-// A vote's key comes from the ballot box. The server ignores a key from the client even for a non-secret vote, because
-// the vote may become secret before the command is executed.
+// Only the ballot box may supply a vote's key. The server ignores a key from the client even for a non-secret vote,
+// because the vote may become secret before the command is executed.
 func TestClientVoteKeyIsIgnored(t *testing.T) {
 	v := meeting.Voting{ID: "v", State: meeting.Prepared, Plan: meeting.VotePlan{Poll: poll.Poll{Mode: poll.NamedAfterResult}}}
 	l := &MeetingActor{id: "m", inbox: make(chan request)}

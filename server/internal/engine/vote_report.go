@@ -13,9 +13,11 @@ type VoteReport struct {
 	VoteView
 	// VoteRecord holds the vote's details at the time of counting. Before counting, it holds the current details.
 	meeting.VoteRecord
-	// People holds all participants, with the details from VoteRecord where it has them.
+	// People contains all participants, keyed by person ID. For a person who appears in VoteRecord, it uses the details
+	// stored there.
 	People map[meeting.PersonID]meeting.Participant
-	// BallotTimes holds when each ballot visible to the person was cast.
+	// BallotTimes maps each voter to the time at which the voter cast a ballot. It includes only the ballots that the
+	// reader of the report may see.
 	BallotTimes map[meeting.PersonID]time.Time
 }
 

@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// Ballot times are revealed together with the choices, and earlier only to the voter, because the order of arrival
-// could identify voters.
+// The time of a ballot is revealed to others only when the voters' choices are revealed. Before that, only the voter
+// sees it, because the order in which ballots arrived could reveal who cast which ballot.
 func TestBallotTimesAreRevealedWithChoices(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()

@@ -33,12 +33,14 @@ func VoteName(id string, item meeting.ItemID, vote meeting.VoteID) string {
 }
 
 const (
-	// maxVoteDeadlineTimer caps the timer for a vote's deadline, because the wall clock may jump.
+	// maxVoteDeadlineTimer is the longest time that the server waits before it checks a vote's deadline again. One long
+	// timer could miss the deadline, because the wall clock may jump.
 	maxVoteDeadlineTimer = 30 * time.Second
 	// retryInterval is the delay after a failed write.
 	retryInterval = 2 * time.Second
-	// lateBallotTimeout is how long a closed secret vote waits for outstanding ballots. Clients send them after a
-	// random delay, and the network may be down. A restart resets the wait.
+	// lateBallotTimeout is how long a closed secret vote waits for ballots that have not arrived yet. Ballots can be
+	// late because clients send them after a random delay, or because the network is down. The wait starts again after
+	// a server restart.
 	lateBallotTimeout = 20 * time.Second
 	// ballotPollInterval is how often the ballot box is polled while a closed secret vote waits for late ballots.
 	ballotPollInterval = 500 * time.Millisecond
@@ -52,16 +54,19 @@ type voteScheduler struct {
 	needsCheck bool
 	// chairAbsentSince is when the last person who may chair disconnected, or zero.
 	chairAbsentSince time.Time
-	// hasBallotBoxCallByVote holds the secret votes with a ballot box call in progress.
+	// hasBallotBoxCallByVote is the set of secret votes, by vote name, for which a call to the ballot box is in
+	// progress.
 	hasBallotBoxCallByVote map[string]bool
 	// isCountdownRunning is true while a vote countdown runs.
 	isCountdownRunning bool
-	// nextCheckAt is when the votes are checked next, or zero if no check is scheduled. Its initial value is far in
-	// the past, so that a newly loaded meeting is treated as if the server had been unresponsive.
+	// nextCheckAt is when the votes are checked next, or zero if no check is scheduled. Its initial value is far in the
+	// past, so the first check appears overdue. A newly loaded meeting is thus treated as if the server had been
+	// unresponsive.
 	nextCheckAt time.Time
 	// lastStallEndedAt is when the server last became responsive again after a sleep, hang or restart.
 	lastStallEndedAt time.Time
-	// ballotWaitStartByVote records when each closed secret vote began waiting for its last ballots.
+	// ballotWaitStartByVote maps the name of a closed secret vote to the time when the server began to wait for the
+	// vote's last ballots.
 	ballotWaitStartByVote map[string]time.Time
 	// discardedVotes holds the cancelled votes whose ballots have been destroyed.
 	discardedVotes map[string]bool
@@ -184,8 +189,8 @@ func (a *MeetingActor) issueServerCommand(name string, by meeting.Actor, cmd mee
 	}}).handle(a)
 }
 
-// callBallotBox runs f in a new goroutine, one at a time per vote, and handles the request it returns on the actor's
-// goroutine.
+// callBallotBox runs f, which calls the ballot box, in a new goroutine. Only one such call runs at a time for each
+// vote. The request that f returns is then handled on the actor's goroutine.
 func (a *MeetingActor) callBallotBox(name string, f func(ctx context.Context) request) {
 	if a.options.BallotBox == nil || a.voteScheduler.hasBallotBoxCallByVote[name] {
 		return
@@ -193,7 +198,8 @@ func (a *MeetingActor) callBallotBox(name string, f func(ctx context.Context) re
 	a.voteScheduler.hasBallotBoxCallByVote[name] = true
 	a.voteScheduler.wg.Go(func() {
 		r := f(a.voteScheduler.ctx)
-		// An error means shutdown; the call is repeated after the restart.
+		// Queuing fails only during shutdown. The error can be ignored, because the ballot box call is repeated after
+		// the restart.
 		_ = a.enqueueRequest(a.voteScheduler.ctx, funcRequest(func() {
 			delete(a.voteScheduler.hasBallotBoxCallByVote, name)
 			r.handle(a)
@@ -273,7 +279,8 @@ func hasPendingVote(s meeting.State) bool {
 // VoteView is a vote as one person may see it.
 type VoteView struct {
 	Voting meeting.Voting
-	// MayVote is true if the person may vote now or could be admitted late.
+	// MayVote is true if the person may vote now, or could still be added as a voter although the vote has already
+	// opened.
 	MayVote bool
 	// CanManage is true if the person runs the vote and sees the result first.
 	CanManage bool
@@ -328,8 +335,8 @@ func voteViewFor(s meeting.State, person meeting.PersonID, item meeting.ItemID, 
 	return out, true
 }
 
-// NotifyBallotCast notifies a meeting that an anonymous ballot arrived, so that an auto-closing vote can close on the
-// last one.
+// NotifyBallotCast tells a meeting that an anonymous ballot has arrived in the ballot box. A vote that closes
+// automatically can then close as soon as its last ballot arrives.
 func (reg *Registry) NotifyBallotCast(ctx context.Context, id, item, vote string) error {
 	return reg.withActor(ctx, id, false, func(actor *MeetingActor) error { return reg.closeIfAllVoted(ctx, actor, item, vote) })
 }

@@ -286,7 +286,8 @@ func TestSecretVoteIsCounted(t *testing.T) {
 	})
 }
 
-// Two votes whose item and vote IDs concatenate to the same string are both closed and counted.
+// Two votes have different item IDs and vote IDs, but joining the two IDs gives one string for both votes. The server
+// must still close and count each vote.
 func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
@@ -312,8 +313,8 @@ func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
 	})
 }
 
-// The chair closes a secret vote while ballots are in flight (each is sent a random delay after its credential). They
-// are counted, even if the server is killed meanwhile.
+// A device sends a secret ballot a random time after it gets its voting credential. The chair closes the vote during
+// that delay. The late ballots are still counted, even if the server is killed in the meantime.
 func TestCountWaitsForInFlightBallots(t *testing.T) { // [Q9]
 	for name, meanwhile := range map[string]func(*fixture){"": func(*fixture) {}, "after a power cut": (*fixture).crash} {
 		t.Run(name, func(t *testing.T) {
@@ -372,7 +373,8 @@ func TestSecretVoteClosesWithItsLastBallot(t *testing.T) {
 	})
 }
 
-// A voter admitted while the last ballot is being counted can still vote, and that ballot closes the vote.
+// A new voter is admitted while the server counts what was the last expected ballot. The vote stays open for the new
+// voter and closes automatically after that voter's ballot.
 func TestAutoCloseWaitsForLateVoter(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
@@ -418,7 +420,8 @@ func TestBallotsOfACancelledVoteAreDestroyed(t *testing.T) {
 	})
 }
 
-// An item has two log streams: a readable one, and a sealed one that clients cannot subscribe to.
+// An agenda item has two event streams in the log. Clients can read one of them. The other is server-only ("sealed"),
+// and subscribing to it must fail.
 func TestSealedStreamRejectsSubscription(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()

@@ -62,7 +62,7 @@ func TestRepeatedPositionDoesNotOverwriteLaterOne(t *testing.T) {
 	}
 }
 
-// A command does not run before a delayed earlier one.
+// If an earlier command of a client is delayed, the client's later command must not run before it.
 func TestNotesKeepTheirOrder(t *testing.T) { // [C6]
 	s := newService(memstore.NewNotes())
 	savePage := func(id, after string, page int) error {

@@ -33,7 +33,8 @@ func lastPage(t testing.TB, s *privatenotes.Service, document string) int {
 	return at.Page
 }
 
-// Compaction keeps the log small without changing the state. Clients cannot resume across compacted entries.
+// Compaction deletes outdated reading positions from the log without changing the notebook's state. A client that
+// missed deleted entries cannot catch up event by event.
 func TestReadingPositionsAreCompacted(t *testing.T) {
 	store := memstore.NewNotes()
 	s := newService(store)

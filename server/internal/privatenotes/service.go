@@ -25,18 +25,20 @@ const (
 
 // Meetings provides the meeting data that is needed to validate a person's private notes.
 type Meetings interface {
-	// PageBounds reports whether the person takes part in the meeting, and returns the page bounds of a document only
-	// if they may see it.
+	// PageBounds reports whether the person takes part in the meeting. It returns the page bounds of the document only
+	// if the person may see the document.
 	PageBounds(ctx context.Context, person, meeting, item, document string) (bounds ink.PageBounds, isParticipant bool, err error)
 }
 
 // Epoch identifies the current version of the tenant's event history. A restore from a backup starts a new epoch.
 type Epoch interface {
 	Name() string
-	// HandleClientAheadOfLog is called when a subscriber's position is beyond the end of the stream.
+	// HandleClientAheadOfLog is called when a client reports a sequence number that is higher than the last one in the
+	// server's log.
 	HandleClientAheadOfLog(person string, position protocol.Position, logSeq uint64)
-	// LastPositionSharedWithPreviousEpoch returns how much of another epoch's stream this epoch contains, or nil if
-	// unknown.
+	// LastPositionSharedWithPreviousEpoch handles a client position from an earlier epoch (the event history before a
+	// restore). It returns the last position up to which the old and the current history are identical, or nil if that
+	// is unknown.
 	LastPositionSharedWithPreviousEpoch(person string, position protocol.Position) *protocol.Position
 }
 
@@ -80,8 +82,8 @@ type notebook struct {
 	// notebook was loaded. obsoleteSeqs lists the reading position entries that newer ones replaced.
 	lastReadingPositionSeq map[meeting.LayerID]uint64
 	obsoleteSeqs           []uint64
-	// unsavedResults holds the results of commands that changed nothing. They are stored with the next entry; until
-	// then, repeating those commands gives the same result.
+	// unsavedResults holds the results of commands that changed nothing. These results are written to the store
+	// together with the next log entry. Until then, a repeated command gets its result from this field.
 	unsavedResults []Result
 }
 
@@ -119,8 +121,8 @@ func (s *Service) withNotebook(ctx context.Context, id NotebookID, f func(*noteb
 	return f(b)
 }
 
-// evictUnusedNotebooks removes unused notebooks from a full cache. It examines only a random sample: in a large
-// meeting all notebooks are in use, and full scans would take quadratic time.
+// evictUnusedNotebooks removes unused notebooks when the cache is full. It examines only a random sample. In a large
+// meeting all notebooks are in use, so scanning the whole cache for each new notebook would take quadratic time.
 func (s *Service) evictUnusedNotebooks() {
 	if len(s.notebooks) < maxCachedNotebooks {
 		return
@@ -189,7 +191,7 @@ func (b *notebook) trackReadingPosition(e notes.Event, seq uint64) {
 	b.lastReadingPositionSeq[e.Layer] = seq
 }
 
-// addRecentEvent buffers an entry for clients that resume.
+// addRecentEvent keeps an entry in memory, so that it can be sent to a reconnecting client that missed it.
 func (b *notebook) addRecentEvent(e Entry) protocol.Event {
 	if len(b.recentEvents) >= 2*protocol.MaxResume {
 		b.recentEvents = append(b.recentEvents[:0:0], b.recentEvents[len(b.recentEvents)-protocol.MaxResume:]...)
@@ -202,7 +204,8 @@ func (b *notebook) addRecentEvent(e Entry) protocol.Event {
 	return event
 }
 
-// Subscribe sends sub the missed events or a snapshot of its person's notebook, and then every new event.
+// Subscribe subscribes a client connection to the notebook of the signed-in person. The client first receives the
+// events that it missed or a snapshot, and then every new event.
 func (s *Service) Subscribe(ctx context.Context, sub Subscriber, position protocol.Position) error {
 	name, ok := protocol.ParseStream(position.Stream)
 	refuse := func(code string) {
@@ -254,7 +257,7 @@ func (s *Service) catchUpMessage(book *notebook, position protocol.Position) (pr
 	return m, err
 }
 
-// Unsubscribe ends sub's subscription to its person's notebook of a meeting.
+// Unsubscribe stops sending the events of one meeting's notebook to the client connection sub.
 func (s *Service) Unsubscribe(sub Subscriber, meeting string) {
 	s.mu.Lock()
 	b, ok := s.notebooks[NotebookID{sub.Person(), meeting}]
@@ -288,8 +291,8 @@ type Command struct {
 	NotebookID
 	Client, Command string
 	Payload         meeting.Command
-	// AfterCommandID is the ID of an earlier command of the same client, or empty. Until that command has a result,
-	// this one fails with ErrOutOfOrder.
+	// AfterCommandID is the ID of a command that the client sent earlier and that must run first. It may be empty.
+	// Until the earlier command has a result, Submit rejects the present command with ErrOutOfOrder.
 	AfterCommandID string
 }
 
@@ -338,7 +341,7 @@ func (s *Service) findResult(ctx context.Context, book *notebook, client, comman
 	return result, done, nil
 }
 
-// executeOnce returns the earlier result of a command, or executes it.
+// executeOnce executes a command. If the command was already executed, it returns the saved result instead.
 func (s *Service) executeOnce(ctx context.Context, book *notebook, c Command, bounds ink.PageBounds) (Result, error) {
 	result, done, err := s.findResult(ctx, book, c.Client, c.Command)
 	if err != nil || done {
@@ -394,7 +397,8 @@ func (s *Service) execute(ctx context.Context, book *notebook, c Command, bounds
 	writeCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
 	defer cancel()
 	if err := s.config.Store.Append(writeCtx, book.id, e, book.unsavedResults...); err != nil {
-		// After a conflict the cached state is stale, so reload it next time.
+		// ErrConflict means that another server wrote to this notebook. The cached state is then outdated and must be
+		// reloaded on next use.
 		book.loaded = !errors.Is(err, ErrConflict)
 		return 0, fmt.Errorf("save note: %w", err)
 	}

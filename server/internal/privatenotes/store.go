@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// ErrConflict means that an entry's sequence number is taken or leaves a gap, because another server writes to the
-// same store.
+// ErrConflict means that a new entry's sequence number does not directly follow the last stored one. This happens when
+// another server writes to the store too.
 var ErrConflict = errors.New("privatenotes: sequence conflict")
 
 // NotebookID identifies the notes of one person in one meeting.
@@ -30,7 +30,7 @@ type Result struct {
 	Code, What      string
 }
 
-// Snapshot is the state of a notebook after Seq.
+// Snapshot is the state of a notebook after all entries up to the sequence number Seq were applied.
 type Snapshot struct {
 	Seq   uint64
 	State []byte
@@ -56,8 +56,8 @@ type Store interface {
 	Find(ctx context.Context, notebook NotebookID, client, command string) (result Result, ok bool, err error)
 	// SaveSnapshot replaces a notebook's snapshot. Snapshots are only a cache.
 	SaveSnapshot(ctx context.Context, notebook NotebookID, reducerVersion int, s Snapshot) error
-	// Compact permanently deletes entries that later ones have made obsolete, ignoring missing ones. It always keeps
-	// the newest entry, which holds the last sequence number. It also keeps the commands' results, so that a repeated
-	// command cannot overwrite later changes.
+	// Compact permanently deletes the obsolete entries with the sequence numbers seqs, and ignores numbers that do not
+	// exist. It always keeps the newest entry, which holds the last sequence number. It also keeps the results of all
+	// commands, so that a repeated command does not run again and overwrite later changes.
 	Compact(ctx context.Context, notebook NotebookID, seqs []uint64) error
 }

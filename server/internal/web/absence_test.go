@@ -17,7 +17,8 @@ import (
 
 const privateAbsenceReason = "nằm viện"
 
-// allStreamPositions lists all streams that could contain the delegate's reason for absence.
+// allStreamPositions returns a subscription position for every event stream that could contain a delegate's reason for
+// absence.
 func allStreamPositions(person string, meetingAt protocol.Position) []protocol.Position {
 	meetingAt.Stream = "meeting/m1"
 	out := []protocol.Position{meetingAt}
@@ -108,7 +109,7 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 	}
 	checkWhoSeesAbsenceReason(t, r, before)
 
-	// After a chair becomes a guest, they receive no further reasons for absence.
+	// When a chair's role is changed to guest, that person no longer receives other participants' reasons for absence.
 	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Guest}}})
 	secretary.runCommand(testMeetingID, meeting.GiveRSVP{Person: servertest.Delegate, Reply: meeting.StandsIn, Name: "Chi", Reason: "vẫn " + privateAbsenceReason})
 	if got := live[servertest.Chair].readAllPendingBytes(); bytes.Contains(got, []byte(privateAbsenceReason)) {
@@ -116,7 +117,8 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 	}
 }
 
-// Earlier versions wrote the reason into the meeting's own stream and snapshot.
+// Earlier program versions stored the reason for an absence in the meeting's main event stream and its snapshot. A
+// reason stored there must also stay private.
 func TestAbsenceReasonOfAnOlderVersionIsPrivateToo(t *testing.T) { // [C17]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)

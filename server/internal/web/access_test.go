@@ -44,12 +44,13 @@ var contentRoutes = []struct {
 	{"GET /read/{meeting}/now", "", "", [5]int{200, 200, 404, 404, 200}},
 	{"GET /read/{meeting}/{item}/{hash}", "", "", [5]int{200, 404, 404, 404, 200}},
 	{"GET /v1/meetings/{meeting}", "", "", [5]int{200, 200, 404, 404, 401}},
-	// This request tries to attach the file, by its hash, to the caller's own item.
+	// This request tries to gain access to the file by attaching it, by its hash, to an agenda item that the caller may
+	// edit.
 	{"POST /v1/meetings/{meeting}/commands", "", `{"client":"c","command":"k-{who}","body":{"kind":"document.attach","data":{"item":"mine","document":"d-{who}","hash":"{hash}","name":"a.pdf"}}}`,
 		[5]int{404, 404, 404, 404, 401}},
 }
 
-// Only the audience of an item can fetch its documents, and browsers must not cache them.
+// Only people who may see an agenda item can fetch the item's documents. Browsers must not cache these documents.
 func TestDocumentAccess(t *testing.T) {
 	r := servertest.New(t)
 	secretary, hash, _ := prepareMeeting(t, r)
@@ -102,7 +103,7 @@ func TestDocumentAccess(t *testing.T) {
 	}
 }
 
-// The table above has every route of SPEC.md that names a document.
+// The contentRoutes table must list every route in SPEC.md whose path refers to a document.
 func TestContentRoutesTableIsComplete(t *testing.T) {
 	spec, err := os.ReadFile("../../../shared/protocol/SPEC.md")
 	if err != nil {
@@ -123,7 +124,8 @@ func TestContentRoutesTableIsComplete(t *testing.T) {
 	}
 }
 
-// Metrics are served only to local programs and on the operator's own port.
+// Metrics are served only to programs on the server's machine, or on the separate port that the operator configured for
+// metrics.
 func TestMetricsAreForTheOperator(t *testing.T) {
 	handler, ok := servertest.New(t).Handler().(interface {
 		http.Handler

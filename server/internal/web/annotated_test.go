@@ -92,7 +92,8 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 	newSignedInDevice(t, r, "").expectError("GET", path("open", open, "?layer=shared"), nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 }
 
-// Strokes move with their text to a new version, and a note lists those that cannot be placed.
+// When a new version of a document is exported, pen strokes from the earlier version are placed at the new position of
+// the text that they marked. A note in the PDF lists the strokes that cannot be placed.
 func TestExportReanchorsStrokes(t *testing.T) { // [W8] [W10]
 	r := servertest.New(t)
 	secretary, open, closed := prepareMeeting(t, r)
@@ -139,7 +140,8 @@ func TestExportReanchorsStrokes(t *testing.T) { // [W8] [W10]
 	}
 }
 
-// An export may take minutes, so access is checked again afterwards.
+// An export may take minutes, and the caller may lose access during that time. The server must check access again
+// before it sends the file.
 func TestExportRechecksAccess(t *testing.T) {
 	r := servertest.New(t)
 	secretary, open, _ := prepareMeeting(t, r)

@@ -18,7 +18,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// profileValues returns a profile's keys and values. Keys of the installed payload have the prefix "root ".
+// profileValues parses an Apple configuration profile into a map of its keys and values. Keys of the nested payload
+// (the root certificate to install) get the prefix "root ".
 func profileValues(t *testing.T, profile []byte) map[string]string {
 	t.Helper()
 	out, key, within := map[string]string{}, "", ""
@@ -105,7 +106,8 @@ func TestAppleProfile(t *testing.T) {
 	}
 }
 
-// The help page lists the user's platform first. An iPad identifies itself as a Mac.
+// The help page shows the instructions for the user's operating system first. Note that an iPad's browser identifies
+// itself as a Mac.
 func TestHelpListsDetectedSystemFirst(t *testing.T) {
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, "")

@@ -126,7 +126,8 @@ func TestCertificateUpload(t *testing.T) {
 		t.Errorf("removed: %s", page)
 	}
 
-	// The page warns of a certificate that expires soon, and of a name that does not resolve.
+	// The page warns if the uploaded certificate expires soon, and if the certificate's host name does not resolve in
+	// DNS.
 	_, files = issueCertificate(t, "phonghop.invalid", time.Now().Add(12*time.Hour))
 	if _, page = b.sendFiles("/certificate", files); strings.Count(page, `class="wrong"`) != 2 || !strings.Contains(page, "phonghop.invalid → 127.0.0.1") {
 		t.Errorf("ends soon: %s", page)

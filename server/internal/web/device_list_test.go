@@ -58,7 +58,7 @@ func TestListAllDevices(t *testing.T) { // [H37] [H38]
 	}
 }
 
-// A remote sign-out is logged and does not wipe the device.
+// When an administrator signs a device out, the sign-out is logged and the device is not ordered to erase its data.
 func TestRemoteSignOut(t *testing.T) { // [H37]
 	r := servertest.NewDurable(t)
 	admin, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Chair)

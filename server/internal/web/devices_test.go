@@ -17,7 +17,8 @@ func (d *testDevice) devicesOf(person string) []protocol.SignedInDevice {
 	return found.Devices
 }
 
-// expectEraseDataOrder sends a request and checks what the device is told to wipe.
+// expectEraseDataOrder sends a request from the device. It checks that the server's response orders the device to erase
+// the kind of data given in want.
 func (d *testDevice) expectEraseDataOrder(want string) {
 	d.t.Helper()
 	var p protocol.Problem

@@ -71,7 +71,7 @@ func TestCrossOriginWritesAreRejected(t *testing.T) {
 	}
 }
 
-// A cross-site page cannot open a socket, even with the cookie or a stolen ticket.
+// A page from another site cannot open a WebSocket, even with the session cookie or a stolen one-time WebSocket ticket.
 func TestCrossOriginSocketIsRejected(t *testing.T) {
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Delegate)
@@ -108,7 +108,8 @@ func TestCrossOriginSocketIsRejected(t *testing.T) {
 	}
 }
 
-// All tabs share the cookie. A tab of a previously signed-in person must not use it.
+// All browser tabs share one session cookie. When a second person signs in, a tab that the first person left open must
+// not act with the second person's cookie.
 func TestCookieOfAnotherPersonIsIgnored(t *testing.T) {
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Delegate)

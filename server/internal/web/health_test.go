@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Room administrators can read the health report from any machine. Local programs can read it without signing in. The
-// report is in the requested language. [H27a]
+// Room administrators can read the health report from any machine. Programs on the server's machine can read it without
+// signing in. The report is in the language that the HTTP request asks for. [H27a]
 func TestHealthReport(t *testing.T) {
 	r := servertest.New(t)
 	r.Health = func(language string) protocol.HealthReport { return protocol.HealthReport{Version: language} }

@@ -45,7 +45,7 @@ func newSignedInDevice(t testing.TB, r *servertest.Room, person string) *testDev
 	return d
 }
 
-// do makes a request; a nil body sends none.
+// do sends an HTTP request. If body is nil, the request has no body.
 func (d *testDevice) do(method, path string, body io.Reader, header map[string]string) *http.Response {
 	d.t.Helper()
 	req, err := http.NewRequestWithContext(context.Background(), method, d.room.URL+path, body)

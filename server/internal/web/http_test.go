@@ -204,7 +204,8 @@ type deadlineRecorder struct {
 func (w *deadlineRecorder) SetReadDeadline(at time.Time) error  { w.readDeadline = at; return nil }
 func (w *deadlineRecorder) SetWriteDeadline(at time.Time) error { w.writeDeadline = at; return nil }
 
-// Over HTTP/1.1 the request context ends at the read deadline, so slow routes need a longer one.
+// With HTTP/1.1, the request context is cancelled when the connection's read deadline passes. Routes that take a long
+// time must therefore extend the read deadline.
 func TestSlowRoutesExtendDeadlines(t *testing.T) {
 	r := servertest.New(t)
 	_, open, _ := prepareMeeting(t, r)
@@ -286,7 +287,8 @@ func TestDocuments(t *testing.T) {
 		}
 	}
 
-	// A document is not served from a restricted item, or through an item that does not contain it.
+	// The server refuses a document of a restricted agenda item. It also refuses a document if the agenda item in the
+	// URL does not contain that document.
 	delegate.expectError("GET", "/v1/meetings/m1/items/closed/documents/"+closed, nil, 404, protocol.CodeNotFound)
 	delegate.expectError("GET", "/v1/meetings/m1/items/open/documents/"+closed+"/pages/1?width=800", nil, 404, protocol.CodeNotFound)
 	delegate.expectError("GET", "/v1/meetings/m1/items/open/documents/..%2f..%2fphonghop.db", nil, 404, protocol.CodeNotFound)

@@ -16,7 +16,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// setUpInvitations publishes a meeting whose people have or lack e-mail addresses, and returns its secretary.
+// setUpInvitations publishes a meeting in which only some participants have an e-mail address. It returns the
+// secretary's device.
 func setUpInvitations(t *testing.T, r *servertest.Room) *testDevice {
 	t.Helper()
 	d := newSignedInDevice(t, r, servertest.Secretary)
@@ -108,7 +109,8 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	if got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s4"}); formatDeliveryStates(got) != "chair:sent guest: delegate:withdrawn" || got.Due != 0 {
 		t.Errorf("after a change: %s, %d due", formatDeliveryStates(got), got.Due)
 	}
-	// The cancellation goes to the address that received the invitation, even if the last e-mail was rejected.
+	// The cancellation e-mail goes to the address that received the invitation, even if the mail server rejected the
+	// last e-mail to that person.
 	r.SMTPServer.Set(func(s *smtptest.Server) {
 		s.RcptReplies = map[string]string{"tuong@hailam.gov.vn": "552 5.2.2 mailbox full"}
 	})

@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Lease is the period in which this node's copy of the room is known to be current.
-// *cluster.Lease implements it.
+// Lease is a cluster node's time-limited right to serve a room. While the lease is valid, the node's copy of the room's
+// state is known to be current. *cluster.Lease implements this interface.
 type Lease interface {
 	// WaitUntilValid reports whether the lease is valid, waiting for a renewal until ctx ends.
 	WaitUntilValid(ctx context.Context) bool
@@ -29,9 +29,9 @@ var (
 	errMisdirected  = httpx.NewError(http.StatusMisdirectedRequest, protocol.CodeUnavailable, "this connection belongs to another host name")
 )
 
-// isServedWithoutLease reports whether a route may be served while this node may no longer own the room. That is safe
-// for documents, which are addressed by hash, and for the static browser client. It is not safe for annotations, which
-// can change.
+// isServedWithoutLease reports whether a route may be served after the lease has expired, when another cluster node may
+// have taken over the room. Documents (addressed by hash) and the browser client's files never change, so they may be
+// served. Annotations can change, so they may not.
 func isServedWithoutLease(pattern string) bool {
 	if _, part, ok := strings.Cut(pattern, "/documents/{hash}"); ok && strings.HasPrefix(pattern, "GET ") {
 		return part == "" || part == "/info" || part == "/original" || strings.HasPrefix(part, "/pages/")
@@ -39,8 +39,8 @@ func isServedWithoutLease(pattern string) bool {
 	return pattern == "GET /{$}" || pattern == "GET /client/{file}" || pattern == "GET /metrics"
 }
 
-// requireLease rejects requests for another room, and requests for state that may be stale. lease and
-// misdirected may be nil.
+// requireLease rejects requests that are addressed to another room. It also rejects requests for the room's state while
+// the lease is expired, because that state may be stale. The arguments lease and misdirected may be nil.
 func requireLease(mux *http.ServeMux, lease Lease, misdirected func(*http.Request) bool, responder *httpx.Responder) http.Handler {
 	if lease == nil {
 		return mux
@@ -71,9 +71,9 @@ func waitForLease(ctx context.Context, l Lease) bool {
 	return l.WaitUntilValid(ctx)
 }
 
-// leaseCheckingWriter checks the lease again when the response begins, because the request may have been slow or the
-// process paused. Without a lease it aborts the connection: the command may have been applied, and the client must
-// retry it.
+// leaseCheckingWriter checks the lease again when the response begins, because the lease may have expired during the
+// request. If so, it aborts the connection instead of sending an error. The command may already have been applied, so
+// the client must retry to learn the result.
 type leaseCheckingWriter struct {
 	http.ResponseWriter
 	lease        Lease

@@ -67,7 +67,7 @@ func (w *statusRecorder) WriteHeader(status int) {
 // Unwrap lets http.ResponseController set deadlines.
 func (w *statusRecorder) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// Hijack implements http.Hijacker, for the upgrade.
+// Hijack implements http.Hijacker. The WebSocket upgrade needs this method.
 func (w *statusRecorder) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	w.status = http.StatusSwitchingProtocols
 	return http.NewResponseController(w.ResponseWriter).Hijack()

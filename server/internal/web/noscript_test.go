@@ -148,7 +148,7 @@ func TestReadingWithoutScripts(t *testing.T) {
 	}
 }
 
-// A user outside an item's audience sees neither its title nor its documents.
+// A user who is not allowed to see a restricted agenda item sees neither the item's title nor its documents.
 func TestNoScriptPagesRespectAudience(t *testing.T) {
 	r := servertest.New(t)
 	_, open, closed := prepareMeeting(t, r)
@@ -168,7 +168,7 @@ func TestNoScriptPagesRespectAudience(t *testing.T) {
 	}
 }
 
-// The follow page shows what is being presented.
+// The HTML page for following the presenter shows the document page that is being presented.
 func TestNoScriptPageFollowsPresenter(t *testing.T) {
 	r := servertest.New(t)
 	_, open, _ := prepareMeeting(t, r)
@@ -206,7 +206,7 @@ func TestNoScriptFormsRejectCrossSite(t *testing.T) {
 	}
 }
 
-// Pages have no scripts, and only the style that the CSP allows.
+// The HTML pages contain no scripts. Their only style sheet is the one that the Content-Security-Policy header allows.
 func TestPagesHaveStrictCSP(t *testing.T) {
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, "")

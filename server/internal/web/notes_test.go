@@ -113,7 +113,8 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 			}
 			seen.Write(data)
 		}
-		// Erasing the same stroke ID affects only the user's own notes.
+		// Two users can have strokes with the same ID. Erasing that ID changes only the notes of the user who sends the
+		// command.
 		s.sendCommand(notesStream, "erase", meeting.EraseStrokes{Item: "open", Document: "d1", IDs: []string{"s1"}})
 		s.sendCommand(notesStream, "clear", meeting.ClearLayer{Item: "open", Document: "d1"})
 		if strings.Contains(seen.String(), "bí mật") || strings.Contains(seen.String(), `s1`) {

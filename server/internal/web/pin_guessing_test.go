@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// tryPIN signs in and returns the code of the refusal, "" for none.
+// tryPIN tries to sign in with a PIN. It returns the server's error code, or "" if the sign-in succeeds.
 func (d *testDevice) tryPIN(person, pin, deviceID string) string {
 	d.t.Helper()
 	var p protocol.Problem

@@ -9,7 +9,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Only room administrators can create PIN handouts, for existing people and up to the limit.
+// Only room administrators can create PIN handouts. A request must list only people who exist, and must not exceed the
+// maximum number of handouts.
 func TestPINHandouts(t *testing.T) { // [H26]
 	r := servertest.New(t)
 	one := protocol.PINHandoutRequest{Address: "192.168.1.10:8443", Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "480217"}}}

@@ -22,8 +22,8 @@ func (e *reportEditor) mustWrite(id, text string) {
 	}
 }
 
-// Manual edits of an item are hidden from public documents and other users while the item is restricted, and reappear
-// when it is public again.
+// A secretary can edit the generated text about an agenda item. While the item is restricted, the edits are hidden from
+// public documents and from other users. They reappear when the item becomes public again.
 func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 	r := servertest.New(t)
 	d, other := setUpInvitations(t, r), newSignedInDevice(t, r, servertest.Delegate)

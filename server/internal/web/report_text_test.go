@@ -61,7 +61,8 @@ func (e *reportEditor) exportedXML() string {
 	return string(text)
 }
 
-// Secretaries edit a generated document in turn, and later changes to the meeting still appear. [H36]
+// Secretaries edit a generated document one after another. Changes made to the meeting after these edits still appear
+// in the document. [H36]
 func TestEditGeneratedDocument(t *testing.T) {
 	r := servertest.New(t)
 	d, other, chair := newSignedInDevice(t, r, servertest.Secretary), newSignedInDevice(t, r, servertest.Delegate), newSignedInDevice(t, r, servertest.Chair)
@@ -80,7 +81,8 @@ func TestEditGeneratedDocument(t *testing.T) {
 	if !first.current.MayEdit || first.passage(place).Text != "Địa điểm: Phòng số 1." || first.passage(heading).Text != "Nội dung 1. Báo cáo" {
 		t.Fatalf("the text: %+v", first.current)
 	}
-	// An edit is idempotent; an edit based on stale text is rejected.
+	// Sending the same edit twice has the same effect as sending it once. An edit based on an outdated version of the
+	// text is rejected.
 	for range 2 {
 		if status := first.write(place, "Địa điểm: Phòng khánh tiết."); status != http.StatusOK {
 			t.Fatalf("written: %d", status)

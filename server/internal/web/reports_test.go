@@ -15,7 +15,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Before a sitting only the invitation is available; afterwards every document is, and the output is deterministic.
+// Before the meeting starts, the invitation is the only document that can be generated. Afterwards all documents can be
+// generated, and generating one twice gives the same output.
 func TestMeetingDocuments(t *testing.T) { // [H31]
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Secretary)

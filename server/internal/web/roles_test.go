@@ -21,7 +21,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Roles in the access table, in addition to servertest.People. The guest is invited to the item "open".
+// These person IDs add roles to the access table, beyond those of servertest.People. The guest is invited to the agenda
+// item whose ID is "open".
 const (
 	meetingSecretary        = "clerk"  // a secretary of the meeting, not of the room
 	nonParticipantAdmin     = "keeper" // a room administrator who is not in the meeting
@@ -43,7 +44,7 @@ func allowEveryone(string, meeting.Phase) string { return "" }
 // denyAsFeatureDisabled is the rule for features that the test server does not have.
 func denyAsFeatureDisabled(string, meeting.Phase) string { return protocol.CodeNotFound }
 
-// denyAsUnknownName is the rule for a sign-in with an unknown name [G4].
+// denyAsUnknownName is the access rule for a sign-in request with an unknown user name. It rejects every role [G4].
 func denyAsUnknownName(string, meeting.Phase) string { return protocol.CodeSignInRequired }
 
 // denyAsNotFound is the rule for resources that do not exist.
@@ -57,7 +58,8 @@ func allowAnySignedIn(role string, _ meeting.Phase) string {
 	return ""
 }
 
-// allowOnly allows the given signed-in roles; the others get the error code.
+// allowOnly returns an access rule that allows only allowedRoles. All other signed-in roles get the error given in the
+// code argument.
 func allowOnly(code string, allowedRoles ...string) accessRule {
 	return func(role string, phase meeting.Phase) string {
 		if why := allowAnySignedIn(role, phase); why != "" || slices.Contains(allowedRoles, role) {
@@ -96,7 +98,7 @@ func allowSecretaryOnly(role string, phase meeting.Phase) string { // [H34]
 	return allowOnly(protocol.CodeNotAllowed, servertest.Secretary, meetingSecretary)(role, phase)
 }
 
-// allowItemViewers allows those who can see the item "open".
+// allowItemViewers allows the roles that can see the agenda item whose ID is "open".
 func allowItemViewers(role string, phase meeting.Phase) string { // [A3]
 	if role == servertest.Guest && (phase == meeting.Adjourned || phase == meeting.Closed) {
 		return protocol.CodeNotFound
@@ -107,7 +109,7 @@ func allowItemViewers(role string, phase meeting.Phase) string { // [A3]
 	return allowParticipants(role, phase)
 }
 
-// allowRestrictedAudience allows the audience of the item "closed".
+// allowRestrictedAudience allows the roles that can see the restricted agenda item whose ID is "closed".
 func allowRestrictedAudience(role string, phase meeting.Phase) string { // [A4]
 	if phase == meeting.Draft {
 		return allowOnly(protocol.CodeNotFound, servertest.Secretary)(role, phase)
@@ -137,8 +139,8 @@ func allowIfBoth(a, b accessRule) accessRule {
 	}
 }
 
-// routeCase is a row of the access table: a route, its SPEC.md rules and a request. Mutating requests are chosen
-// to have no effect when allowed.
+// routeCase is a row of the access table: a route, its SPEC.md rules and a sample request. Requests that could change
+// data are written so that they change nothing, even when the server allows them.
 type routeCase struct {
 	route, specRuleIDs string
 	access             accessRule
@@ -409,7 +411,8 @@ var noteCommands = map[string]struct{ rule, data string }{
 	"meeting.see":     {"W9", `"page":0`},
 }
 
-// Every participant can edit their private notes in every phase. No other command is accepted on that stream.
+// Every participant can edit their private notes in every meeting phase. Commands that are not note commands are
+// rejected when sent to the private notes stream.
 func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 	p := newRoleFixture(t)
 	count := 0
@@ -441,7 +444,7 @@ func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 	}
 }
 
-// Every route needs a table row, and every row needs a rule.
+// Every HTTP route must have a row in the access table of this file, and every row must have a rule.
 func TestEveryRouteIsInTheTable(t *testing.T) {
 	files, err := filepath.Glob("*.go")
 	if err != nil {

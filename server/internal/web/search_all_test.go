@@ -86,7 +86,8 @@ func TestFindInAllMeetings(t *testing.T) { // [H24a]
 	}
 }
 
-// Results do not depend on how the query is typed. Restricted content affects no hit, count or next page.
+// Different ways of typing the same query give the same results. Content that the user may not read does not affect the
+// hits, the hit counts or the pagination.
 func TestSearchNormalizesQuery(t *testing.T) { // [H24a]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
@@ -138,8 +139,8 @@ func TestSearchAllMeetingsPagination(t *testing.T) { // [H24a]
 	}
 }
 
-// BenchmarkFind searches 25 meetings with 10,000 pages through the server, alternating with a raw query for the same
-// phrase. x-raw is the ratio of the two times. The target is 100 ms per response.
+// BenchmarkFind measures a search request over 25 meetings with 10,000 pages. It also times a direct query for the same
+// phrase, without the server. The metric x-raw is the ratio of the two times. The target is 100 ms per response.
 func BenchmarkFind(b *testing.B) {
 	r := servertest.NewDurable(b)
 	s := newSignedInDevice(b, r, servertest.Secretary)

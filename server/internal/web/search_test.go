@@ -75,7 +75,8 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 	}
 }
 
-// Search covers the latest version of each document, skips duplicate content, reports scans, and paginates.
+// A search covers the latest version of each document and skips duplicate content. The response reports scanned
+// documents, which have no text to search, and is paginated.
 func TestSearchVersionsAndPages(t *testing.T) { // [H23]
 	r := servertest.New(t)
 	s, old, _ := prepareMeeting(t, r)

@@ -75,7 +75,8 @@ func TestSocketDeliversPageTurns(t *testing.T) {
 	}
 }
 
-// All clients reconnect and receive full snapshots.
+// The server closes all WebSockets when the epoch (the ID of the current event history) changes. The clients then
+// reconnect and receive full snapshots.
 func TestSocketsCloseOnEpochChange(t *testing.T) { // [R1]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
@@ -278,8 +279,8 @@ func TestReconnectReplacesOldSocket(t *testing.T) {
 	other.readUntil(protocol.TypeStream)
 }
 
-// A client that sends many requests and reads nothing does not block the presenter or the others. Its disconnection is
-// tested separately.
+// A client that sends many requests and reads no responses does not block the presenter or other clients. A separate
+// test checks that the server disconnects such a client.
 func TestSlowReaderDoesNotBlockOthers(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)

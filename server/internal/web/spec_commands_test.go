@@ -23,7 +23,8 @@ const (
 	personGuest  = "p-khach"
 )
 
-// setupStages are cumulative setup stages that build a meeting for the examples. Each step has the form "WHO COMMAND".
+// setupStages lists the stages that prepare a meeting for the SPEC.md examples. Each stage builds on the previous
+// stages. Each step of a stage is a string with the sender followed by the command.
 var setupStages = []struct {
 	name  string
 	steps []string
@@ -66,8 +67,8 @@ const (
 // submissionSteps are the steps that precede a command on a submitted document.
 var submissionSteps = []string{"p-vp EXAMPLE papers.ask", "p-binh EXAMPLE paper.hand_in"}
 
-// exampleSetups gives the sender, the setup stage and the preceding steps of each example command. Keys are command
-// kinds; the second example of a kind has the suffix "2".
+// exampleSetups maps a command kind to the setup for its SPEC.md example: the sender, the setup stage and the steps to
+// run first. If a kind has two examples, the key of the second has the suffix "2".
 var exampleSetups = map[string]struct {
 	who, stage string
 	before     []string
@@ -196,7 +197,8 @@ func specExamplesWithLabel(t *testing.T, format string) (out []specExample) {
 // commandsWithEventsHiddenFromSender are commands whose events the sender cannot read.
 var commandsWithEventsHiddenFromSender = map[string]bool{"paper.hand_in": true, "paper.take_back": true}
 
-// commandExamples reads the commands of SPEC.md, also those within messages and requests.
+// commandExamples returns the example commands in SPEC.md, including commands that are nested in example messages and
+// requests.
 func commandExamples(t *testing.T) (out []specExample) {
 	t.Helper()
 	all := specExamplesWithLabel(t, "command")
@@ -302,7 +304,8 @@ func newExampleRunner(t *testing.T) *exampleRunner {
 	return s
 }
 
-// Each command runs in a meeting that is set up for it.
+// The server accepts every example command in SPEC.md. Each command runs in a separate meeting that the test prepares
+// for that command.
 func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 	s := newExampleRunner(t)
 	all := commandExamples(t)

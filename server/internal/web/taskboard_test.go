@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Secretaries see the tasks from their meetings, except from items that they cannot see. Public views show nothing of
-// a restricted item.
+// Secretaries see the tasks assigned in their meetings, except tasks from agenda items that they may not see. Public
+// views show no information from a restricted agenda item.
 func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	p := newRoleFixture(t)
 	p.advanceTo(meeting.Published)

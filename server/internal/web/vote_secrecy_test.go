@@ -78,8 +78,8 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 		h.castBallot(b, false)
 	}
 
-	// While the vote is open, tokens are only in the ballot box and the clients' random values are stored nowhere, so
-	// no request can be linked to its token.
+	// While the vote is open, ballot tokens are stored only in the ballot box, and the clients' random values are not
+	// stored at all. Without those values, nobody can link a voter's request to a token.
 	inBox := 0
 	for name, data := range readAllFiles(t, r.Dir()) {
 		for i, b := range ballots {
@@ -121,8 +121,8 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 	}
 }
 
-// checkClosedVoteData checks the data of a closed vote: the ballot box names no person, and tokens are always stored
-// in sorted order.
+// checkClosedVoteData checks the stored data of a closed secret vote. The ballot box must identify no person, and
+// ballot tokens must be sorted so that they do not reveal the order of voting.
 func checkClosedVoteData(t *testing.T, dir string, ballots []protocol.SecretBallot) {
 	t.Helper()
 	var sorted []string

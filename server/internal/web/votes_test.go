@@ -31,7 +31,7 @@ type voteFixture struct {
 	members          []*testDevice
 }
 
-// newVoteFixture makes a running meeting with n members beside the Chairman.
+// newVoteFixture creates a running meeting with the chair and n other members.
 func newVoteFixture(t *testing.T, r *servertest.Room, n int) *voteFixture {
 	t.Helper()
 	h := &voteFixture{t: t, room: r}
@@ -115,7 +115,7 @@ func (h *voteFixture) newBallotRequest(id meeting.VoteID, key []byte, seed byte)
 	return r
 }
 
-// obtainSignedBallot gets a signed ballot, without marks.
+// obtainSignedBallot returns a ballot that the server has signed. The voter's choices are not filled in yet.
 func (h *voteFixture) obtainSignedBallot(d *testDevice, id meeting.VoteID, key []byte, seed byte) protocol.SecretBallot {
 	h.t.Helper()
 	r := h.newBallotRequest(id, key, seed)
@@ -296,7 +296,8 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 	t.Error("a ballot of a cancelled vote is still there")
 }
 
-// In a named vote with hidden choices, everybody sees who has voted but only their own ballot until the announcement.
+// In a non-anonymous vote with hidden choices, everybody sees who has voted. Until the result is announced, each voter
+// sees only their own choice.
 func TestVoterSeesOnlyOwnBallotBeforeAnnouncement(t *testing.T) { // [Q4] [Q7]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 2)
@@ -316,7 +317,8 @@ func TestVoterSeesOnlyOwnBallotBeforeAnnouncement(t *testing.T) { // [Q4] [Q7]
 	h.members[0].expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: make([]byte, 256)}, 404, protocol.CodeNotFound)
 }
 
-// Many voters cast at once and retry. Each ballot is counted once, and the chair is still served.
+// Many voters send their ballots concurrently and then send them again. Each ballot is counted once, and the server
+// keeps responding to the chair.
 func TestConcurrentVoters(t *testing.T) {
 	r := servertest.NewDurable(t)
 	const n = 40

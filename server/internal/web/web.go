@@ -41,7 +41,7 @@ type Config struct {
 	Mail      *mailqueue.Service
 	Annotator api.Annotator
 
-	// Directory holds the people of all rooms of a cluster. It is nil on a single server.
+	// Directory gives access to the people of all rooms in a cluster. It is nil on a standalone server.
 	Directory api.Directory
 
 	RoomID          string // the room's id
@@ -50,12 +50,12 @@ type Config struct {
 	FingerprintCode string // short form of Fingerprint, for comparing by eye
 	CACertPEM       []byte // PEM of the room's own CA; nil if an institution's certificate is used
 
-	// Certificates manages an institution's certificate alongside the CA. It is nil if the server was started with a
-	// certificate.
+	// Certificates manages an optional TLS certificate that an institution supplies in addition to the room's own CA.
+	// It is nil if the server was started with a fixed certificate.
 	Certificates pages.CertificateStore
 
-	// AdvertisedAddress returns the host:port that other devices should use, or "" if the connection's local address
-	// will do. It may be nil.
+	// AdvertisedAddress returns the host:port at which other devices should reach the server. It returns "" if they can
+	// use the local address of the current connection. The field may be nil.
 	AdvertisedAddress func(local, remote netip.Addr) string
 
 	WebClient pages.WebClient // nil if the browser client is not built in
@@ -68,13 +68,14 @@ type Config struct {
 	// Requests from these addresses never count as coming from the server's own host.
 	TrustedProxies []netip.Prefix
 
-	// Lease says whether this cluster node still owns the room and may serve meeting state. It is nil on a single
-	// server.
+	// Lease reports whether this cluster node is still responsible for the room and may therefore serve meeting state.
+	// It is nil on a standalone server.
 	Lease Lease
 	// IsMisdirected reports whether a request is addressed to another room. It may be nil.
 	IsMisdirected func(*http.Request) bool
 
-	// Recovery holds the recovery sheet for the backups; nil if there is none.
+	// Recovery provides the recovery sheet, a printable page with the key that decrypts the backups. It is nil if there
+	// is no such sheet.
 	Recovery pages.RecoveryKeyStore
 
 	// Alerts returns maintenance alerts for administrators. It may be nil.
@@ -145,7 +146,8 @@ func New(c Config) (*Server, error) {
 // ServeHTTP implements http.Handler.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.handler.ServeHTTP(w, r) }
 
-// Close closes all WebSockets with a restart code and waits for them until ctx ends.
+// Close closes all WebSocket connections with the close code for a server restart. It waits until the connections have
+// ended or ctx is done.
 func (s *Server) Close(ctx context.Context) error { return s.sockets.Close(ctx) }
 
 // PlainHTTPHandler returns the handler for unencrypted connections.
@@ -154,7 +156,8 @@ func (s *Server) PlainHTTPHandler() http.Handler { return httpx.MarkPlainHTTP(s.
 // OpenSocketCount returns the number of open WebSocket connections.
 func (s *Server) OpenSocketCount() int { return s.hub.ConnCount() }
 
-// NewSetupHandler initializes setup and returns its handler. Of c, only Log and TrustedProxies are used.
+// NewSetupHandler initializes the first-run setup page and returns its HTTP handler. It uses only the fields c.Log and
+// c.TrustedProxies.
 func NewSetupHandler(setup *pages.Setup, c Config) (http.Handler, error) {
 	translator, err := httpx.LoadTranslator()
 	if err != nil {
@@ -165,7 +168,8 @@ func NewSetupHandler(setup *pages.Setup, c Config) (http.Handler, error) {
 	return httpx.WithClientAddress(withSecurityHeaders(handler, true), c.TrustedProxies, c.Log), nil
 }
 
-// RecheckSessions closes the connections of sessions that were ended in other rooms.
+// RecheckSessions closes the WebSocket connections whose session is no longer valid. Rooms can share sessions, so a
+// session may have been ended through another room.
 func (s *Server) RecheckSessions(ctx context.Context) error {
 	return s.accounts.SyncRevocations(ctx, slices.Collect(maps.Keys(s.hub.ConnectedSessionIDs())))
 }

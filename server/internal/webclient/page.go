@@ -62,8 +62,9 @@ func (l assetLinks) Icon(name string) string   { return l.client.iconURLs[name] 
 // safeHostPattern matches a Host header that is safe to embed in a content security policy.
 var safeHostPattern = regexp.MustCompile(`^[A-Za-z0-9.\-]{1,253}(:[0-9]{1,5})?$|^\[[0-9A-Fa-f:]{2,45}\](:[0-9]{1,5})?$`)
 
-// contentSecurityPolicy allows only the page's own files and server, and images it creates itself. It names the
-// WebSocket host, because older Safari does not treat it as 'self'.
+// contentSecurityPolicy returns the Content-Security-Policy of the start page. The page may use only this server and
+// images that the client generates. The policy lists the WebSocket host explicitly, because in older Safari versions
+// 'self' does not cover WebSocket URLs.
 func contentSecurityPolicy(host string) string {
 	socket := ""
 	if safeHostPattern.MatchString(host) {
@@ -73,8 +74,8 @@ func contentSecurityPolicy(host string) string {
 		"connect-src 'self'" + socket + "; manifest-src 'self'; worker-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'; object-src 'none'"
 }
 
-// Page serves the start page with the given translated texts. Browsers revalidate it on each visit, so that an
-// upgraded server's client replaces the old one.
+// Page serves the start page with the given translated texts. Browsers must revalidate the cached page on each visit,
+// so they load the new client after a server upgrade.
 func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts map[string]string) {
 	var out bytes.Buffer
 	if err := indexTemplate.Execute(&out, pageData{room, assetLinks{c}, texts}); err != nil {

@@ -14,14 +14,15 @@ import (
 // PathPrefix is the URL path under which the client's files are served.
 const PathPrefix = "/client/"
 
-// chunkTimeout limits the time to write one chunk. A slow download can continue, while a dead connection is closed.
+// chunkTimeout limits the time to write one chunk of a file. The limit is per chunk so that a slow download can finish
+// but a dead connection is still closed.
 const (
 	chunkTimeout = 30 * time.Second
 	chunkSize    = 64 << 10 // bytes
 )
 
-// File serves the file named by the "file" path value. It returns false if there is none, as when an old page requests
-// an old version's files.
+// File serves the client file whose name is in the URL path parameter "file". It returns false if the file does not
+// exist, for example when an outdated page requests a file of an earlier version.
 func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
 	if r.PathValue("file") == serviceWorkerFile {
 		c.serveServiceWorker(w, r)
@@ -63,8 +64,8 @@ func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
 	return true
 }
 
-// parseRange returns the byte range that a browser requests to resume a download. ok is false, meaning the whole body,
-// for anything but a single range of the same representation.
+// parseRange returns the byte range that a browser requests to resume a download. ok is false unless the request asks
+// for exactly one range of the file version identified by etag. In that case the caller sends the whole file.
 func parseRange(r *http.Request, etag string, length int) (from, to int, ok bool) {
 	part, found := strings.CutPrefix(r.Header.Get("Range"), "bytes=")
 	if !found {
@@ -128,7 +129,8 @@ func parseAcceptEncoding(header string) map[string]bool {
 	return encodings
 }
 
-// serveDecompressed serves clients that accept no compression. Browsers always accept it.
+// serveDecompressed decompresses the file and sends it to an HTTP client that does not accept compressed responses.
+// Browsers always accept compression.
 func (f *asset) serveDecompressed(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Length", strconv.FormatInt(f.uncompressedSize, 10))
 	body, err := gzip.NewReader(bytes.NewReader(f.gzip))

@@ -146,7 +146,7 @@ func (c *Client) addFile(name string, data []byte) string {
 	return c.registerAsset(name, f)
 }
 
-// registerAsset gives a file a content-hashed URL and returns it.
+// registerAsset registers a file under a URL that contains the hash of the file's content, and returns that URL.
 func (c *Client) registerAsset(name string, f *asset) string {
 	ext := path.Ext(name)
 	unique := strings.TrimSuffix(name, ext) + "-" + f.hash[:16] + ext

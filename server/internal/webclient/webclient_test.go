@@ -105,7 +105,7 @@ func TestContentEncodingNegotiation(t *testing.T) {
 	}
 }
 
-// A download resumes only with the same encoding and ETag.
+// An interrupted download is resumed only if the content encoding and the ETag match those of the first response.
 func TestInterruptedDownloadResumes(t *testing.T) {
 	c := newTestClient(t)
 	whole := get(c, c.wasmAsset.url, map[string]string{"Accept-Encoding": "br"})
@@ -223,7 +223,8 @@ func TestIncompleteBuilds(t *testing.T) {
 	}
 }
 
-// The service worker caches the page and all client files, and changes whenever the client does.
+// The service worker caches the start page and all client files. The worker's script changes whenever a client file
+// changes.
 func TestServiceWorkerCachesOneVersion(t *testing.T) {
 	c := newTestClient(t)
 	resp := get(c, PathPrefix+serviceWorkerFile, nil)

@@ -13,8 +13,9 @@ import (
 	"time"
 )
 
-// The service worker starts the client while the server is unreachable. Its name never changes, so that browsers find
-// the worker of an upgraded server. It is revalidated on each visit.
+// serviceWorkerFile is the file name of the service worker, which lets the browser client start while the server is
+// unreachable. The name never changes, so browsers still find the worker after a server upgrade. Browsers revalidate
+// the file on each visit.
 const serviceWorkerFile = "worker.js"
 
 // versionHeader tells the service worker which version a page belongs to.

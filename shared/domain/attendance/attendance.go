@@ -1,4 +1,5 @@
-// Package attendance records who is present at a sitting, and since when. It is pure: times are passed in as data.
+// Package attendance records who is present at a sitting (one session of a meeting), and since when. The package never
+// reads the clock; callers pass in all times.
 package attendance
 
 import (
@@ -21,7 +22,8 @@ const (
 	Left    Presence = "left"   // was present and left early
 	Absent  Presence = "absent" // with or without a reason
 	Phone   Presence = "phone"  // attends by telephone: listed in the minutes, but not counted for the quorum
-	// Called marks a guest who was asked to come in for an item. It applies to items only, not to sittings.
+	// Called marks a guest who was asked to enter the room for an agenda item. This value is used only for a single
+	// item, not for attendance at a whole sitting.
 	Called Presence = "called"
 )
 
@@ -38,7 +40,8 @@ type Entry struct {
 	By roster.PersonID `json:"by"`
 }
 
-// Register holds each person's entries for one sitting, oldest first. It is immutable: With returns a copy.
+// Register maps each person's ID to their attendance entries for one sitting, oldest first. A Register is immutable:
+// WithEntry returns a modified copy.
 type Register map[roster.PersonID][]Entry
 
 // WithEntry returns a copy with the entry appended for each of the people.
@@ -56,7 +59,8 @@ func (s Register) WithEntry(entry Entry, people ...roster.PersonID) Register {
 	return out
 }
 
-// WithoutEntriesBefore returns a copy without the people whose latest entry is older than from.
+// WithoutEntriesBefore returns a copy of the register. The copy omits every person whose latest entry is older than the
+// given time.
 func (s Register) WithoutEntriesBefore(from time.Time) Register {
 	var out Register
 	for who, marks := range s {
@@ -90,8 +94,8 @@ func (s Register) ArrivalTime(who roster.PersonID) time.Time {
 	return time.Time{}
 }
 
-// IsLate reports whether an arrival is after the due time; it is false if either is zero. It compares whole minutes,
-// so someone who arrives during the opening words is not late.
+// IsLate reports whether the arrival time is after the due time. It returns false if either time is zero. Seconds are
+// ignored, so someone who arrives within the due minute is not late.
 func IsLate(arrived, due time.Time) bool {
 	return !arrived.IsZero() && !due.IsZero() && arrived.Truncate(time.Minute).After(due)
 }

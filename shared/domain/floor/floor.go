@@ -56,7 +56,7 @@ type Request struct {
 	Since  time.Time `json:"since"`
 }
 
-// Speech is the current speech. Person is empty if nobody has the floor.
+// Speech describes the speech in progress. Its Person field is empty if nobody is speaking.
 type Speech struct {
 	Person PersonID  `json:"person"`
 	Kind   Kind      `json:"kind"`
@@ -74,8 +74,9 @@ func (s Speech) RemainingTime(now time.Time) (left time.Duration, limited bool) 
 	return time.Duration(s.Seconds)*time.Second - max(0, now.Sub(s.Since)), true
 }
 
-// ExtendedLimitSeconds returns a new time limit with which the speech ends the given number of seconds after now. The
-// limit is at most MaxSeconds. If seconds is 0, it returns 0, which means no limit.
+// ExtendedLimitSeconds computes a new time limit, counted from the start of the speech, that leaves the speaker the
+// given number of seconds from now. The result is at most MaxSeconds. If seconds is 0, the result is 0, which means no
+// limit.
 func (s Speech) ExtendedLimitSeconds(now time.Time, seconds int) int {
 	if seconds == 0 {
 		return 0
@@ -118,9 +119,9 @@ func (f Floor) requestIndex(who PersonID) int {
 	return slices.IndexFunc(f.Requests, func(w Request) bool { return w.Person == who })
 }
 
-// FindInsertPosition finds the queue position for a new request to speak. It returns the person who will be next after
-// the requester, or "" for the end of the queue. ranksBefore reports whether the requester ranks before another
-// person; nil means order of arrival.
+// FindInsertPosition finds the queue position for a new request to speak. It returns the person in front of whom the
+// request goes, or "" for the end of the queue. The callback ranksBefore reports whether the requester has priority
+// over a waiting person. If it is nil, the order of arrival is used.
 func (f Floor) FindInsertPosition(kind Kind, ranksBefore func(of PersonID) bool) PersonID {
 	at := len(f.Requests)
 	for ; at > 0; at-- {
@@ -160,8 +161,8 @@ func (f Floor) SortedWaitingPeople(compare func(a, b PersonID) int) []PersonID {
 	return out
 }
 
-// AddRequest inserts a request before another person's, or at the end. It replaces an earlier request by the same
-// person.
+// AddRequest inserts a request to speak in front of the request of the person given as before, or at the end of the
+// queue. If the requester is already in the queue, the new request replaces the old one.
 func (f Floor) AddRequest(request Request, before PersonID) Floor {
 	if request.Person == "" || request.Person == f.Speech.Person {
 		return f
@@ -192,8 +193,8 @@ func (f Floor) MoveRequest(who, before PersonID) Floor {
 	return f.AddRequest(f.Requests[at], before)
 }
 
-// SortRequests sets the sort order for future requests and puts the waiting requests in the order of people.
-// Requesters who are not in people come last.
+// SortRequests reorders the waiting requests to match the people slice; requesters missing from that slice come last.
+// It also stores the given Sorting, which determines where future requests are inserted.
 func (f Floor) SortRequests(by Sorting, people []PersonID) Floor {
 	f.Sorted = by
 	rank := make(map[PersonID]int, len(people))
@@ -259,7 +260,8 @@ type SpeakingStats struct {
 	Total time.Duration
 }
 
-// AddSpeakingStats adds to stats the speeches that finished on the same day as now, in Vietnam time.
+// AddSpeakingStats adds the finished speeches of one day to the per-person totals in stats. The day is the one that
+// contains now, in Vietnam time.
 func (f Floor) AddSpeakingStats(now time.Time, stats map[PersonID]SpeakingStats) {
 	for _, s := range f.History {
 		if !sameDay(s.From, now) {
@@ -278,7 +280,8 @@ func sameDay(a, b time.Time) bool {
 	return ay == by && am == bm && ad == bd
 }
 
-// SpeakerAt returns who had the floor at the given time, or "" if nobody did or the speech is no longer retained.
+// SpeakerAt returns the person who was speaking at the given time. It returns "" if nobody was speaking, or if that
+// speech is no longer in History.
 func (f Floor) SpeakerAt(when time.Time) PersonID {
 	if f.Speech.Person != "" && !when.Before(f.Speech.Since) {
 		return f.Speech.Person

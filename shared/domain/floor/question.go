@@ -55,7 +55,8 @@ func (f Floor) CountQuestionsBy(who PersonID) int {
 // CountOpenQuestions returns the number of open questions.
 func (f Floor) CountOpenQuestions() int { return f.countQuestions(Question.IsOpen) }
 
-// IsAddresseeAnsweringAnother reports whether the question's addressee was also called to answer another question.
+// IsAddresseeAnsweringAnother reports whether the person who must answer the given question has also been called to
+// answer a different question.
 func (f Floor) IsAddresseeAnsweringAnother(question Question) bool {
 	return f.countQuestions(func(q Question) bool { return q.ID != question.ID && q.To == question.To && q.State == Called }) > 0
 }
@@ -73,7 +74,7 @@ func (f Floor) questionIndex(id QuestionID) int {
 	return slices.IndexFunc(f.Questions, func(q Question) bool { return q.ID == id })
 }
 
-// AddQuestion appends a question, unless its ID exists.
+// AddQuestion appends a question. It changes nothing if a question with q's ID already exists.
 func (f Floor) AddQuestion(q Question) Floor {
 	if f.questionIndex(q.ID) < 0 {
 		f.Questions = append(slices.Clip(f.Questions), q)

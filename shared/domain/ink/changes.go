@@ -2,9 +2,9 @@ package ink
 
 import "slices"
 
-// ChangesSince returns the strokes added to and removed from a page since old, oldest first. Its cost is proportional
-// to the change, not to the layer's size. A stroke whose only change is its author or time is in neither list.
-// addedOnTop is true if all added strokes lie above all remaining ones.
+// ChangesSince compares one page of l with that page in the layer old. It returns the added and the removed strokes,
+// oldest first, and ignores changes to a stroke's author or time. addedOnTop is true if all added strokes lie above all
+// unchanged strokes. The cost depends on the size of the change, not of the layer.
 func (l Layer) ChangesSince(old Layer, page int) (added, removed []Stroke, addedOnTop bool) {
 	var none [bucketCount][]*strokeEntry
 	now, was := l.buckets, old.buckets

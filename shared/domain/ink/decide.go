@@ -46,8 +46,9 @@ func (s PageBounds) check(stroke Stroke) (Stroke, error) {
 	return stroke, nil
 }
 
-// Add validates a stroke and returns the event that adds it to the layer. It returns a nil Body and no error for a
-// retry. An ID that belongs to a different stroke is refused.
+// Add validates a stroke and returns the event that adds it to the layer. If the layer already has this stroke, the
+// command is a retry, and Add returns nil and no error. Add refuses a stroke whose ID is already used by a different
+// stroke.
 func (l Layer) Add(bounds PageBounds, s Stroke, author string) (Body, error) {
 	s, err := bounds.check(s)
 	if err != nil {
@@ -65,7 +66,8 @@ func (l Layer) Add(bounds PageBounds, s Stroke, author string) (Body, error) {
 	return StrokeAdded{s}, nil
 }
 
-// sameContent compares the fields of a stroke that the client supplies.
+// sameContent reports whether the stored stroke k equals s in the fields that the client supplies. Fields set by the
+// server are ignored.
 func (k *strokeEntry) sameContent(s Stroke) bool {
 	o := k.Stroke
 	o.Author, o.At = "", 0
@@ -102,8 +104,9 @@ func (l Layer) erasableIDs(ids []string, author string, anyAuthor bool) ([]strin
 	return there, nil
 }
 
-// Replace returns the event that replaces some of the author's strokes with new ones. If an old stroke has been erased
-// in the meantime, the whole command is refused, so that an erased stroke never returns in pieces.
+// Replace returns the event that replaces some of the author's strokes with new ones. If one of the old strokes was
+// already erased, Replace refuses the whole command. Otherwise the new strokes would bring back pieces of the erased
+// stroke.
 func (l Layer) Replace(bounds PageBounds, ids []string, strokes []Stroke, author string) (Body, error) {
 	if len(strokes) > MaxStrokesPerCommand {
 		return nil, &Refusal{codeInvalid, "strokes"}

@@ -24,7 +24,8 @@ func (s Stroke) Erase(fromX, fromY, toX, toY, radius float64, newPieceID func(i 
 	if !s.Tool.IsCurved() {
 		return nil, true
 	}
-	// Cut the curve as it is drawn, so that the remaining pieces do not shift.
+	// Cut the smoothed curve that appears on screen, not the straight lines between the stored points. This keeps the
+	// remaining pieces in place.
 	reach := radius + s.Thickness()/2
 	away := func(p Point) float64 {
 		return distanceToSegment(p, Point{X: fromX, Y: fromY}, Point{X: toX, Y: toY}) - reach
@@ -123,7 +124,8 @@ func findEraserEdgeCrossing(outside, inside Point, distanceToEraser func(Point) 
 	return outside
 }
 
-// Translate returns a moved copy of the stroke, as for a lasso drag. It needs a new ID, because strokes are immutable.
+// Translate returns a copy of the stroke moved by dx and dy, for example when the user drags a selection. The caller
+// supplies a new ID for the copy, because an existing stroke never changes.
 func (s Stroke) Translate(id string, dx, dy float64) (Stroke, error) {
 	points, pressure, err := unpack(s.Ink)
 	if err != nil {

@@ -5,11 +5,13 @@ import (
 	"slices"
 )
 
-// gridCellSizePoints is the side of a grid cell in points: about three lines of writing.
+// gridCellSizePoints is the side length of one cell of the spatial index, in points (1/72 inch). It is about the height
+// of three lines of writing.
 const gridCellSizePoints = 36
 
-// maxCellsPerSegment is the maximum number of grid cells that one segment may cover. A stroke that exceeds it is
-// bigger than any real page; it is not indexed, and every search checks it.
+// maxCellsPerSegment is the maximum number of grid cells that one segment of a stroke may cover. A stroke that exceeds
+// this limit is bigger than any real page. Such a stroke is not stored in the grid; instead, every search tests it
+// directly.
 const maxCellsPerSegment = 4096
 
 // Index is a spatial grid index of one page's strokes. It is not safe for concurrent use.
@@ -29,7 +31,8 @@ type indexEntry struct {
 	lastSearch uint64 // the last search that visited it
 }
 
-// NewIndex creates an index of a page's strokes, given bottom first.
+// NewIndex creates a spatial index of a page's strokes. The strokes must be in drawing order, with the bottom stroke
+// first.
 func NewIndex(strokes []Stroke) *Index {
 	x := &Index{strokes: make(map[string]*indexEntry, len(strokes)), cells: map[[2]int32][]*indexEntry{}}
 	for _, s := range strokes {
@@ -70,7 +73,8 @@ func (x *Index) Add(s Stroke) {
 	}
 }
 
-// hitTolerance is the flattening tolerance for hit testing, in points.
+// hitTolerance is the maximum error, in points (1/72 inch), when a curve is approximated by straight segments for hit
+// testing.
 const hitTolerance = 0.25
 
 // cellSet is a set of grid cells, optimized for small sizes.
@@ -118,7 +122,8 @@ func (x *Index) Remove(id string) {
 	}
 }
 
-// addCoveredCells adds the cells that the path touches. It reports false if there are too many.
+// addCoveredCells adds to the set every grid cell that the path touches. It returns false if a segment of the path
+// covers too many cells.
 func (p Path) addCoveredCells(cells *cellSet) bool {
 	v := p.Vertices
 	if p.Filled {
@@ -257,7 +262,7 @@ func (x *Index) search(area Path, match func(*indexEntry) bool) []string {
 	return out
 }
 
-// contains reports whether the point is inside, by the even-odd rule.
+// contains reports whether (x, y) is inside the polygon, using the even-odd rule.
 func (p Polygon) contains(x, y float64) bool {
 	in := false
 	for i, a := range p {

@@ -66,7 +66,8 @@ type Point struct {
 	Pressure float64
 }
 
-// Stroke is one movement of a tool, or one text note. Ink holds its points; see Pack. The server sets Author and At.
+// Stroke is one movement of a drawing tool, or one text note. The Ink field holds the stroke's points as encoded by
+// Pack. The server sets the fields Author and At.
 type Stroke struct {
 	ID string `json:"id"` // random, chosen by the client
 	// Page is 1-based. Version is the document version that the stroke was drawn on.
@@ -88,15 +89,15 @@ func (s Stroke) Time() time.Time { return time.UnixMilli(s.At).UTC() }
 // IsCurved reports whether the tool's points are drawn as a smooth curve.
 func (t Tool) IsCurved() bool { return t == Pen || t == Highlighter }
 
-// Error names the part of a stroke that is out of bounds.
+// Error reports an invalid stroke. What names the property of the stroke that is outside its allowed range.
 type Error struct{ What string }
 
 func (e *Error) Error() string { return "ink: " + e.What + " is out of its bounds" }
 
 func newOutOfBoundsError(field string) error { return &Error{field} }
 
-// Normalize validates everything that does not depend on the page, normalizes the text, and clears Author and At. The
-// error is an *Error.
+// Normalize returns the stroke with its text normalized and with Author and At cleared. It runs all validity checks
+// that do not need to know the page, and returns an *Error if one fails.
 func (s Stroke) Normalize() (Stroke, error) {
 	s.Author, s.At = "", 0
 	switch {
@@ -181,7 +182,8 @@ var (
 	textSizes        = [WidthCount]float64{10, 13, 18}
 )
 
-// UsesMultiplyBlend reports whether the tool uses multiply blending, like a highlighter: dark content stays dark.
+// UsesMultiplyBlend reports whether the tool's colour is multiplied with the page's colours, as for a highlighter. Dark
+// text under such a stroke stays readable.
 func (t Tool) UsesMultiplyBlend() bool { return t == Highlighter || t == TextHighlight }
 
 // RGB returns the stroke's colour.
@@ -225,8 +227,8 @@ func (b Box) Grow(margin float64) Box {
 	return Box{b.MinX - margin, b.MinY - margin, b.MaxX + margin, b.MaxY + margin}
 }
 
-// Bounds returns the bounding box of the drawn stroke. For a note it is estimated from the character count, and is at
-// most one character too small.
+// Bounds returns the bounding box of the drawn stroke. For a text note, the box is estimated from the number of
+// characters and may be too small by up to one character.
 func (s Stroke) Bounds() Box {
 	if s.Tool == Note {
 		points, err := Unpack(s.Ink)

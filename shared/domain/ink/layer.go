@@ -22,8 +22,8 @@ type Layer struct {
 	countByAuthor map[string]int // stroke count per author
 }
 
-// bucketCount is the number of hash buckets for strokes. Adding a stroke copies only one bucket and the bucket array,
-// which is a few kilobytes.
+// bucketCount is the number of hash buckets in which a Layer stores its strokes. Layers are immutable, so adding a
+// stroke requires a copy. With buckets, only one bucket and the bucket array are copied, which is a few kilobytes.
 const bucketCount = 128
 
 // strokeEntry is a stroke with its z-order. It is immutable.
@@ -140,7 +140,7 @@ func (l Layer) withStroke(s Stroke, author string, at time.Time) Layer {
 	return l.cloneForWrite().insertStroke(s)
 }
 
-// cloneForWrite copies the structures that a change modifies.
+// cloneForWrite returns a copy of the layer that insertStroke and removeEntry can modify without affecting l.
 func (l Layer) cloneForWrite() Layer {
 	var b [bucketCount][]*strokeEntry
 	if l.buckets != nil {
@@ -215,7 +215,8 @@ func (l Layer) withPageCleared(page int) Layer {
 	return l
 }
 
-// sortedEntries returns the strokes of a page, or of all pages for 0, in z-order.
+// sortedEntries returns the strokes of a page in drawing order, bottom first. If page is 0, it returns the strokes of
+// all pages.
 func (l Layer) sortedEntries(page int) []*strokeEntry {
 	n := l.strokeCount
 	if page != 0 {
@@ -238,7 +239,7 @@ func (l Layer) sortedEntries(page int) []*strokeEntry {
 
 func compareZOrder(a, b *strokeEntry) int { return cmp.Compare(a.zOrder, b.zOrder) }
 
-// StrokesOnPage returns the strokes of a page, or of all pages for 0, oldest first.
+// StrokesOnPage returns the strokes of a page, oldest first. If page is 0, it returns the strokes of all pages.
 func (l Layer) StrokesOnPage(page int) []Stroke {
 	return strokesOf(l.sortedEntries(page))
 }
@@ -305,7 +306,7 @@ func (l Layer) MarshalJSON() ([]byte, error) {
 	return json.Marshal(snapshot{l.Locked, l.Hidden, l.StrokesOnPage(0)})
 }
 
-// UnmarshalJSON implements json.Unmarshaler. Of strokes with the same ID, the first is kept.
+// UnmarshalJSON implements json.Unmarshaler. If several strokes in the data share an ID, only the first one is kept.
 func (l *Layer) UnmarshalJSON(data []byte) error {
 	var s snapshot
 	if err := json.Unmarshal(data, &s); err != nil {
@@ -327,8 +328,8 @@ func (l *Layer) UnmarshalJSON(data []byte) error {
 // SizeBytes returns the approximate size of the strokes' ink and text in a snapshot, in bytes.
 func (l Layer) SizeBytes() int { return l.sizeBytes }
 
-// IsCopyOf reports in constant time whether one layer is a copy of the other. False does not imply that their content
-// differs.
+// IsCopyOf reports whether l and o are copies of one Layer value. It runs in constant time because it does not compare
+// strokes, so it may return false for layers with equal content.
 func (l Layer) IsCopyOf(o Layer) bool {
 	return l.buckets == o.buckets && l.Locked == o.Locked && l.Hidden == o.Hidden
 }

@@ -139,7 +139,8 @@ func refusalCode(err error) string {
 	return fmt.Sprint(err)
 }
 
-// For any two layers, the added and removed strokes transform the old page into the new one.
+// For any two layers, applying the additions and removals that ChangesSince reports to the old layer's page gives the
+// new layer's page.
 func TestLayerChanges(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		history := []ink.Layer{{}}

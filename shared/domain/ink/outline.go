@@ -49,7 +49,8 @@ func (s Stroke) Paths(tolerance float64) []Path {
 	return nil
 }
 
-// Curve returns the curve through a pen's points as a polyline within tolerance. It is for the stroke in progress.
+// Curve returns a polyline that follows the smooth curve through the given pen points, with an error of at most
+// tolerance. It is used to draw a stroke that the user has not finished yet.
 func Curve(points []Point, tolerance float64) []Point {
 	if len(points) == 0 {
 		return nil
@@ -62,7 +63,8 @@ func flatten(points []Point, tolerance float64) []Point {
 	return out
 }
 
-// toVertices gives a polyline its width: constant, or 0.4 to 1.6 times radius depending on pressure.
+// toVertices converts points to vertices by giving each point a radius. If usePressure is true, the radius varies from
+// 0.4 to 1.6 times the given radius, depending on pen pressure. Otherwise it is constant.
 func toVertices(line []Point, radius float64, usePressure bool) []Vertex {
 	out := make([]Vertex, 0, len(line))
 	for i, p := range line {
@@ -105,7 +107,8 @@ func circleSegments(r, tolerance float64) int {
 	return min(max(int(math.Ceil(math.Pi/math.Acos(1-tolerance/r))), 8), 1024)
 }
 
-// arrowPaths returns the shaft and the head, whose sides are long enough to be visible but no longer than the shaft.
+// arrowPaths returns the paths of an arrow's shaft and head. The sides of the head are long enough to be visible, but
+// never longer than the shaft.
 func arrowPaths(a, b Point, r float64) []Path {
 	shaft := Path{Vertices: []Vertex{{a.X, a.Y, r}, {b.X, b.Y, r}}}
 	length := math.Hypot(b.X-a.X, b.Y-a.Y)

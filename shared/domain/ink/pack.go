@@ -149,7 +149,8 @@ func unpack(s string) (points []Point, pressure bool, err error) {
 	return toPoints(q), pressure, nil
 }
 
-// readPoint decodes the last element of q, given the earlier ones.
+// readPoint decodes the next point from the buffer into the last element of q. The earlier elements of q must hold the
+// points already decoded.
 func (h *nibbleBuffer) readPoint(q []packedPoint, flags byte) bool {
 	i := len(q) - 1
 	x, y := predictPosition(q, i, flags)
@@ -230,7 +231,8 @@ func (h *nibbleBuffer) readNibble() (byte, bool) {
 	return b & 15, true
 }
 
-// readNumber reads at most 9 groups and accepts only the shortest encoding of a number.
+// readNumber reads an unsigned number that is encoded in at most 9 groups of 3 bits. It returns false if the number is
+// not in its shortest possible encoding.
 func (h *nibbleBuffer) readNumber() (uint, bool) {
 	var n uint
 	for shift := uint(0); shift < 27; shift += 3 {

@@ -24,7 +24,8 @@ func genPoints(t *rapid.T) []ink.Point {
 	return out
 }
 
-// Points round-trip to within half a unit, and repacking changes nothing.
+// Packing and then unpacking changes each value by at most half of the packed resolution. Packing the result again
+// changes nothing more.
 func TestPackRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		points, force := genPoints(t), rapid.Bool().Draw(t, "pressure")
@@ -120,7 +121,8 @@ func TestHandwritingPacksCompactly(t *testing.T) {
 	}
 }
 
-// A base64 decoder skips line breaks, but packed ink must have a single encoding.
+// Unpack must reject line breaks, although Go's base64 decoder skips them. Otherwise two different strings could encode
+// one stroke.
 func TestUnpackRejectsLineBreaks(t *testing.T) {
 	s, err := ink.Pack(simulateHandwriting(1, 2, 8), true)
 	if err != nil {

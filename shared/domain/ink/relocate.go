@@ -1,8 +1,8 @@
 package ink
 
-// MapStrokes returns a layer in which each stroke is replaced by the result of move. A stroke is omitted if move
-// returns false. The order is kept and unchanged strokes are shared with l, so ChangesSince reports only visible
-// differences between two such layers.
+// MapStrokes calls the function move for each stroke and returns a layer with the results, in the original order. A
+// stroke is omitted if move returns false. The new layer shares unchanged strokes with l, so ChangesSince does not
+// report them as changed.
 func (l Layer) MapStrokes(move func(Stroke) (placed Stroke, there bool)) Layer {
 	if l.buckets == nil {
 		return l

@@ -96,7 +96,8 @@ func mostDeviatingPointIndex(original, drawn []Point, maxError float64) int {
 	return worst
 }
 
-// nearestPointIndex returns the index of the span's inner point closest to p.
+// nearestPointIndex returns the index of the element of points that is closest to p. The first and last elements are
+// not considered.
 func nearestPointIndex(points []Point, p Point) int {
 	best, minDist := 1, math.Inf(1)
 	for i := 1; i < len(points)-1; i++ {

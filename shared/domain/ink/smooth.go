@@ -11,7 +11,8 @@ type OneEuroFilter struct {
 	started      bool
 }
 
-// Filter parameters for handwriting, in Hz; cutoffGainPerSpeed is in Hz per point per second.
+// These parameters tune OneEuroFilter for handwriting. Frequencies are in Hz. cutoffGainPerSpeed is in Hz per unit of
+// pen speed, and speed is in points (1/72 inch) per second.
 const (
 	minCutoffHz        = 3.0
 	cutoffGainPerSpeed = 0.5
@@ -44,8 +45,8 @@ func smoothingFactor(cutoff, dt float64) float64 {
 	return r / (r + 1)
 }
 
-// Smooth filters a whole stroke forwards and backwards and averages the results, so that the lag cancels out and small
-// letters keep their shape. The end points do not move.
+// Smooth removes jitter from a finished stroke. It runs the filter once forwards and once backwards and averages the
+// results. The delays of the two passes cancel out, so small letters keep their shape. The end points do not move.
 func Smooth(points []Point) []Point {
 	n := len(points)
 	if n < 3 {
@@ -67,8 +68,9 @@ func Smooth(points []Point) []Point {
 	return out
 }
 
-// flattenSpline flattens the centripetal Catmull-Rom spline (Barry and Goldman, alpha 0.5) through the points to
-// within tolerance. This spline has no loops or cusps. The span from point i to i+1 is out[starts[i]:starts[i+1]+1].
+// flattenSpline returns a polyline that approximates the smooth curve through the points to within tolerance. The curve
+// is a centripetal Catmull-Rom spline (Barry and Goldman, alpha 0.5), which has no loops or cusps. The part between
+// points i and i+1 is out[starts[i]:starts[i+1]+1].
 func flattenSpline(points []Point, tolerance float64) (out []Point, starts []int) {
 	out = append(out, points[0])
 	starts = append(starts, 0)

@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// A reason for absence is private. It is not in the meeting's stream, but in
-// the absence stream (secretaries and chairs) and in the absent person's inbox stream.
+// A reason for absence is private, so it is not stored in the meeting's event stream, which all participants read. It
+// is stored in the absence stream, which only secretaries and chairs read, and in the absent person's own inbox stream.
 
 // AbsenceExplained replaces a person's reason for absence. An empty Reason
 // clears it.
@@ -27,8 +27,8 @@ func (AbsenceExplained) Kind() string { return "absence.explained" }
 // Kind implements Command.
 func (MigrateReasons) Kind() string { return "absence.migrate" }
 
-// MaySeeAbsences reports whether the person may read the absence stream: the
-// secretaries and those who may preside, from publication on.
+// MaySeeAbsences reports whether the person may read the event stream that holds the reasons for absence. Once the
+// meeting is published, secretaries and people who may chair the meeting can read it.
 func (s State) MaySeeAbsences(who PersonID) bool {
 	p := s.People[who]
 	return s.Phase != Draft && (p.HasRole(Secretary) || p.HasRole(Chair))
@@ -73,7 +73,7 @@ func (s State) AbsenceSnapshot() ([]byte, error) {
 	return json.Marshal(absenceSnapshot{s.AbsenceReasons})
 }
 
-// RestoreAbsences replaces the absence stream's part of the state by a snapshot.
+// RestoreAbsences returns the state with its reasons for absence replaced by those in a snapshot from AbsenceSnapshot.
 func (s State) RestoreAbsences(snapshot []byte) (State, error) {
 	var in absenceSnapshot
 	if err := json.Unmarshal(snapshot, &in); err != nil {

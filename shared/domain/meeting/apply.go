@@ -81,8 +81,8 @@ func (s State) applyActingForChair(e Event) State {
 	return s
 }
 
-// applyPrivateStreamEvent applies an event of a private stream: sealed (hidden ballots), secretariat or inbox. It
-// returns false for any other event.
+// applyPrivateStreamEvent applies an event of a stream with limited readers: the server's stream of hidden ballots, a
+// stream for secretaries, or a person's inbox. For any other event, handled is false.
 func (s State) applyPrivateStreamEvent(e Event) (next State, handled bool) {
 	switch {
 	case e.Sealed:
@@ -129,7 +129,8 @@ func (s State) withParticipant(p Participant) State {
 	return s
 }
 
-// withFormerParticipant records a former participant, or deletes the record if participant is nil.
+// withFormerParticipant stores the details of a person who was removed from the meeting in FormerParticipants. If
+// participant is nil, it deletes that person's entry instead.
 func (s State) withFormerParticipant(who PersonID, participant *Participant) State {
 	if _, known := s.FormerParticipants[who]; participant == nil && !known {
 		return s

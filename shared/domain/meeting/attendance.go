@@ -11,15 +11,15 @@ import (
 // CheckInWindow is how long before the planned start of a meeting people may check in.
 const CheckInWindow = 3 * time.Hour
 
-// RecordPresence records attendance. If People is empty, it applies to the actor, who may only check in or leave. A
-// secretary may record any presence for one or more people.
+// RecordPresence is the command that records attendance. If People is empty, the command applies to its sender, who may
+// only check in or leave. A secretary may record any attendance status for one or more people.
 type RecordPresence struct {
 	People []PersonID          `json:"people,omitempty"`
 	As     attendance.Presence `json:"as"`
-	// Sitting is the 1-based number of the intended sitting, so that a delayed command does not apply to the next one.
-	// 0 means the current sitting, or else the next.
+	// Sitting is the 1-based number of the sitting (session) that the command is for. It prevents a delayed command
+	// from applying to a later sitting. 0 means the current sitting or, if none is open, the next one.
 	Sitting int `json:"sitting,omitempty"`
-	// OnlyUnrecorded skips people whose presence has been recorded in the meantime.
+	// If OnlyUnrecorded is true, the command skips people whose presence is already recorded when the command arrives.
 	OnlyUnrecorded bool `json:"missing,omitempty"`
 }
 
@@ -37,8 +37,8 @@ func (RecordPresence) Kind() string { return "presence.note" }
 // Kind implements Body.
 func (PresenceRecorded) Kind() string { return "presence.noted" }
 
-// Quorum counts the members who are present now. If the rule lets stand-ins vote, a stand-in counts for their member.
-// Members attending by telephone do not count.
+// Quorum counts the members who are present now. If the rule lets stand-ins (substitutes) vote, a present stand-in
+// counts in place of the member they represent. Members attending by telephone are not counted.
 func (s State) Quorum(rule poll.Rule) attendance.Quorum {
 	return s.QuorumOf(s.EffectiveAttendance(0), rule)
 }
@@ -140,9 +140,9 @@ func (d *decision) checkRecordPresence(c RecordPresence, isSelf bool) error {
 	return nil
 }
 
-// filterPresenceChanges returns the people for whom the command must be recorded: those whose recorded presence
-// differs, and those who voted after their last entry. An ineligible person is skipped, or causes an error if the
-// command names nobody else.
+// filterPresenceChanges returns the people who need a new attendance entry: people whose recorded presence differs from
+// the command's, and people who voted after their last entry. An ineligible person is skipped, but causes an error if
+// they are the only person in the command.
 func (d *decision) filterPresenceChanges(register, effective attendance.Register, people []PersonID, c RecordPresence) (out []PersonID, err error) {
 	for _, who := range people {
 		p, ok := d.state.People[who]
@@ -166,9 +166,9 @@ func (d *decision) filterPresenceChanges(register, effective attendance.Register
 	return out, nil
 }
 
-// EffectiveAttendance returns the attendance of a sitting (1-based; 0 means the current sitting, or else the next). It
-// adds everyone who presided, spoke or voted in the room to the recorded entries, so that none of them is listed as
-// absent. Such entries have no time. Items missing from this State add nobody.
+// EffectiveAttendance returns the attendance of a sitting. Sittings are numbered from 1; 0 means the current sitting
+// or, if none is open, the next one. Everyone who chaired, spoke or voted in the room counts as present, and gets an
+// entry without a time if needed. Only agenda items loaded in this State are considered.
 func (s State) EffectiveAttendance(sitting int) attendance.Register {
 	if sitting == 0 && s.inSitting() {
 		sitting = len(s.Sittings)
@@ -253,7 +253,8 @@ func (s State) recentAttendance(at time.Time) attendance.Register {
 	return s.Attendance.WithoutEntriesBefore(at.Add(-CheckInWindow))
 }
 
-// archiveAttendance moves the attendance to the sitting that is ending; the next one starts with an empty register.
+// archiveAttendance moves the current attendance register into the record of the sitting that is ending. The next
+// sitting starts with an empty register.
 func (s State) archiveAttendance() State {
 	sheet := s.Attendance
 	s.Attendance = nil

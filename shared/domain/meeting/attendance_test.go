@@ -133,7 +133,8 @@ func TestCheckInBeforeWindowIsRefused(t *testing.T) {
 	w.mustDo(t, member, checkIn())
 }
 
-// A delayed check-in applies to its own sitting, so nobody is wrongly present the next morning.
+// A check-in that reaches the server late applies to the sitting for which it was sent. It must not mark the person as
+// present at the next morning's sitting.
 func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
 	w, rule := newOpenMeeting(t), committeeRule(t)
 	w.mustDo(t, chair, meeting.EndSitting{})
@@ -150,7 +151,8 @@ func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
 	}
 }
 
-// A delayed roll call overwrites nothing and skips ineligible people.
+// A secretary's attendance command that arrives late does not overwrite entries recorded in the meantime. It also skips
+// people who are not eligible.
 func TestDelayedRollCallOverwritesNothing(t *testing.T) {
 	w := newPublishedMeeting(t)
 	all := meeting.RecordPresence{People: []meeting.PersonID{chair, viceChair, member, "gone"}, As: attendance.Present, OnlyUnrecorded: true}

@@ -54,9 +54,9 @@ func (i ItemState) hasEnded() bool {
 	return i == Done || i == Postponed || i == Withdrawn
 }
 
-// chairAuthority reports whether the person may give the chair's commands, and on whose behalf. onBehalf is the
-// presiding chair for an authorized secretary. It is empty for the chair and for a secretary acting without consent.
-// Between sittings, whoever presided last keeps the right while they have the Chair role.
+// chairAuthority reports whether the person may send the chair's commands. For a secretary who acts with the chair's
+// consent, onBehalf is the presiding chair; in all other cases it is empty. Between sittings, the last presiding person
+// may still send these commands if they have the Chair role.
 func (s State) chairAuthority(who PersonID) (onBehalf PersonID, ok bool) {
 	if who == s.Presiding && s.People[who].HasRole(Chair) {
 		return "", true

@@ -39,8 +39,8 @@ var sealedEventKinds = []string{meeting.BallotSealed{}.Kind(), meeting.VoteCount
 var secretariatEventKinds = []string{meeting.NoteTaken{}.Kind(), meeting.NoteEdited{}.Kind(), meeting.NoteRemoved{}.Kind(),
 	meeting.SubmissionRequested{}.Kind(), meeting.SubmitterReminded{}.Kind(), meeting.Submitted{}.Kind(), meeting.SubmissionResolved{}.Kind()}
 
-// Service request events go to the meeting's secretariat stream and the requester's inbox. Announcements go to the
-// stream of their recipients.
+// Events about service requests go to two streams: the stream for the meeting's secretaries and the requester's inbox.
+// An announcement goes to the stream that its recipients read.
 var (
 	serviceEventKinds     = []string{meeting.ServiceRequested{}.Kind(), meeting.ServiceStateSet{}.Kind()}
 	announcementEventKind = meeting.AnnouncementMade{}.Kind()
@@ -157,8 +157,8 @@ func withMarkerTexts(c meeting.Command, n int) (meeting.Command, meeting.ItemID,
 	return c, "", nil
 }
 
-// Once an item is restricted, neither the events nor the snapshot of the meeting stream contain its texts. They never
-// contain any item's reasons or documents.
+// All participants can read the meeting stream. Its events and snapshot must not contain the texts of a restricted
+// agenda item, nor the documents or postponement reasons of any item.
 func TestMeetingStreamDoesNotLeakItemContent(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := genMeeting(rt, t)

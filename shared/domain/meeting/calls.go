@@ -9,10 +9,11 @@ import (
 	"phonghop/shared/text"
 )
 
-// Commands for service requests to the secretariat, and for announcements.
+// These commands let participants request a service from the secretaries, and send announcements.
 type (
-	// RequestService creates a service request with a client-chosen ID. It is a no-op if the actor has an identical
-	// request pending. Only a question has a text.
+	// RequestService asks the secretaries for a service, such as bringing water. The client chooses the request's ID.
+	// The command does nothing if the sender already has a pending request with equal content. Only a request of the
+	// question kind has a text.
 	RequestService struct {
 		Call secretariat.ServiceRequestID `json:"call"`
 		Type secretariat.ServiceKind      `json:"type"`
@@ -33,8 +34,8 @@ type (
 	}
 )
 
-// Service request events go to both the secretariat stream and the requester's inbox. An announcement goes to the
-// stream of its recipients.
+// Events about service requests go to two streams: the stream for the secretaries and the requester's inbox. An
+// announcement goes to the stream that its recipients read.
 type (
 	// ServiceRequested adds a service request.
 	ServiceRequested struct {
@@ -65,13 +66,14 @@ func (ServiceRequested) Kind() string { return "call.made" }
 func (ServiceStateSet) Kind() string  { return "call.marked" }
 func (AnnouncementMade) Kind() string { return "notice.given" }
 
-// MaySeeInbox reports whether who may read owner's inbox stream. Only the owner may read it.
+// MaySeeInbox reports whether a person may read the inbox of owner. An inbox is the stream of events addressed to one
+// person, and only that person may read it.
 func (s State) MaySeeInbox(who, owner PersonID) bool {
 	return who == owner && s.Phase != Draft && s.MaySeeMeeting(who) && !s.IsProjector(who)
 }
 
-// MayReceive reports whether the person may receive the event. It checks only the events of private streams (sealed,
-// secretariat and inbox), and returns true for all other events.
+// MayReceive reports whether the person may receive the event. It checks only events of streams with limited readers:
+// hidden ballots, streams for secretaries, and inboxes. It returns true for all other events.
 func (s State) MayReceive(who PersonID, e Event) bool {
 	switch {
 	case e.Sealed:
@@ -147,7 +149,7 @@ func (e Event) applyToRequests(all secretariat.ServiceRequests) secretariat.Serv
 	return all
 }
 
-// decideServiceCommand decides the service request and announcement commands.
+// decideServiceCommand validates a service request command or an announcement command and emits the resulting events.
 func (d *decision) decideServiceCommand(c Command) error {
 	switch c := c.(type) {
 	case RequestService:
@@ -160,7 +162,8 @@ func (d *decision) decideServiceCommand(c Command) error {
 	return newRefusal(UnknownKind, c.Kind())
 }
 
-// emitServiceEvent emits the event to both the secretariat stream and the requester's inbox.
+// emitServiceEvent emits an event about a service request to two streams: the stream for the secretaries and the inbox
+// of the requester (owner).
 func (d *decision) emitServiceEvent(owner PersonID, b Body) {
 	d.emitToSecretariatStream("", b)
 	d.emit("", b)

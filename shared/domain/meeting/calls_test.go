@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// sampleServiceCommands returns one valid command of each service request and announcement kind. The guest has
-// requested water.
+// sampleServiceCommands returns one valid command of each kind for service requests and announcements. The commands
+// assume that the test guest has already requested water.
 func sampleServiceCommands() []meeting.Command {
 	return []meeting.Command{
 		meeting.RequestService{Call: "c2", Type: secretariat.Pen},

@@ -25,8 +25,8 @@ var update = flag.Bool("update", false, "write the golden files anew")
 func sampleValue(typ reflect.Type) reflect.Value { return sampleField(typ, "value") }
 
 func sampleField(typ reflect.Type, field string) reflect.Value {
-	// Sample values are derived from field names. A renamed field must use its former name, so that the value still
-	// matches the golden files.
+	// Sample values are derived from field names. For a field that was renamed, use the former name, so that the sample
+	// value still matches the stored golden files.
 	if old, ok := map[string]string{"Roles": "Functions", "Label": "Words", "MaxChoices": "Most",
 		"NotVoted": "Silent", "InvalidBallots": "Refused"}[field]; ok {
 		field = old
@@ -56,8 +56,9 @@ func sampleField(typ reflect.Type, field string) reflect.Value {
 	return v
 }
 
-// addedFieldsByEventKind lists the optional fields that were added to each event kind after its first golden file.
-// Fields that were added together form one entry. Each entry has its own golden file, and older files are kept.
+// addedFieldsByEventKind maps an event kind to the optional fields that were added after its first golden file was
+// written. Each inner slice lists fields that were added together and has its own golden file. Older golden files are
+// kept.
 var addedFieldsByEventKind = map[string][][]string{
 	"item.added": {{"Parent", "Wider"}}, "item.moved": {{"Parent"}}, "item.audience_set": {{"Wider"}},
 	"document.attached": {{"Afterwards"}},
@@ -123,7 +124,8 @@ func checkGoldenEvent(t *testing.T, kind, version string, want meeting.Body) {
 	})
 }
 
-// Dropping an event kind would make old logs unreadable.
+// Every golden file must still decode to a known event kind. If a kind were removed from the code, old event logs would
+// become unreadable.
 func TestEveryGoldenFileIsStillRead(t *testing.T) {
 	files, err := filepath.Glob(filepath.Join("testdata", "events", "*.json"))
 	if err != nil || len(files) < len(meeting.EventKinds()) {

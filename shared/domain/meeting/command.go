@@ -23,8 +23,8 @@ type Actor struct {
 
 // Commands that prepare a meeting. Only the meeting's secretaries may send them.
 type (
-	// Create creates the meeting as a draft. Creator, which the server fills in from the roster, becomes its first
-	// secretary.
+	// Create creates the meeting as a draft. The person in Creator becomes the meeting's first secretary. The server
+	// fills in Creator from the room's list of people.
 	Create struct {
 		Description
 		Creator Participant `json:"creator,omitzero"`
@@ -42,8 +42,9 @@ type (
 	RemoveParticipant struct {
 		Person PersonID `json:"person"`
 	}
-	// AddItem adds an agenda item. The client chooses the ID, which makes the command idempotent. With a Parent it is
-	// a sub-item; its audience is limited to that of a restricted parent unless Wider is set.
+	// AddItem adds an agenda item. The client chooses the item's ID, so a repeated command does not add a second item.
+	// If Parent is set, the item is a sub-item. Only people who can see a restricted parent can see its sub-item,
+	// unless Wider is set.
 	AddItem struct {
 		ID         ItemID      `json:"id"`
 		Parent     ItemID      `json:"parent,omitempty"`
@@ -62,8 +63,9 @@ type (
 		Details ItemDetails `json:"brief"`
 		Minutes int         `json:"minutes,omitempty"`
 	}
-	// MoveItem moves an item and its sub-items before another item, or to the end of the agenda or of Parent's
-	// sub-items. The parent cannot change after publication, because the numbers are fixed then.
+	// MoveItem moves an agenda item, with its sub-items, to a new position. The position is in front of another item,
+	// at the end of the agenda, or after the last sub-item of Parent. After publication the item numbers are fixed, so
+	// an item can no longer get a different parent.
 	MoveItem struct {
 		ID     ItemID `json:"id"`
 		Parent ItemID `json:"parent,omitempty"`
@@ -79,9 +81,9 @@ type (
 		Parent ItemID `json:"parent,omitempty"`
 		Before ItemID `json:"before,omitempty"`
 	}
-	// SetAudience sets who may see an item. The actor stays in the audience of a restricted item, so that someone can
-	// always manage it. The audience of each sub-item is reduced to that of the restricted parent, unless the sub-item
-	// is marked Wider.
+	// SetAudience sets who may see an agenda item. If the item is restricted, the sender stays in its audience, so that
+	// someone can always manage it. People outside that audience also lose access to the sub-items, except sub-items
+	// whose Wider field is set.
 	SetAudience struct {
 		ID         ItemID     `json:"id"`
 		Restricted bool       `json:"restricted,omitempty"`
@@ -145,18 +147,19 @@ type (
 		Presiding PersonID  `json:"presiding,omitempty"`
 		Rule      poll.Rule `json:"rule,omitzero"`
 	}
-	// PauseSitting starts a break. Until is its planned end, at most MaxBreakDuration ahead, or zero if unknown.
-	// During a break, the command changes the planned end.
+	// PauseSitting starts a break. Until is the planned end of the break, at most MaxBreakDuration from now, or zero if
+	// unknown. If a break is already in progress, the command only changes its planned end.
 	PauseSitting struct {
 		Until time.Time `json:"until,omitzero"`
-		// Sitting is the 1-based number of the intended sitting (also in EndSitting and Close), so that a command
-		// queued offline does not apply to a later one. 0 means the current sitting.
+		// Sitting is the 1-based number of the sitting (session) that the command is for; 0 means the current sitting.
+		// It prevents a command that was queued offline from applying to a later sitting. EndSitting and Close have an
+		// equivalent field.
 		Sitting int `json:"sitting,omitempty"`
 	}
 	// ResumeSitting ends the break.
 	ResumeSitting struct{}
-	// EndSitting ends the sitting and adjourns the meeting. With Undo it reverts the opening, provided that nothing
-	// has started in the sitting.
+	// EndSitting ends the current sitting (session) and adjourns the meeting. If Undo is true, it instead cancels the
+	// opening of the sitting, which is allowed only if nothing has started in it.
 	EndSitting struct {
 		Undo    bool `json:"undo,omitempty"`
 		Sitting int  `json:"sitting,omitempty"`
@@ -172,15 +175,16 @@ type (
 		// checked.
 		ExpectedChair PersonID `json:"instead,omitempty"`
 	}
-	// SetItemState changes an item's state. Starting an item puts the running one into the state Previous (Done by
-	// default, or Suspended). Postponing and withdrawing require a Reason.
+	// SetItemState changes the state of an agenda item. When the command starts an item, the item that was running gets
+	// the state in the Previous field: Done (the default) or Suspended. Postponing or withdrawing an item requires a
+	// Reason.
 	SetItemState struct {
 		Item     ItemID    `json:"item"`
 		To       ItemState `json:"to"`
 		Previous ItemState `json:"previous,omitempty"`
 		Reason   string    `json:"reason,omitempty"`
-		// ExpectedState and ExpectedCurrent are the item's state and the running item as the sender saw them, so that
-		// a stale command is refused. If ExpectedState is empty, neither is checked.
+		// ExpectedState is the item's state as the sender saw it, and ExpectedCurrent is the item that the sender saw
+		// running. The command is refused if they are out of date. If ExpectedState is empty, neither field is checked.
 		ExpectedState   ItemState `json:"was,omitempty"`
 		ExpectedCurrent ItemID    `json:"instead,omitempty"`
 	}

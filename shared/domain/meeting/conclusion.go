@@ -24,7 +24,8 @@ type Conclusion struct {
 	At   time.Time `json:"at"`
 	// Correction is true if this revision replaced an earlier one after the item or the sitting had ended.
 	Correction bool `json:"correction,omitempty"`
-	// ApprovedAt is when this revision was approved, or zero. ApprovedBy is the chair in whose name it was approved.
+	// ApprovedAt is when this revision was approved, or zero if it is not approved. ApprovedBy is the chair who
+	// approved it, or on whose behalf a secretary approved it.
 	ApprovedAt time.Time `json:"approved,omitzero"`
 	ApprovedBy PersonID  `json:"approved_by,omitempty"`
 }
@@ -40,8 +41,8 @@ type (
 	// ApproveConclusion is the chair's approval of one revision.
 	ApproveConclusion struct {
 		Item ItemID `json:"item"`
-		// Number is the 1-based revision. If a newer one exists, the command is refused with Changed, so that the
-		// chair never approves unread text.
+		// Number is the 1-based number of the revision to approve. If a newer revision exists, the command is refused
+		// with the code Changed, so that the chair never approves text they have not read.
 		Number int `json:"number"`
 	}
 )
@@ -90,8 +91,8 @@ func (c Content) applyConclusion(e Event) (Content, bool) {
 	return c, true
 }
 
-// MayRecordConclusion reports whether the person may record the item's conclusion: a secretary or the chair who can
-// see the item, once the first sitting has started.
+// MayRecordConclusion reports whether the person may record the agenda item's conclusion. The person must be a
+// secretary or the chair and must be able to see the item. The meeting's first sitting must have started.
 func (s State) MayRecordConclusion(who PersonID, item ItemID) bool {
 	return (s.People[who].HasRole(Secretary) || s.MayChair(who)) && s.MaySeeItem(who, item) && len(s.Sittings) > 0
 }

@@ -102,8 +102,9 @@ func (d *decision) decide(c Command) error {
 	}
 }
 
-// checkPreconditions handles the cases that apply to all commands: the meeting is hidden from the actor, closed or
-// discarded, or the actor is a projector. If handled is true, err is the outcome of the command.
+// checkPreconditions runs the checks that all commands share: whether the meeting is hidden from the actor, closed or
+// discarded, and whether the actor is a projector. If handled is true, the command needs no further processing and err
+// is its result.
 func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
 	if d.isHiddenFromActor(c) {
 		return true, newRefusal(NotFound, "meeting")
@@ -125,8 +126,8 @@ func (d *decision) isHiddenFromActor(c Command) bool {
 	return !d.state.Exists() || !d.state.MaySeeMeeting(d.actor.Person) && !d.isSubmitterCommand(c)
 }
 
-// decideIfMeetingClosed refuses commands on a closed meeting, except those on conclusions and on documents added after
-// closing. It also decides the secretaries' note commands, in every phase.
+// decideIfMeetingClosed refuses commands on a closed meeting, except commands on conclusions and on documents added
+// after closing. It also processes the commands on secretaries' notes, whether or not the meeting is closed.
 func (d *decision) decideIfMeetingClosed(c Command) (handled bool, err error) {
 	switch c := c.(type) {
 	case TakeNote, EditNote, RemoveNote:
@@ -172,7 +173,8 @@ func (d *decision) create(c Create) error {
 	return nil
 }
 
-// decidePreparationCommand decides the commands that only the meeting's secretaries may give.
+// decidePreparationCommand validates a command that prepares the meeting and emits its events. Only the meeting's
+// secretaries may send these commands.
 func (d *decision) decidePreparationCommand(c Command) error {
 	if !d.state.People[d.actor.Person].HasRole(Secretary) {
 		return newRefusal(NotAllowed, c.Kind())
@@ -262,9 +264,9 @@ func (d *decision) removeParticipant(who PersonID) error {
 	return nil
 }
 
-// revokePresenter removes a participant as presenter of the running item and cancels their request to present. It is
-// called when the participant is removed or becomes a projector. It emits the events to the item's stream, so that the
-// stream can be replayed on its own.
+// revokePresenter is called when a participant is removed or becomes a projector. It ends their role as presenter of
+// the running item and cancels their request to present. It emits explicit events to the item's stream, because that
+// stream must be replayable without the meeting's stream.
 func (d *decision) revokePresenter(who PersonID) {
 	cur := d.state.Current
 	if cur == "" {

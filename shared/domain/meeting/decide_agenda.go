@@ -94,8 +94,8 @@ func (d *decision) normalizeItemDetails(kind ItemKind, b ItemDetails, minutes in
 	return b, nil
 }
 
-// normalizeAudience checks that the audience consists of participants, and sorts it. It adds those who must be in it:
-// the reporter, if still a participant, and the actor who restricts the item.
+// normalizeAudience checks that everyone in an item's audience is a participant, and returns the audience sorted. It
+// adds two people if needed: the item's reporter, if still a participant, and the actor who restricts the item.
 func (d *decision) normalizeAudience(restricted bool, who []PersonID, reporter PersonID) ([]PersonID, error) {
 	if len(who) > MaxParticipants {
 		return nil, newRefusal(TooMany, "audience")
@@ -187,7 +187,8 @@ func (d *decision) setAudience(c SetAudience) error {
 	return nil
 }
 
-// moveBefore returns a copy of list with id placed before the given element, or at the end if before is empty.
+// moveBefore returns a copy of list in which id is placed directly in front of the element given as before. If that
+// argument is empty, id is placed at the end.
 func moveBefore[T comparable](list []T, id, before T) []T {
 	var none T
 	out := make([]T, 0, len(list)+1)

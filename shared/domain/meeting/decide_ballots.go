@@ -19,7 +19,7 @@ func (d *decision) emitToSealedStream(item ItemID, b Body) {
 	d.events[len(d.events)-1].Sealed = true
 }
 
-// decideOpenedVoteCommand decides the commands on a vote that has been opened.
+// decideOpenedVoteCommand validates a command on a vote that has already been opened, and emits the resulting events.
 func (d *decision) decideOpenedVoteCommand(c Command) error {
 	switch c := c.(type) {
 	case RemindVoters:
@@ -111,8 +111,8 @@ func (d *decision) cancelVote(c CancelVote) error {
 	return nil
 }
 
-// announceVote publishes a vote's result. Only the server has the result, so a client cannot apply this command
-// optimistically.
+// announceVote publishes a vote's result. Only the server knows the result, so a client cannot predict this command's
+// effect and must wait for the server's events.
 func (d *decision) announceVote(c AnnounceVote) error {
 	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
 	if err != nil || v.State == Announced {

@@ -4,14 +4,14 @@ import "slices"
 
 // Server commands that track or change who is in charge of a meeting. Clients cannot send them.
 type (
-	// ReportChairConnection reports whether everyone who may give the chair's commands is disconnected during a
-	// sitting.
+	// ReportChairConnection is a server command that is sent during a sitting. It tells the meeting whether all people
+	// who may send the chair's commands are disconnected.
 	ReportChairConnection struct {
 		Away bool `json:"away"`
 	}
-	// Reassign transfers the duties of people who were removed from the roster. If the meeting has no secretary left,
-	// the successor becomes its secretary. If a restricted item has no reader left, one of the meeting's participants
-	// gets access to it.
+	// Reassign transfers the duties of people who were removed from the room's list of people. If the meeting has no
+	// secretary left, the successor given in the command becomes its secretary. If nobody is left who can see a
+	// restricted item, one participant gets access to that item.
 	Reassign struct {
 		Successor Participant `json:"heir"`
 		// Removed lists the participants who are no longer on the roster.
@@ -46,8 +46,8 @@ func (d *decision) reassign(c Reassign) error {
 	return nil
 }
 
-// reassignItems adds the secretary to each restricted item whose readers have all been removed. If the secretary may
-// not see the item's parent, it adds one of the parent's readers instead.
+// reassignItems finds each restricted agenda item whose whole audience was removed, and adds the secretary to that
+// audience. If the secretary may not see the item's parent, it adds a person who can see the parent instead.
 func (d *decision) reassignItems(secretary PersonID, removed []PersonID) {
 	left := func(who PersonID) bool { return slices.Contains(removed, who) }
 	given := map[ItemID][]PersonID{}
@@ -71,7 +71,8 @@ func (d *decision) reassignItems(secretary PersonID, removed []PersonID) {
 	}
 }
 
-// reassignMeeting makes the successor a secretary of the meeting and keeps their other compatible roles.
+// reassignMeeting makes the successor given in c a secretary of the meeting. The successor keeps any existing roles
+// that can be combined with the Secretary role.
 func (d *decision) reassignMeeting(c Reassign) error {
 	successor, err := c.Successor.normalize()
 	if err != nil {

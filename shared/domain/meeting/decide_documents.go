@@ -85,9 +85,9 @@ func (d *decision) attachDocument(c AttachDocument) error {
 	return nil
 }
 
-// wasAttachedBeforeClose reports whether the document was attached before the meeting closed. Such a document is part
-// of the record. A document attached after closing can still be removed or renamed, so that a wrong upload can be
-// corrected.
+// wasAttachedBeforeClose reports whether the document was attached before the meeting closed. Such a document belongs
+// to the meeting's official record and can no longer be changed. A document attached after closing can still be removed
+// or renamed, to correct a wrong upload.
 func (d *decision) wasAttachedBeforeClose(item ItemID, id DocumentID) bool {
 	doc, ok := d.state.Contents[item].Document(id)
 	return ok && !doc.AddedAfterClose

@@ -7,7 +7,7 @@ import (
 	"phonghop/shared/domain/floor"
 )
 
-// decideFloorCommand decides the commands on the speakers' list.
+// decideFloorCommand validates a command that changes the list of speakers, and emits the resulting events.
 func (d *decision) decideFloorCommand(c Command) error {
 	switch c := c.(type) {
 	case RequestFloor:
@@ -209,9 +209,9 @@ func (d *decision) speakerComparator(by floor.Sorting) func(a, b PersonID) int {
 	return func(PersonID, PersonID) int { return 0 }
 }
 
-// reconcileFloors updates the speakers' lists to match the events that this command has emitted. It ends a speech when
-// a break starts or the item stops running, clears the list when the item ends, and removes people who may no longer
-// speak. It emits the events to each item's stream, so that the stream can be replayed on its own.
+// reconcileFloors updates the speakers' lists after the current command's events. It ends a speech when a break starts
+// or the item stops running, clears the list when the item ends, and removes people who may no longer speak. It emits
+// explicit events to each item's stream, because that stream must be replayable without the meeting's stream.
 func (d *decision) reconcileFloors() {
 	if !slices.ContainsFunc(d.events, mayAffectFloor) {
 		return

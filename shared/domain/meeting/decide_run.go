@@ -8,7 +8,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// decideSittingCommand decides the commands that run a sitting.
+// decideSittingCommand validates a command that controls a sitting (one session of the meeting), and emits the
+// resulting events.
 func (d *decision) decideSittingCommand(c Command) error {
 	if c, ok := c.(PassChair); ok {
 		return d.passChair(c)
@@ -42,8 +43,8 @@ func (d *decision) decideSittingCommand(c Command) error {
 	return newRefusal(UnknownKind, c.Kind())
 }
 
-// requireChair checks that the actor may send the chair's commands. If the actor acts on behalf of the chair, it
-// records the chair in d.
+// requireChair checks that the actor may send the chair's commands. If the actor is acting on behalf of the chair, it
+// stores the chair's ID in d.onBehalf.
 func (d *decision) requireChair(c Command) error {
 	onBehalf, ok := d.state.chairAuthority(d.actor.Person)
 	if !ok {
@@ -169,7 +170,8 @@ func (d *decision) passChair(c PassChair) error {
 	if d.actor.Person != c.To {
 		d.onBehalf = onBehalf
 	}
-	// If the old chair was presenting, the new chair takes over. Any other presenter continues.
+	// If the previous chair was the presenter, the new chair becomes the presenter. If someone else is presenting, the
+	// presenter does not change.
 	if cur := d.state.Current; cur != "" && d.state.Contents[cur].Presenter == d.state.Presiding && d.state.MaySeeItem(c.To, cur) {
 		d.emit(cur, PresenterSet{c.To})
 	}
@@ -251,8 +253,8 @@ func (d *decision) postponeOrWithdraw(c SetItemState, item AgendaItem) error {
 	return d.postponeOrWithdrawTree(c, reason)
 }
 
-// startItem starts or restarts an item. The running item ends, the chair becomes the presenter if there is none, and
-// the first page of the first document is shown.
+// startItem starts or restarts an agenda item and ends the item that was running. If the started item has no presenter,
+// the chair becomes the presenter. The first page of the item's first document is shown.
 func (d *decision) startItem(c SetItemState) error {
 	if d.state.Phase != Open {
 		return newRefusal(BadState, string(d.state.Phase))

@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// checkPlacement checks that item id can be placed under parent ("" for the top level), in front of the item before. If
-// parent is "" and before is a sub-item, the position is in front of that sub-item's parent.
+// checkPlacement checks that the agenda item id can be moved to a position. The parent argument is the new parent, or
+// "" for the top level. The before argument is the item that will follow. If a top-level item is placed in front of a
+// sub-item, it goes in front of that sub-item's parent.
 func (d *decision) checkPlacement(parent, id, before ItemID) error {
 	if parent != "" {
 		if _, err := d.visibleItem(parent); err != nil {
@@ -56,8 +57,8 @@ func (d *decision) numberForInsertedItem(parent, before ItemID) string {
 	return ""
 }
 
-// limitAudienceToParent limits a sub-item's audience to that of its restricted parent, unless allowWider is set.
-// Naming anyone outside that audience is refused.
+// limitAudienceToParent limits a sub-item's audience to people who can see its restricted parent item. It returns an
+// error if the requested audience includes anyone else. If allowWider is true, no limit applies.
 func (d *decision) limitAudienceToParent(parent ItemID, allowWider, restricted bool, audience []PersonID) (bool, []PersonID, error) {
 	p := d.state.Items[parent]
 	if parent == "" || allowWider || !p.Restricted {
@@ -74,8 +75,8 @@ func (d *decision) limitAudienceToParent(parent ItemID, allowWider, restricted b
 	return true, audience, nil
 }
 
-// narrowAudience restricts a sub-item to its parent's audience, unless it is marked Wider. It refuses to remove the
-// sub-item's last reader.
+// narrowAudience removes from a sub-item's audience everyone who cannot see the parent item, unless the sub-item's
+// Wider field is set. It returns an error if nobody would be left who can see the sub-item.
 func (d *decision) narrowAudience(item AgendaItem, audience []PersonID) error {
 	if item.Wider {
 		return nil

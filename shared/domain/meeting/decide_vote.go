@@ -43,8 +43,8 @@ func (d *decision) requireMayPrepareVote(c Command, item ItemID) error {
 	return d.requireChair(c)
 }
 
-// requireMayRunVote checks that the actor may run the vote, and returns the vote. Secretaries may run advance votes,
-// which are held while their item is not running.
+// requireMayRunVote checks that the actor may control the vote, and returns the vote. Besides the chair, secretaries
+// may control advance votes, which take place while their agenda item is not running.
 func (d *decision) requireMayRunVote(c Command, item ItemID, id VoteID) (Voting, error) {
 	if _, err := d.visibleItem(item); err != nil {
 		return Voting{}, err
@@ -333,8 +333,9 @@ func (d *decision) castVote(c CastVote) error {
 	if what != "" {
 		return newRefusal(Invalid, what)
 	}
-	// Treat a repeated ballot as a no-op only if the actor is allowed to know the earlier ballot. Otherwise the
-	// response would reveal whether the actor guessed another person's hidden choice.
+	// A ballot that equals the voter's earlier ballot is ignored only if the actor may know that earlier ballot.
+	// Otherwise an actor could guess another person's hidden choice and learn from the response whether the guess was
+	// right.
 	knows := who == d.actor.Person || v.Plan.Poll.Mode == poll.NamedLive || v.State == Announced
 	old, voted := d.state.BallotOf(c.Item, c.Vote, who)
 	if voted && knows && old.Equal(ballot) {

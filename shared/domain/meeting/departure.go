@@ -56,8 +56,8 @@ func (d *decision) handleDepartures() {
 	}
 }
 
-// returnPresenterToChair makes the chair the presenter of the running item in place of the given person, and cancels
-// that person's request to present. It uses s to check that the chair may see the item.
+// returnPresenterToChair replaces the given person with the chair as presenter of the running item. It also cancels
+// that person's request to present. The state s is used to check that the chair may see the item.
 func (d *decision) returnPresenterToChair(s State, who PersonID) {
 	cur := d.state.Current
 	if d.state.Contents[cur].Presenter == who {
@@ -72,7 +72,8 @@ func (d *decision) returnPresenterToChair(s State, who PersonID) {
 	}
 }
 
-// isPresenterFormerChair reports whether the item's presenter has that role only because they presided earlier.
+// isPresenterFormerChair reports whether the item's presenter is a former chair, who became the presenter only because
+// they were chairing at the time.
 func (s State) isPresenterFormerChair(c Content) bool {
 	return c.Presenter != s.Presiding && c.Presenter != c.Details.Reporter &&
 		slices.ContainsFunc(s.Sittings, func(x Sitting) bool { return slices.Contains(x.Presided, c.Presenter) })

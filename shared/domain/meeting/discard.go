@@ -6,8 +6,9 @@ import (
 	"phonghop/shared/text"
 )
 
-// Discard deletes a draft, with a reason that stays visible to its secretaries. With Undo it restores the draft. A
-// published meeting cannot be deleted: it is closed, or its items are withdrawn.
+// Discard deletes a draft meeting and records a reason, which the meeting's secretaries can still see. If Undo is true,
+// it restores the draft instead. A published meeting cannot be deleted; users must close it or withdraw its agenda
+// items.
 type Discard struct {
 	Reason string `json:"reason,omitempty"` // may have several paragraphs
 	Undo   bool   `json:"undo,omitempty"`

@@ -6,8 +6,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Repeating a command is a no-op, but different content under the same ID must be refused, or it would be lost
-// silently.
+// Sending an identical command twice has no further effect. A command that reuses an existing ID for different content
+// must be refused; otherwise the new content would be lost without an error.
 func TestReusedIDWithDifferentContentIsRefused(t *testing.T) { // [C11]
 	w := newOpenMeeting(t)
 	add := func(title string) meeting.Command {

@@ -16,12 +16,12 @@ type Event struct {
 	Document DocumentID
 	// Sealed is true if the event belongs to the item's sealed stream, which only the server reads.
 	Sealed bool
-	// Secretariat is true if the event belongs to a stream for secretaries: that of Item or, if Item is empty, that of
-	// the meeting.
+	// Secretariat is true if the event belongs to a stream for secretaries. Each agenda item has such a stream, and so
+	// does the meeting. If Item is empty, the event belongs to the meeting's stream for secretaries.
 	Secretariat bool
 	// Absence is true if the event belongs to the stream that holds the reasons for absence.
 	Absence bool
-	// To is set if the event belongs to an inbox stream. It is the owner of the inbox.
+	// To is the person whose private inbox stream contains the event. It is empty for events of other streams.
 	To PersonID
 	// By is the actor. For is the person on whose behalf they acted, if any.
 	By, For PersonID
@@ -64,7 +64,7 @@ type (
 		Audience   []PersonID  `json:"audience,omitempty"`
 		Wider      bool        `json:"wider,omitempty"`
 	}
-	// ItemChanged replaces the part of an item that is visible in the meeting stream.
+	// ItemChanged replaces the fields of an agenda item that all participants can see.
 	ItemChanged struct {
 		ID      ItemID      `json:"id"`
 		Type    ItemKind    `json:"type"`
@@ -77,12 +77,13 @@ type (
 		Parent ItemID `json:"parent,omitempty"`
 		Before ItemID `json:"before,omitempty"`
 	}
-	// ItemRemoved removes an item from a draft. The item's stream remains, hidden, and its ID is never reused.
+	// ItemRemoved removes an agenda item from a draft meeting. The item's events stay stored but are hidden, and the
+	// item's ID is never reused.
 	ItemRemoved struct {
 		ID ItemID `json:"id"`
 	}
-	// AudienceSet sets who may see an item. Details holds the item's details for the meeting stream; it is empty for a
-	// restricted item.
+	// AudienceSet sets who may see an agenda item. Details is a copy of the item's details that all participants can
+	// read, so it is empty for a restricted item.
 	AudienceSet struct {
 		ID         ItemID      `json:"id"`
 		Restricted bool        `json:"restricted,omitempty"`
@@ -125,7 +126,8 @@ type (
 	ActingAllowed struct {
 		Person PersonID `json:"person"`
 	}
-	// ActingTaken records that a secretary acts for an unreachable chair, without consent.
+	// ActingTaken records that a secretary has started to act for the chair without the chair's consent, because the
+	// chair is unreachable.
 	ActingTaken struct {
 		Person PersonID `json:"person"`
 	}

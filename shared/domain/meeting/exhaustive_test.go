@@ -31,7 +31,8 @@ func TestDecideHandlesEveryCommand(t *testing.T) {
 	}
 }
 
-// Apply ignores unknown events, so a missing case would go unnoticed at run time. This test reads the source instead.
+// Apply ignores unknown events, so a missing switch case would cause no error at run time. This test therefore parses
+// the source code and checks that every event type has a case.
 func TestApplyHandlesEveryEvent(t *testing.T) {
 	handled := map[string]bool{}
 	for _, pattern := range []string{"*.go", "../ink/*.go"} {

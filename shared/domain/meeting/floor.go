@@ -8,9 +8,9 @@ import (
 
 // Commands on the speakers' list of the running item.
 type (
-	// RequestFloor adds a request to speak. Person is empty or the actor; the chair or a secretary may also name
-	// someone who raised a hand. A person has at most one request, so a new request of another type replaces the old
-	// one.
+	// RequestFloor adds a request to speak for Person, or for the sender if Person is empty. Only the chair and
+	// secretaries may send it for someone else, such as a person who raised a hand. Each person has at most one
+	// request, so a request of a different type replaces the earlier one.
 	RequestFloor struct {
 		Item   ItemID     `json:"item"`
 		Type   floor.Kind `json:"type"`
@@ -27,7 +27,8 @@ type (
 		Person PersonID `json:"person"`
 		Before PersonID `json:"before,omitempty"`
 	}
-	// SortFloorRequests sorts the pending requests. Later requests are inserted in the same order.
+	// SortFloorRequests sorts the pending requests to speak. The chosen sort order also determines where later requests
+	// are inserted.
 	SortFloorRequests struct {
 		Item ItemID        `json:"item"`
 		By   floor.Sorting `json:"by,omitempty"`
@@ -171,8 +172,8 @@ func (c Content) applyFloor(e Event) (Content, bool) {
 	return c, true
 }
 
-// SpeakingStats returns how often and how long each person has spoken on the day of now, over the items loaded in this
-// State.
+// SpeakingStats returns how often and how long each person has spoken on the day that contains the time now. It counts
+// only the agenda items that are loaded in this State.
 func (s State) SpeakingStats(now time.Time) map[PersonID]floor.SpeakingStats {
 	out := map[PersonID]floor.SpeakingStats{}
 	for _, c := range s.Contents {

@@ -62,7 +62,8 @@ func TestFloorRequestsAreQueuedInOrder(t *testing.T) { // [C19]
 	wantWaitingSpeakers(t, w, viceChair, member)
 }
 
-// People who have spoken queue behind those who have not, regardless of when they ask.
+// With this sort order, people who have already spoken are placed behind people who have not, regardless of who asked
+// first.
 func TestQueueSortedByLeastSpeakingTime(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, meeting.SortFloorRequests{Item: "alpha", By: floor.ByLeastSpoken})

@@ -25,8 +25,8 @@ func genFloorField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	return v
 }
 
-// sampleFloorCommands returns one valid command of each kind for the speakers' list of the item "alpha", where the
-// member speaks and the guest waits.
+// sampleFloorCommands returns one valid command of each kind for the speakers' list of the test item "alpha". The
+// commands assume that the member is speaking and the guest is waiting to speak.
 func sampleFloorCommands() []meeting.Command {
 	return []meeting.Command{
 		meeting.RequestFloor{Item: "alpha", Type: floor.NewPoint},

@@ -60,7 +60,7 @@ type fixture struct {
 	now    time.Time
 }
 
-// do decides a command and applies its events, as the server does.
+// do runs a command as the server would: it calls Decide and then applies the resulting events to the fixture's state.
 func (w *fixture) do(who meeting.PersonID, c meeting.Command) ([]meeting.Event, error) {
 	w.now = w.now.Add(time.Second)
 	events, err := meeting.Decide(w.state, actor(who), c, w.now)

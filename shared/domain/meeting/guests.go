@@ -6,17 +6,19 @@ import (
 	"phonghop/shared/domain/attendance"
 )
 
-// SetGuestPresence calls guests in to the running item, records that they are present, or dismisses them. The chair
-// may do all three; secretaries and a called guest may only record presence. It can be repeated as guests come and go.
+// SetGuestPresence changes the status of the running item's guests to called in, present or dismissed. The chair may
+// set all three. Secretaries, and a guest who was called in, may only record presence. The command can be sent again
+// each time guests enter or leave.
 type SetGuestPresence struct {
 	Item ItemID `json:"item"`
-	// People is a subset of the item's guests. Empty means all.
+	// People lists the guests of the item to whom the command applies. If it is empty, the command applies to all of
+	// the item's guests.
 	People []PersonID          `json:"people,omitempty"`
 	As     attendance.Presence `json:"as"` // Called, Present or Left
 }
 
-// GuestPresenceSet records the presence of an item's guests. It is in the meeting stream, and reveals nothing new
-// there: the stream already lists these people in the item's audience.
+// GuestPresenceSet records the presence of an agenda item's guests. All participants can read this event. That is safe,
+// because the item's audience list already tells them who the guests are.
 type GuestPresenceSet struct {
 	ID     ItemID              `json:"id"`
 	People []PersonID          `json:"people"` // sorted
@@ -43,7 +45,8 @@ func isCalledOrPresent(presence attendance.Presence) bool {
 	return presence == attendance.Called || presence == attendance.Present
 }
 
-// decidePresenceCommand decides the attendance commands for a sitting and for an item's guests.
+// decidePresenceCommand validates an attendance command, for a sitting or for an item's guests, and emits the resulting
+// events.
 func (d *decision) decidePresenceCommand(c Command) error {
 	switch c := c.(type) {
 	case RecordPresence:
@@ -96,8 +99,8 @@ func (d *decision) checkSetGuestPresence(c SetGuestPresence, isSelf bool) error 
 	return nil
 }
 
-// filterGuestChanges returns the guests whose presence the command changes. A person who is not a guest of the item is
-// an error if named alone, and is skipped otherwise.
+// filterGuestChanges returns the guests whose presence the command changes. It skips people who are not guests of the
+// item, but returns an error if such a person is the only one in the command.
 func (d *decision) filterGuestChanges(item AgendaItem, c SetGuestPresence) (out []PersonID, err error) {
 	guests, people := d.state.GuestsOf(c.Item), sortedPeople(c.People)
 	if len(people) == 0 {

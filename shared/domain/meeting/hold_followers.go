@@ -20,10 +20,9 @@ func (HoldFollowers) Kind() string { return "followers.hold" }
 // Kind implements Body. The value is persisted and must never change.
 func (FollowersHeld) Kind() string { return "followers.held" }
 
-// LastReadablePage returns the last page of the document that the person should open while reading ahead is
-// restricted: the furthest page presented. It returns 0 (no limit) if no page of it was presented, or if the person is
-// the presenter, the chair or a secretary. The limit is advisory, not access control: someone reading on their own may
-// read everything.
+// LastReadablePage returns the highest page of doc that the person should open while the chair restricts reading ahead.
+// That is the highest page presented so far. The result is 0 (no limit) if no page of doc was presented, and for the
+// presenter, the chair and secretaries. The limit is only advice to clients, not access control.
 func (s State) LastReadablePage(who PersonID, item ItemID, doc DocumentID) int {
 	c := s.Contents[item]
 	if !c.FollowersHeld || s.Current != item || c.Presenter == who || s.MayChair(who) || s.People[who].HasRole(Secretary) {
@@ -50,8 +49,8 @@ func (d *decision) setReadAheadLimit(c HoldFollowers) error {
 	return nil
 }
 
-// removeReadAheadLimit removes the restriction on reading ahead when the item ends. It emits the event to the item's
-// stream, so that the stream can be replayed on its own.
+// removeReadAheadLimit removes the restriction on reading ahead when the agenda item ends. It emits an explicit event
+// to the item's stream, because that stream must be replayable without the meeting's stream.
 func (d *decision) removeReadAheadLimit() {
 	if cur := d.state.Current; cur != "" && d.state.Contents[cur].FollowersHeld && d.endsItem(cur) {
 		d.emit(cur, FollowersHeld{})
@@ -66,14 +65,15 @@ func (d *decision) endsItem(item ItemID) bool {
 	})
 }
 
-// withReadAheadLimit turns the restriction on reading ahead on or off, and resets the furthest pages to the presented
-// page.
+// withReadAheadLimit turns the restriction on reading ahead on or off. It also resets FurthestPages, so that tracking
+// restarts from the page now being presented.
 func (c Content) withReadAheadLimit(held bool) Content {
 	c.FollowersHeld, c.FurthestPages = held, nil
 	return c.trackFurthestPage()
 }
 
-// trackFurthestPage records the furthest presented page while reading ahead is restricted.
+// trackFurthestPage updates FurthestPages, the highest page presented so far in each document. It does so only while
+// the chair restricts reading ahead of the presenter.
 func (c Content) trackFurthestPage() Content {
 	if !c.FollowersHeld || c.Shown.Page < 1 {
 		return c

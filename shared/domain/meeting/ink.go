@@ -16,8 +16,8 @@ type LayerID struct {
 	Document DocumentID
 }
 
-// Commands on shared annotation layers. Document identifies the document across versions; each stroke records the
-// version it was drawn on.
+// These commands change the shared annotation layer of a document. All versions of a document use one layer, identified
+// by the Document field. Each stroke records the version on which it was drawn.
 type (
 	// AddStroke adds a finished stroke. The client chooses the stroke's ID, which makes the command idempotent.
 	AddStroke struct {
@@ -109,7 +109,7 @@ func (s State) MayAnnotate(who PersonID, id ItemID) bool {
 	return ok && onBehalf != "" && c.Presenter == onBehalf
 }
 
-// decideInkCommand decides the commands on shared layers.
+// decideInkCommand validates a command on a shared annotation layer and emits the resulting events.
 func (d *decision) decideInkCommand(c Command) error {
 	switch c := c.(type) {
 	case OpenInk:
@@ -171,7 +171,8 @@ func (d *decision) layerDocument(id LayerID) (Document, error) {
 	return doc, err
 }
 
-// decideChairLayerCommand decides a layer command that only the chair may give.
+// decideChairLayerCommand processes a command on an annotation layer that only the chair may send, such as locking or
+// hiding the layer.
 func (d *decision) decideChairLayerCommand(c Command, id LayerID, decide func(ink.Layer) (ink.Body, error)) error {
 	if _, err := d.layerDocument(id); err != nil {
 		return err
@@ -183,8 +184,8 @@ func (d *decision) decideChairLayerCommand(c Command, id LayerID, decide func(in
 	return d.emitInk(id, b, err)
 }
 
-// eraseStrokes lets people erase their own strokes even when they may no longer annotate. Only the chair may change a
-// locked or hidden layer.
+// eraseStrokes processes an EraseStrokes command. People may erase their own strokes even after they lose permission to
+// draw. If the layer is locked or hidden, only the chair may erase.
 func (d *decision) eraseStrokes(c EraseStrokes) error {
 	id := LayerID{c.Item, c.Document}
 	if _, err := d.layerDocument(id); err != nil {
@@ -206,7 +207,7 @@ func (d *decision) eraseStrokes(c EraseStrokes) error {
 	return d.emitInk(id, b, err)
 }
 
-// decideDrawingCommand decides a command that adds strokes.
+// decideDrawingCommand validates a command that adds strokes to an annotation layer, and emits the resulting event.
 func (d *decision) decideDrawingCommand(c Command, id LayerID, decide func(ink.Layer, ink.PageBounds) (ink.Body, error)) error {
 	doc, err := d.layerDocument(id)
 	if err != nil {
@@ -232,7 +233,8 @@ func (d *decision) decideDrawingCommand(c Command, id LayerID, decide func(ink.L
 	return d.emitInk(id, b, err)
 }
 
-// emitInk emits the event decided by package ink, or converts its error to a refusal.
+// emitInk handles the result (b, err) of a validation function in package ink. It emits the event b, or converts err to
+// a Refusal.
 func (d *decision) emitInk(id LayerID, b ink.Body, err error) error {
 	var refused *ink.Refusal
 	switch {
@@ -246,8 +248,8 @@ func (d *decision) emitInk(id LayerID, b ink.Body, err error) error {
 	return nil
 }
 
-// endSharedInk stops the audience from annotating when the item ends. It emits the event to the item's stream, so that
-// the stream can be replayed on its own.
+// endSharedInk ends the audience's permission to draw when the agenda item ends. It emits an explicit event to the
+// item's stream, because that stream must be replayable without the meeting's stream.
 func (d *decision) endSharedInk() {
 	cur := d.state.Current
 	if cur == "" || !d.state.Contents[cur].InkOpen {
@@ -258,7 +260,7 @@ func (d *decision) endSharedInk() {
 	}
 }
 
-// valid reports whether both IDs are well-formed.
+// valid reports whether the layer's item ID and document ID are both well-formed.
 func (s LayerID) valid() bool {
 	return text.ValidID(string(s.Item)) && text.ValidID(string(s.Document))
 }

@@ -137,7 +137,8 @@ func TestLockedAndHiddenLayers(t *testing.T) {
 	}
 }
 
-// Another author cannot reuse a stroke ID; a resend by the same author is a no-op.
+// A second author cannot add a stroke with an ID that is already in use. If the original author sends the stroke again,
+// nothing changes.
 func TestOneStrokeIDFromTwoPeople(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, meeting.OpenInk{Item: "alpha"})
@@ -153,7 +154,8 @@ func TestOneStrokeIDFromTwoPeople(t *testing.T) {
 	}
 }
 
-// Strokes survive a new document version and record the version they were drawn on.
+// Strokes are kept when a new version of the document is uploaded. Each stroke records the version on which it was
+// drawn.
 func TestStrokesSurviveNewVersion(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, addStroke("alpha", "old"))

@@ -33,7 +33,7 @@ type (
 	}
 )
 
-// Events of the secretariat streams.
+// These events change the secretaries' notes. They belong to the event streams that only secretaries can read.
 type (
 	// NoteTaken adds a note. Speaker is the person who was speaking at that time, if any.
 	NoteTaken struct {
@@ -63,28 +63,31 @@ func (NoteTaken) Kind() string   { return "note.taken" }
 func (NoteEdited) Kind() string  { return "note.mended" }
 func (NoteRemoved) Kind() string { return "note.removed" }
 
-// secretariatEventBodies returns the secretariat events, for the codec.
+// secretariatEventBodies returns a zero value of each event type used for the secretaries' work, so that the codec can
+// register the types.
 func secretariatEventBodies() []Body {
 	return []Body{NoteTaken{}, NoteEdited{}, NoteRemoved{}, ServiceRequested{}, ServiceStateSet{}, AnnouncementMade{}, SubmissionRequested{}, SubmitterReminded{}, Submitted{}, SubmissionResolved{}}
 }
 
-// secretariatCommands returns the secretariat commands, for the codec.
+// secretariatCommands returns a zero value of each command type used for the secretaries' work, so that the codec can
+// register the types.
 func secretariatCommands() []Command {
 	return []Command{TakeNote{}, EditNote{}, RemoveNote{}, RequestService{}, SetServiceState{}, Announce{},
 		RequestSubmission{}, RemindSubmitter{}, Submit{}, WithdrawSubmission{}, AcceptSubmission{}, ReturnSubmission{}}
 }
 
-// MaySeeSecretariatStream reports whether the person may read the secretariat stream of an item, or of the meeting if
-// id is "". A secretary may read an item's stream if they can see the item, and may read the meeting's stream after
-// publication.
+// MaySeeSecretariatStream reports whether the person may read a secretaries-only event stream. Each agenda item has
+// one; id "" selects the stream for the whole meeting. A secretary may read an item's stream if they can see the item,
+// and the meeting's stream once the meeting is published.
 func (s State) MaySeeSecretariatStream(who PersonID, id ItemID) bool {
 	return s.People[who].HasRole(Secretary) && (id == "" && s.Phase != Draft || id != "" && s.MaySeeItem(who, id))
 }
 
-// SecretariatSnapshot encodes the state of one secretariat stream.
+// SecretariatSnapshot encodes the secretaries-only data of an agenda item, or of the whole meeting if id is "".
 func (s State) SecretariatSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Secretariat[id]) }
 
-// RestoreSecretariatStream replaces the state of one secretariat stream with a snapshot.
+// RestoreSecretariatStream replaces the secretaries-only data of an agenda item with a snapshot. If id is "", it
+// replaces the data for the whole meeting.
 func (s State) RestoreSecretariatStream(id ItemID, snapshot []byte) (State, error) {
 	var d secretariat.State
 	if err := json.Unmarshal(snapshot, &d); err != nil {
@@ -93,7 +96,8 @@ func (s State) RestoreSecretariatStream(id ItemID, snapshot []byte) (State, erro
 	return s.withSecretariatState(id, d), nil
 }
 
-// EvictSecretariatStream removes one secretariat stream from the state.
+// EvictSecretariatStream removes the secretaries-only data of an agenda item from the state. If id is "", it removes
+// the data for the whole meeting.
 func (s State) EvictSecretariatStream(id ItemID) State {
 	if _, ok := s.Secretariat[id]; ok {
 		s.Secretariat = maps.Clone(s.Secretariat)
@@ -111,7 +115,7 @@ func (s State) withSecretariatState(id ItemID, d secretariat.State) State {
 	return s
 }
 
-// applySecretariatEvent applies an event of a secretariat stream.
+// applySecretariatEvent applies an event from a stream that only secretaries can read.
 func (s State) applySecretariatEvent(e Event) State {
 	d := s.Secretariat[e.Item]
 	switch b := e.Body.(type) {

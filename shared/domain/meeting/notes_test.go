@@ -25,7 +25,8 @@ func sampleNoteCommands() []meeting.Command {
 	}
 }
 
-// A note gets its time and speaker automatically, even if it arrives late.
+// A secretary's note automatically records its time and the person who was speaking then, even if the note reaches the
+// server late.
 func TestNoteRecordsSpeaker(t *testing.T) { // [C30]
 	w := newMeetingWithSpeaker(t)
 	take := func(id secretariat.NoteID, at time.Time) secretariat.Note {

@@ -151,9 +151,9 @@ func commandOutcome(s meeting.State, who meeting.PersonID, c meeting.Command) st
 	return fmt.Sprintf("ok%d", len(events))
 }
 
-// This test checks the outcome of every command for every actor and phase. In the open meeting, the chair presides and
-// the member presents. The typist may act for the chair; the secretary may not. In the table, "okN" means N events and
-// "=" means a no-op.
+// This test checks the outcome of every command for every actor and meeting phase. In the open meeting, the chair
+// presides and the member presents. The test person "typist" may act for the chair, but the person "secretary" may not.
+// In the table, "okN" means success with N events, and "=" means no change.
 func TestPermissionMatrix(t *testing.T) {
 	var out strings.Builder
 	names, states := statesByPhase(t)
@@ -220,8 +220,8 @@ func specPermission(t *testing.T, kind string) string {
 	return ""
 }
 
-// generalRuleOutcome returns the outcome required by a SPEC.md rule that covers all commands, and that rule's ID. If
-// none applies, the outcome depends on the command.
+// generalRuleOutcome checks whether a SPEC.md rule that covers all commands applies to this actor and phase. If so, it
+// returns the required outcome and the rule's ID. If not, the outcome depends on the individual command.
 func generalRuleOutcome(who meeting.PersonID, phase string, c meeting.Command) (want, rule string) {
 	secretaries := []meeting.PersonID{secretary, typist}
 	_, creates := c.(meeting.Create)

@@ -9,9 +9,9 @@ import (
 	"sort"
 )
 
-// PersonMap is an immutable map from person to value, for example to a ballot. With returns a copy that shares nearly
-// all memory with the original, so a thousand people can vote while others read. The zero value is empty. It is
-// encoded as a JSON object keyed by person ID.
+// PersonMap is an immutable map from a person's ID to a value, such as a ballot. The With method returns an updated
+// copy that shares nearly all memory with the original, so updates stay cheap even with a thousand voters. The zero
+// value is empty. It is encoded as a JSON object keyed by person ID.
 type PersonMap[V any] struct {
 	// pages holds the entries in sorted chunks. The chunk boundaries depend only on the IDs, so equal maps have the
 	// same layout regardless of insertion order.
@@ -46,7 +46,8 @@ func NewPersonMap[V any](values map[PersonID]V) (m PersonMap[V]) {
 	return m
 }
 
-// find returns the page and index where the person is or would be inserted.
+// find locates the person's entry in m.pages. It returns the index of the chunk and the index within that chunk. If ok
+// is false, the indexes tell where to insert the entry.
 func (m PersonMap[V]) find(who PersonID) (page, at int, ok bool) {
 	page = max(0, sort.Search(len(m.pages), func(i int) bool { return m.pages[i][0].who > who })-1)
 	if page < len(m.pages) {

@@ -70,8 +70,9 @@ func (d *decision) resetProjectorView() {
 	}
 }
 
-// resetsProjectorView reports whether the event starts something that ProjectorAuto shows. It returns false for votes
-// on other items, and for advance votes until their result is announced.
+// resetsProjectorView reports whether the event starts something that the projectors should switch to, such as an item,
+// a vote or a break. It returns false for votes on items that are not running. For a vote held in advance, only the
+// announcement of the result returns true.
 func (d *decision) resetsProjectorView(e Event) bool {
 	switch b := e.Body.(type) {
 	case ItemStateSet:

@@ -92,7 +92,8 @@ func TestRemovingSeatingPlanResetsProjectorView(t *testing.T) {
 	}
 }
 
-// The projector view is set only during an open sitting. The planned end of a break is set only during that break.
+// A selected projector view lasts only while the sitting is open. The planned end time of a break is kept only until
+// that break ends.
 func TestProjectorViewAndBreakEndWithSitting(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		s := runRandomCommands(rt, t, nil).state
@@ -119,7 +120,8 @@ func TestAdvanceVoteKeepsProjectorView(t *testing.T) {
 	}
 }
 
-// A participant who becomes a projector stops presenting, both in the running item and in an item that resumes later.
+// When a participant is changed into a projector, they lose the presenter role. This applies to the running item and to
+// an item that resumes later.
 func TestBecomingProjectorRevokesPresenter(t *testing.T) { // [A1a]
 	becomes := meeting.SetParticipant{Participant: meeting.Participant{Person: delegate, Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}}}
 	for name, before := range map[string]func(w *fixture){

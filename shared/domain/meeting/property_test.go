@@ -257,8 +257,8 @@ func TestApplyAcceptsAnyEventInAnyOrder(t *testing.T) {
 		}
 		all := []memory{{s, stateFingerprint(rt, s)}}
 		for range rapid.IntRange(1, 60).Draw(rt, "events") {
-			// Applying events to an earlier state creates a branch, as a client's optimistic updates do. Branches must
-			// not affect each other.
+			// Apply events to an earlier state, as a client does when it predicts a command's result. This creates a
+			// second sequence of states, which must not affect the first.
 			from := all[rapid.IntRange(max(0, len(all)-4), len(all)-1).Draw(rt, "from")].s
 			next := meeting.Apply(from, genEvent(rt))
 			all = append(all, memory{next, stateFingerprint(rt, next)})

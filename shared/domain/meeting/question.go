@@ -7,8 +7,8 @@ import (
 
 // Commands on formal questions (chất vấn).
 type (
-	// EnableQuestions sets whether the meeting accepts questions. By default only councils do, that is, meetings whose
-	// form of address is Deputy.
+	// EnableQuestions sets whether the meeting accepts formal questions. By default, only council meetings accept them.
+	// A council meeting is one whose FormOfAddress is Deputy.
 	EnableQuestions struct {
 		On bool `json:"on"`
 	}
@@ -31,8 +31,8 @@ type (
 		Question floor.QuestionID `json:"question"`
 		Seconds  int              `json:"seconds,omitempty"`
 	}
-	// MarkQuestionAnswered marks a question as answered. It ends the addressee's speech unless they were also called
-	// to answer another question.
+	// MarkQuestionAnswered marks a question as answered and ends the speech of the person who answered. The speech
+	// continues if that person was also called to answer another question.
 	MarkQuestionAnswered struct {
 		Item     ItemID           `json:"item"`
 		Question floor.QuestionID `json:"question"`

@@ -71,7 +71,8 @@ func TestQuestionsAreBounded(t *testing.T) {
 
 func questionIDForNumber(n int) floor.QuestionID { return floor.QuestionID("n" + strconv.Itoa(n)) }
 
-// The limit per person includes withdrawn questions, so one person cannot use up the item's limit.
+// Withdrawn questions count toward the limit on questions per person. One person therefore cannot ask so many questions
+// that the agenda item reaches its total limit.
 func TestQuestionLimitPerPerson(t *testing.T) {
 	for name, back := range map[string]bool{"asked": false, "taken back": true} {
 		w := newOpenMeeting(t)
@@ -135,7 +136,8 @@ func TestTwoQuestionsToOnePerson(t *testing.T) {
 	}
 }
 
-// The time limit for a second answer is capped, and calling a question without a limit removes the previous limit.
+// When a speaker is called to answer a second question, the extended time limit cannot exceed the maximum. If the
+// second call has no time limit, the first limit is removed.
 func TestSecondAnswerTimeLimit(t *testing.T) {
 	for seconds, want := range map[int]int{0: 0, floor.MaxSeconds: floor.MaxSeconds} {
 		w := newOpenMeeting(t)

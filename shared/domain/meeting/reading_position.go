@@ -1,7 +1,7 @@
 package meeting
 
-// Commands on a person's own reading state. They go to the private notes stream, never to the meeting stream, so
-// nobody else learns what the person reads.
+// These commands save a person's reading position, bookmarks and last visit. They are sent to that person's private
+// notes stream and never to the shared meeting stream, so nobody else learns what the person reads.
 type (
 	// SaveReadingPosition saves the reading position in a document for all of the person's devices.
 	SaveReadingPosition struct {

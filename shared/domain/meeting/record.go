@@ -23,7 +23,7 @@ type VoteRecord struct {
 	People []Participant `json:"people"`
 }
 
-// BuildVoteRecord returns the record of a vote from the meeting's current state.
+// BuildVoteRecord copies from the current state the meeting details that are printed in the vote's documents.
 func (s State) BuildVoteRecord(item ItemID, v Voting) VoteRecord {
 	r := VoteRecord{Title: s.Title, Place: s.Place, Number: s.ItemNumber(item), Item: s.ItemDetails(item).Title, Presiding: s.Presiding, Secretary: s.MinuteTaker()}
 	if doc, ok := s.Contents[item].Document(v.Plan.About.Document); ok {
@@ -51,7 +51,8 @@ func (s State) Person(id PersonID) (Participant, bool) {
 	return p, ok
 }
 
-// MinuteTaker returns the first secretary by precedence who is not presiding, or "".
+// MinuteTaker returns the person who takes the minutes: the highest-ranking secretary who is not presiding. It returns
+// "" if there is no such secretary.
 func (s State) MinuteTaker() PersonID {
 	var all []Participant
 	for _, p := range s.People {
@@ -66,7 +67,8 @@ func (s State) MinuteTaker() PersonID {
 	return all[0].Person
 }
 
-// emitTally emits a vote's result, with its record, to the sealed stream.
+// emitTally emits a vote's result together with its VoteRecord. The event goes to the item's sealed stream, which only
+// the server reads.
 func (d *decision) emitTally(item ItemID, v Voting, e VoteCounted) {
 	e.Record = d.state.BuildVoteRecord(item, v)
 	e.Record.Room = d.actor.RoomName

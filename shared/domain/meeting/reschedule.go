@@ -11,8 +11,8 @@ type Rescheduled struct {
 	Place  string    `json:"place,omitempty"`
 }
 
-// applyNewDescription replaces the description and, after publication, records a change of time or venue for the
-// invitees.
+// applyNewDescription replaces the meeting's description. If the time or venue of a published meeting changes, it also
+// stores the previous values in Rescheduled, so that invitees can see the change.
 func (s State) applyNewDescription(b Described, at time.Time) State {
 	old := s.Description
 	if s.Exists() && s.Phase != Draft && (!old.Starts.Equal(b.Starts) || !old.Ends.Equal(b.Ends) || old.Place != b.Place) {

@@ -12,7 +12,8 @@ import (
 // MaxRSVPReasonLen is the maximum length of the reason for an absence, in runes.
 const MaxRSVPReasonLen = 300
 
-// MinReminderInterval is the minimum time between two reminders; an earlier one is a no-op.
+// MinReminderInterval is the minimum time between two reminders to invitees. A reminder command that comes sooner does
+// nothing.
 const MinReminderInterval = time.Minute
 
 // RSVPReply is an invitee's reply to the invitation.
@@ -31,7 +32,7 @@ type RSVP struct {
 	// Reason is the reason for absence, on one line. It is private and omitted from snapshots; read it with
 	// State.InvitationAnswerOf.
 	Reason string `json:"-"`
-	// Name and Position describe the stand-in.
+	// Name and Position describe the stand-in, the person who attends in place of the invitee.
 	Name     string `json:"name,omitempty"`
 	Position string `json:"position,omitempty"`
 	// At is the time of the response. By is who entered it: the invitee or a secretary.
@@ -105,7 +106,8 @@ func (s State) PendingRSVPs() []PersonID {
 	return sortedPeople(out)
 }
 
-// decideRSVP decides the RSVP commands. A closed meeting accepts none.
+// decideRSVP validates a command about replies to the invitation and emits the resulting events. It refuses the command
+// if the meeting is closed.
 func (d *decision) decideRSVP(c Command) error {
 	secretary := d.state.People[d.actor.Person].HasRole(Secretary)
 	switch c := c.(type) {

@@ -16,9 +16,9 @@ type (
 		Seats        int           `json:"seats,omitempty"`
 		ByPrecedence bool          `json:"by_precedence,omitempty"`
 	}
-	// AssignSeat assigns a seat to a person; seat 0 removes the person from their seat. ExpectedOccupant is the person
-	// whom the sender saw on that seat, and moves to Person's former seat. The command is refused if the occupant has
-	// changed.
+	// AssignSeat assigns a seat to Person; seat 0 leaves Person without a seat. ExpectedOccupant is the person whom the
+	// sender saw in the target seat. That person moves to Person's former seat. The command is refused if the seat now
+	// has a different occupant.
 	AssignSeat struct {
 		Person           PersonID `json:"person"`
 		Seat             int      `json:"seat,omitempty"`
@@ -32,7 +32,8 @@ type (
 	SeatsArranged struct {
 		seating.Plan
 	}
-	// SeatAssigned moves a person to a seat, swapping with its occupant if there is one, or unseats them.
+	// SeatAssigned moves a person to a seat, or leaves the person without a seat. If the target seat is occupied, the
+	// two people swap seats.
 	SeatAssigned struct {
 		Person PersonID `json:"person"`
 		Seat   int      `json:"seat,omitempty"`

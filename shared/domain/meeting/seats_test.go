@@ -31,7 +31,8 @@ func TestArrangeSeatsByPrecedence(t *testing.T) {
 	}
 }
 
-// A new layout keeps the seat numbers. A smaller one leaves the last people unseated.
+// People keep their seat numbers when the seating layout changes. If the new layout has fewer seats, people with the
+// highest seat numbers lose their seats.
 func TestSeatNumbersSurviveLayoutChange(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, uShapedSeating)
@@ -69,7 +70,8 @@ func TestRemovalFreesSeatAndNewcomerHasNone(t *testing.T) {
 	}
 }
 
-// The later of two concurrent assignments is refused, so nobody loses a seat unnoticed.
+// When two commands assign one seat at the same time, the second is refused. Otherwise the first person would lose the
+// seat without anyone noticing.
 func TestConcurrentSeatAssignment(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, meeting.ArrangeSeats{Shape: seating.Round, Seats: 9})

@@ -112,7 +112,7 @@ type Participant struct {
 	// Order is the rank in the order of precedence; lower values come first.
 	Order int    `json:"order,omitempty"`
 	Roles []Role `json:"functions,omitempty"`
-	// Member is true if the person is a voting member of the committee.
+	// Member is true if the person is a voting member of the committee that holds the meeting.
 	Member bool `json:"member,omitempty"`
 	// Chairman is true for the committee's Chairman, whose vote breaks ties. The Chairman need not be the person who
 	// presides.
@@ -136,8 +136,8 @@ type ItemDetails struct {
 // AgendaItem is the part of an item that all participants may see.
 type AgendaItem struct {
 	ID ItemID `json:"id"`
-	// Number is fixed at publication ("1", "7a"). Before that it is empty, and the position in the agenda gives the
-	// number.
+	// Number is the item's display number, such as "1" or "7a". It is assigned when the meeting is published. In a
+	// draft it is empty, and the displayed number comes from the item's position in the agenda.
 	Number string   `json:"number,omitempty"`
 	Kind   ItemKind `json:"kind"`
 	// Parent is the parent item, or empty for a top-level item.
@@ -146,13 +146,14 @@ type AgendaItem struct {
 	Details    ItemDetails `json:"brief,omitzero"`
 	Minutes    int         `json:"minutes,omitempty"` // planned duration
 	Restricted bool        `json:"restricted,omitempty"`
-	// Audience lists the only people who may see a restricted item, or the guests invited to any other item. It is
-	// sorted.
+	// Audience is a sorted list of people. For a restricted item, it lists the only people who may see the item. For an
+	// unrestricted item, it lists the invited guests.
 	Audience []PersonID `json:"audience,omitempty"`
 	// Wider is true if this sub-item's audience may include people who cannot see its restricted parent.
 	Wider bool      `json:"wider,omitempty"`
 	State ItemState `json:"state"`
-	// TimeSpent is how long the item ran before RunningSince. If the item's timer is stopped, it is the total.
+	// TimeSpent is the item's running time up to RunningSince, when its timer last started. While the timer is stopped,
+	// TimeSpent is the total running time.
 	TimeSpent    time.Duration `json:"spent,omitempty"`
 	RunningSince time.Time     `json:"running_since,omitzero"`
 	// AddedAt is when the item was added, if that was after publication.
@@ -175,8 +176,8 @@ type Sitting struct {
 	Ended   time.Time `json:"ended,omitzero"`
 	// Presided lists the people who chaired the sitting, in order.
 	Presided []PersonID `json:"presided"`
-	// Quorum is the member count at the start, and Rule the quorum rule that applied. Both are zero for sittings
-	// recorded by older versions.
+	// Quorum holds the numbers of members present and required when the sitting started. Rule is the quorum rule that
+	// applied. Both are zero for sittings recorded by older program versions.
 	Quorum attendance.Quorum `json:"quorum,omitzero"`
 	Rule   poll.Rule         `json:"rule,omitzero"`
 	// Attendance is the sitting's attendance register. It is set when the sitting ends.
@@ -246,8 +247,8 @@ type Content struct {
 	Shown PageRef `json:"shown,omitzero"`
 	// RecallCount counts the RecallFollowers commands. A client returns to the presented page when the count grows.
 	RecallCount int `json:"recalls,omitempty"`
-	// FollowersHeld is true while the chair asks everyone not to read ahead. FurthestPages holds the furthest page
-	// presented since then, per document.
+	// FollowersHeld is true while the chair asks everyone not to read ahead of the presenter. FurthestPages lists, for
+	// each document, the highest page presented since the chair made that request.
 	FollowersHeld bool      `json:"held,omitempty"`
 	FurthestPages []PageRef `json:"reached,omitempty"`
 	// InkOpen is true while the chair lets the whole audience draw on the shared layers.
@@ -320,15 +321,18 @@ type State struct {
 	// RoomProjectors are the projectors on the room's roster. They show every meeting and are not part of its event
 	// log.
 	RoomProjectors []PersonID `json:"-"`
-	// Contents holds the loaded item streams.
+	// Contents maps an agenda item's ID to its content. It has entries only for items whose event stream is loaded.
 	Contents map[ItemID]Content `json:"-"`
-	// Layers holds the loaded shared layers.
+	// Layers holds the shared annotation layers that are loaded, keyed by item and document.
 	Layers map[LayerID]ink.Layer `json:"-"`
-	// Sealed holds the item data that only the server may read.
+	// Sealed maps an agenda item's ID to data that only the server may read, such as hidden ballots and unannounced
+	// results.
 	Sealed map[ItemID]Sealed `json:"-"`
-	// Secretariat holds the loaded secretariat streams by item; the key "" is the meeting's own.
+	// Secretariat maps an agenda item's ID to the loaded data that only secretaries may read. The key "" holds the data
+	// that belongs to the whole meeting.
 	Secretariat map[ItemID]secretariat.State `json:"-"`
-	// Inboxes holds the loaded inbox streams by person.
+	// Inboxes maps a person's ID to their inbox, the data addressed only to that person. It contains only the loaded
+	// inboxes.
 	Inboxes map[PersonID]secretariat.Inbox `json:"-"`
 	// AbsenceReasons holds each person's reason for absence, if the absence stream is loaded.
 	AbsenceReasons map[PersonID]string `json:"-"`
@@ -337,8 +341,8 @@ type State struct {
 // Exists reports whether the meeting was created.
 func (s State) Exists() bool { return s.Phase != "" }
 
-// ItemDetails returns an item's details, preferring the item's stream. They are empty for a restricted item whose
-// stream is not loaded.
+// ItemDetails returns an agenda item's details. It reads them from the item's Content if that is loaded, and otherwise
+// from the public agenda. The public agenda has no details for a restricted item, so the result may be empty.
 func (s State) ItemDetails(id ItemID) ItemDetails {
 	if c, ok := s.Contents[id]; ok && c.Details.Title != "" {
 		return c.Details
@@ -346,8 +350,8 @@ func (s State) ItemDetails(id ItemID) ItemDetails {
 	return s.Items[id].Details
 }
 
-// ReducerVersion is the version of Apply. A stored snapshot with another version is discarded and rebuilt from the
-// events.
+// ReducerVersion is the version of the logic in Apply. If a stored snapshot was made with a different version, it is
+// discarded and the state is rebuilt from the events.
 const ReducerVersion = 11
 
 // Snapshot encodes the state of the meeting stream.
@@ -356,10 +360,10 @@ func (s State) Snapshot() ([]byte, error) { return json.Marshal(s) }
 // ItemSnapshot encodes the state of one item's stream.
 func (s State) ItemSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Contents[id]) }
 
-// SealedStreamSnapshot encodes the state of one item's sealed stream.
+// SealedStreamSnapshot encodes an agenda item's server-only data, such as hidden ballots and unannounced results.
 func (s State) SealedStreamSnapshot(id ItemID) ([]byte, error) { return json.Marshal(s.Sealed[id]) }
 
-// RestoreSealedStream replaces one item's sealed data with a snapshot.
+// RestoreSealedStream replaces an agenda item's server-only data, such as hidden ballots, with a snapshot.
 func (s State) RestoreSealedStream(id ItemID, snapshot []byte) (State, error) {
 	var sealed Sealed
 	if err := json.Unmarshal(snapshot, &sealed); err != nil {
@@ -393,7 +397,8 @@ func (s State) RestoreItem(id ItemID, snapshot []byte) (State, error) {
 	return s.withContent(id, c), nil
 }
 
-// EvictItem removes an item's content and sealed data, for example when the user leaves its audience.
+// EvictItem removes an agenda item's Content and server-only data from the state, for example when the user may no
+// longer see the item.
 func (s State) EvictItem(id ItemID) State {
 	if _, ok := s.Contents[id]; !ok {
 		return s

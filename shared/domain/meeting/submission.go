@@ -11,8 +11,8 @@ import (
 // Commands for the documents that departments submit for an agenda item. They are accepted from the draft phase until
 // the meeting is closed.
 type (
-	// RequestSubmission lets a secretary name who submits an item's documents and the due date (2006-01-02, Vietnam
-	// time). An empty From cancels the request.
+	// RequestSubmission is a secretary's request that the person in From submits documents for an agenda item. The due
+	// date has the format 2006-01-02 and is in Vietnam time. An empty From cancels the request.
 	RequestSubmission struct {
 		Item ItemID   `json:"item"`
 		From PersonID `json:"from,omitempty"`
@@ -22,8 +22,8 @@ type (
 	RemindSubmitter struct {
 		Item ItemID `json:"item"`
 	}
-	// Submit submits an uploaded file with a client-chosen ID. The server fills in Pages and Bytes. Only the submitter
-	// and the secretaries can see it.
+	// Submit hands an uploaded file to the secretaries for review. The client chooses the submission's ID, and the
+	// server fills in Pages and Bytes. Only the submitter and the secretaries can see the submission.
 	Submit struct {
 		Item       ItemID                   `json:"item"`
 		Submission secretariat.SubmissionID `json:"paper"`
@@ -37,8 +37,8 @@ type (
 		Item       ItemID                   `json:"item"`
 		Submission secretariat.SubmissionID `json:"paper"`
 	}
-	// AcceptSubmission turns a submission into the next version of Document or, if that ID is new, into a new document
-	// with the given title and type.
+	// AcceptSubmission adds a submitted file to the agenda item. If Document is the ID of an existing document, the
+	// file becomes its next version. Otherwise the file becomes a new document with the given title and type.
 	AcceptSubmission struct {
 		Item       ItemID                   `json:"item"`
 		Submission secretariat.SubmissionID `json:"paper"`
@@ -54,7 +54,8 @@ type (
 	}
 )
 
-// Events of an item's secretariat stream.
+// These events track the documents submitted for an agenda item. They belong to the item's event stream for
+// secretaries.
 type (
 	// SubmissionRequested records who submits the documents. An empty From cancels the request.
 	SubmissionRequested struct {
@@ -94,8 +95,8 @@ func (SubmitterReminded) Kind() string   { return "papers.reminded" }
 func (Submitted) Kind() string           { return "paper.handed_in" }
 func (SubmissionResolved) Kind() string  { return "paper.settled" }
 
-// IsSubmitter reports whether the person is a participant who was asked to submit documents for an item on the agenda.
-// They need not see the item: the meeting may be a draft, or the item restricted.
+// IsSubmitter reports whether the person is a participant who was asked to submit documents for the agenda item. This
+// can be true even if the person cannot see the item, because the meeting is a draft or the item is restricted.
 func (s State) IsSubmitter(who PersonID, id ItemID) bool {
 	_, there := s.Items[id]
 	_, takesPart := s.People[who]
@@ -147,8 +148,8 @@ func (e Event) applySubmission(d secretariat.State) secretariat.State {
 	return d
 }
 
-// isSubmitterCommand reports whether c is a submission command from the item's submitter, who need not see the
-// meeting.
+// isSubmitterCommand reports whether c is a submission command sent by the person who was asked to submit the item's
+// documents. That person may send it even if they cannot see the meeting.
 func (d *decision) isSubmitterCommand(c Command) bool {
 	switch c := c.(type) {
 	case Submit:
@@ -273,8 +274,8 @@ func (d *decision) submit(c Submit) error {
 	return nil
 }
 
-// resolveSubmission resolves a pending submission. The resolution is final: repeating it is a no-op, and a different
-// one is refused.
+// resolveSubmission marks a pending submission as accepted, returned or withdrawn. This outcome is final. Repeating the
+// outcome does nothing, and a command with a different outcome is refused.
 func (d *decision) resolveSubmission(c Command, item ItemID, resolution SubmissionResolved) error {
 	if resolution.State == secretariat.Retracted {
 		if err := d.requireSubmitter(c, item); err != nil {

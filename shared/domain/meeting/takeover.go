@@ -5,14 +5,15 @@ import (
 	"time"
 )
 
-// TakeOver makes one of the room's administrators a secretary of the meeting, whether or not they are a participant,
-// so that no meeting is blocked by an absent secretary. It grants no access to restricted items.
+// TakeOver makes a room administrator a secretary of the meeting, even if the administrator is not a participant. This
+// lets work continue when the meeting's secretary is absent. It grants no access to restricted items.
 type TakeOver struct {
 	// By is who takes over. The server fills it in from the roster.
 	By Participant `json:"by,omitzero"`
 }
 
-// MeetingTakenOver records that the actor took the meeting over, to inform its other secretaries.
+// MeetingTakenOver records that an administrator made themselves a secretary of the meeting. The event informs the
+// meeting's other secretaries.
 type MeetingTakenOver struct{}
 
 // Kind implements Command.
@@ -21,14 +22,15 @@ func (TakeOver) Kind() string { return "meeting.take_over" }
 // Kind implements Body. The value is persisted and must never change.
 func (MeetingTakenOver) Kind() string { return "meeting.taken_over" }
 
-// TakenOver records who last took a meeting over, and when.
+// TakenOver records which administrator last made themselves a secretary of the meeting, and when.
 type TakenOver struct {
 	By PersonID  `json:"by"`
 	At time.Time `json:"at"`
 }
 
-// takeOver makes the actor a secretary of the meeting and keeps their other compatible roles. It also works on a closed
-// meeting, which may still need conclusions and documents.
+// takeOver makes the actor a secretary of the meeting. The actor keeps any roles that can be combined with the
+// Secretary role. This also works after the meeting is closed, because conclusions and documents can still be added
+// then.
 func (d *decision) takeOver(c TakeOver) error {
 	if !d.state.Exists() || !d.actor.IsAdmin && !d.state.MaySeeMeeting(d.actor.Person) {
 		return newRefusal(NotFound, "meeting")

@@ -6,7 +6,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// An administrator can take over in any phase, keeps their roles, and gains no access to restricted items.
+// An administrator can make themselves a secretary of a meeting in any phase. They keep their existing roles and gain
+// no access to restricted items.
 func TestAdminTakesOverMeeting(t *testing.T) { // [C35]
 	_, states := statesByPhase(t)
 	take := meeting.TakeOver{By: meeting.Participant{Name: "Văn phòng", Position: "Chuyên viên"}}

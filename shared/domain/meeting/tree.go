@@ -39,9 +39,9 @@ func (s State) canBeParent(parent, id ItemID) bool {
 	return ok && parent != id && p.Parent == "" && len(s.SubItems(id)) == 0
 }
 
-// agendaWithItemPlaced returns the agenda with item id and its sub-items placed under parent ("" for the top level),
-// in front of the item before, or at the end. If parent is "" and before is a sub-item, the position is in front of
-// that sub-item's parent.
+// agendaWithItemPlaced returns the agenda with the item id and its sub-items moved. The parent argument is the new
+// parent, or "" for the top level. The before argument is the item that will follow, or "" for the end. If a top-level
+// item is placed in front of a sub-item, it goes in front of that sub-item's parent.
 func (s State) agendaWithItemPlaced(id, parent, before ItemID) []ItemID {
 	block := s.itemWithSubItems(id)
 	if before == id || parent == "" && slices.Contains(block, before) {

@@ -105,7 +105,8 @@ func TestSubItemAudienceIsLimitedToParent(t *testing.T) {
 	w.mustDo(t, secretary, wide)
 	w.mustDo(t, secretary, report)
 	w.mustDo(t, secretary, meeting.AddItem{ID: "omega", Parent: "beta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Omega"}})
-	// Reducing the parent's audience also reduces the audience of sub-items that are not marked Wider.
+	// People who lose access to a parent item also lose access to its sub-items, except sub-items whose Wider field is
+	// set.
 	w.mustDo(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{viceChair}})
 	if got := w.state.Items["omega"].Audience; !slices.Equal(got, w.state.Items["beta"].Audience) {
 		t.Errorf("omega is seen by %v", got)
@@ -236,8 +237,8 @@ func TestSubItemsAreWithdrawnAndReinstatedWithParent(t *testing.T) {
 	}
 }
 
-// After any commands, the agenda is a two-level tree, both numbering methods agree, and no sub-item has a larger audience
-// than its parent.
+// After any sequence of commands, the agenda is still a two-level tree, and ItemNumber agrees with ItemNumbers. No
+// sub-item has a larger audience than its parent.
 func TestTheAgendaStaysATree(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		runRandomCommands(rt, t, func(w *fixture, before meeting.State, who meeting.PersonID, c meeting.Command, _ []meeting.Event, _ error) {

@@ -18,8 +18,8 @@ func (s State) canUndoSittingOpening(at time.Time) bool {
 	return n > 1 || !slices.ContainsFunc(s.Agenda, begun)
 }
 
-// withoutLastSitting returns the meeting without its last sitting. Attendance is kept for the sitting that will be
-// opened later.
+// withoutLastSitting returns the state with the last sitting removed, as if it had never been opened. The recorded
+// attendance is kept and applies to the next sitting that is opened.
 func (s State) withoutLastSitting() State {
 	s.Sittings = slices.Clip(s.Sittings[:max(0, len(s.Sittings)-1)])
 	s.Phase, s.ResumesAt, s.Presiding = Published, time.Time{}, ""

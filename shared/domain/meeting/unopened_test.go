@@ -10,7 +10,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Undoing an opening keeps the attendance, and later arrivals do not count as late.
+// When the opening of a sitting is undone, the recorded attendance is kept. People who arrive after the undone opening
+// are not marked as late.
 func TestUndoOpening(t *testing.T) { // [C24]
 	w := newDraftMeeting(t)
 	w.mustDo(t, secretary, meeting.Publish{})

@@ -26,8 +26,8 @@ const (
 	Cancelled  VoteState = "cancelled" // with a reason
 )
 
-// Electors selects who in the item's audience may vote. Projectors never vote. Stand-ins vote only if the rule allows
-// it.
+// Electors selects which of the people who can see an agenda item may vote. Projectors never vote. Stand-ins
+// (substitutes for absent members) vote only if the vote's rule allows it.
 type Electors string
 
 // Values of Electors.
@@ -59,8 +59,8 @@ const (
 // VotePlan is the configuration of a vote.
 type VotePlan struct {
 	Question string `json:"question"`
-	// About is the page being voted on; its Document is empty if there is none. Version 0 means the latest when the
-	// vote opens.
+	// About is the document page that the vote is about. About.Document is empty if there is no such page. If
+	// About.Version is 0, the vote uses the version that is the latest when the vote opens.
 	About PageRef `json:"about,omitzero"`
 	// Template is the name of the template that the plan is based on.
 	Template string     `json:"template,omitempty"`
@@ -79,7 +79,7 @@ type VotePlan struct {
 	// AutoClose closes the vote when everyone present has voted.
 	AutoClose bool `json:"auto_close,omitempty"`
 	// WaitForOffline keeps the vote open past its deadline while someone who has not voted is disconnected. The chair
-	// is notified, and extends or closes it.
+	// is notified and can then extend or close the vote.
 	WaitForOffline bool `json:"hold,omitempty"`
 }
 
@@ -89,7 +89,8 @@ type Voting struct {
 	Plan     VotePlan  `json:"plan"`
 	State    VoteState `json:"state"`
 	RepeatOf VoteID    `json:"repeat_of,omitempty"`
-	// Roll is the voter roll. It is fixed when the vote opens, except that late voters are added to Late.
+	// Roll lists the people who may vote. It is fixed when the vote opens, except that people admitted afterwards are
+	// added to Roll.Late.
 	Roll     poll.Roll  `json:"roll,omitzero"`
 	Opened   time.Time  `json:"opened,omitzero"`
 	Deadline time.Time  `json:"deadline,omitzero"`
@@ -116,9 +117,9 @@ type Voting struct {
 // HasResult reports whether the vote has a result, announced or not.
 func (v Voting) HasResult() bool { return v.State == Tallied || v.State == Announced }
 
-// VerdictSentence returns the text of the verdict for r, which is a current or earlier result of this vote. All
-// screens and documents use this method, so they state the same verdict. A verdict that needs the chair's confirmation
-// counts as confirmed once it is announced.
+// VerdictSentence returns the sentence that states the outcome of r, which is the current or an earlier result of this
+// vote. All screens and documents use this method, so their wording always agrees. If the outcome needs the chair's
+// confirmation, announcing the result counts as that confirmation.
 func (v Voting) VerdictSentence(r poll.Result) poll.Phrase {
 	r.NeedsConfirmation = r.NeedsConfirmation && v.State != Announced
 	noChairman := r.Reason == poll.TiedChairmanAbsent && !containsSorted(v.Roll.Absent, v.Roll.Chairman)
@@ -184,7 +185,7 @@ type Sealed struct {
 	Votes map[VoteID]SealedVote `json:"votes"`
 }
 
-// SealedVote holds a vote's hidden data until the announcement.
+// SealedVote holds the data of a vote that stays hidden until the result is announced.
 type SealedVote struct {
 	Choices PersonMap[poll.Ballot] `json:"choices,omitzero"` // ballots cast in mode poll.NamedAfterResult
 	// CastTimes holds when each ballot in Choices was last cast. It is empty for votes recorded by older versions.
@@ -229,8 +230,8 @@ func (s State) MayVote(who PersonID, item ItemID, v Voting) bool {
 	return v.Roll.MayVote(who) || v.Plan.AllowLate && s.isEligibleVoter(who, v.Plan, s.representedMembers(v.Plan)) && !s.isVotingRightTaken(who, v)
 }
 
-// isEligibleVoter reports whether the plan lets the person vote. If the rule lets stand-ins vote, the stand-in votes
-// in place of the represented member, and that member may not vote.
+// isEligibleVoter reports whether the vote plan lets the person vote. If the plan's rule lets stand-ins (substitutes)
+// vote, a stand-in votes in place of the member they represent, and that member may not vote.
 func (s State) isEligibleVoter(who PersonID, p VotePlan, represented map[PersonID]bool) bool {
 	person, ok := s.People[who]
 	if !ok || person.HasRole(Projector) || represented[who] {
@@ -254,7 +255,8 @@ func (s State) isEligibleVoter(who PersonID, p VotePlan, represented map[PersonI
 	return false
 }
 
-// representedMembers returns the members for whom a stand-in votes.
+// representedMembers returns the set of members who do not vote themselves, because a stand-in (substitute) votes in
+// their place.
 func (s State) representedMembers(p VotePlan) map[PersonID]bool {
 	if !p.Poll.Rule.StandIns {
 		return nil
@@ -268,8 +270,9 @@ func (s State) representedMembers(p VotePlan) map[PersonID]bool {
 	return out
 }
 
-// isVotingRightTaken reports whether someone else already holds the vote of a person who arrives late. A member and
-// their stand-ins share one vote. The check prevents double voting when stand-ins change during a vote.
+// isVotingRightTaken reports whether another voter already uses the voting right of a person who arrives late. A member
+// and all of that member's stand-ins (substitutes) share one voting right. The check prevents double voting when the
+// stand-in changes during a vote.
 func (s State) isVotingRightTaken(who PersonID, v Voting) bool {
 	if !v.Plan.Poll.Rule.StandIns {
 		return false

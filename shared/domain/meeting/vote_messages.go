@@ -40,7 +40,7 @@ type (
 		Person PersonID    `json:"person,omitempty"`
 		Ballot poll.Ballot `json:"ballot"`
 	}
-	// TakeBallot records that the actor is issued a secret ballot.
+	// TakeBallot records that the sender receives a ballot for a secret vote.
 	TakeBallot struct {
 		Item ItemID `json:"item"`
 		Vote VoteID `json:"vote"`
@@ -67,8 +67,8 @@ type (
 		Vote   VoteID `json:"vote"`
 		Reason string `json:"reason"`
 	}
-	// RepeatVote prepares a copy of a vote with a new ID. If Openly is true, the copy of a secret vote is non-secret,
-	// for example so that the Chairman's vote can break a tie.
+	// RepeatVote prepares a copy of a vote with a new ID. If Openly is true, the copy is not secret even if the
+	// original was. This is needed, for example, when the Chairman's choice must be known to break a tie.
 	RepeatVote struct {
 		Item   ItemID `json:"item"`
 		Vote   VoteID `json:"vote"`
@@ -97,10 +97,10 @@ type (
 	}
 )
 
-// Server commands. They have no wire format.
+// Only the server issues these commands. They have no wire format, so clients cannot send them.
 type (
-	// EndVote signals that a vote's deadline has passed or, with Full, that all ballots are in. CutOff lists the
-	// voters who are offline.
+	// EndVote signals that a vote's deadline has passed. If Full is true, it signals instead that all ballots have been
+	// received. CutOff lists the voters who are offline.
 	EndVote struct {
 		Item   ItemID
 		Vote   VoteID
@@ -146,7 +146,7 @@ type (
 		Vote   VoteID   `json:"vote"`
 		Person PersonID `json:"person"`
 	}
-	// VoterParticipated records that a person took part, without their choice.
+	// VoterParticipated records that a person took part in a vote. It does not reveal the person's choice.
 	VoterParticipated struct {
 		Vote   VoteID   `json:"vote"`
 		Person PersonID `json:"person"`
@@ -200,7 +200,7 @@ type (
 	}
 )
 
-// Vote events in the item's sealed stream.
+// These vote events belong to the item's sealed stream, which only the server reads.
 type (
 	// BallotSealed records a voter's ballot in mode poll.NamedAfterResult, where ballots stay hidden until the result
 	// is announced.

@@ -7,7 +7,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// stateWithStandIns returns a meeting with members a, b and c, in which sb and tb stand in for b.
+// stateWithStandIns returns a meeting with the members "a", "b" and "c". The participants "sb" and "tb" are both
+// stand-ins (substitutes) for member "b".
 func stateWithStandIns() State {
 	s := State{People: map[PersonID]Participant{}, Items: map[ItemID]AgendaItem{"i": {}}, Agenda: []ItemID{"i"}}
 	for _, id := range []PersonID{"a", "b", "c"} {

@@ -19,8 +19,8 @@ const (
 	TemplateOpinion    = "opinion"    // written opinions before the meeting
 )
 
-// VoteTemplates returns the default plans, which a committee may adapt. The caller must add the question, the options
-// for votes on people or proposals, and for an election also MaxChoices and Seats.
+// VoteTemplates returns the default vote plans, which a committee may adapt. The caller must add the question to each
+// plan. A vote on people or proposals also needs its options, and an election also needs MaxChoices and Seats.
 func VoteTemplates() []VotePlan {
 	rule := func(set string) poll.Rule {
 		r, _ := poll.BuiltinRule(set)

@@ -15,7 +15,7 @@ import (
 
 var serverActor = meeting.Actor{IsServer: true}
 
-// doAsServer decides and applies a server command.
+// doAsServer runs a command with the server as its sender, and applies the resulting events.
 func (w *fixture) doAsServer(t rapid.TB, c meeting.Command) []meeting.Event {
 	events, err := meeting.Decide(w.state, serverActor, c, w.now)
 	if err != nil {
@@ -121,7 +121,8 @@ func checkChoicesHidden(t *testing.T, w *fixture) {
 	}
 }
 
-// Two histories that differ only in the choices look identical to readers of the streams.
+// The test runs a vote twice, changing only the voters' hidden choices. The event streams that clients can read must be
+// identical in both runs.
 func TestStreamsDoNotDependOnHiddenChoices(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		var seen [2][]string
@@ -388,8 +389,8 @@ func TestVoterRollIsFrozenAtOpening(t *testing.T) {
 	}
 }
 
-// A client has neither the other ballots nor the result, so its optimistic update after closing or announcing a vote
-// contains no result.
+// A client knows neither the other voters' ballots nor the result. When it predicts the effect of closing or announcing
+// a vote, the predicted state must contain no result.
 func TestClientDoesNotPredictResult(t *testing.T) {
 	w := newMeetingWithOpenVote(t, hiddenVoteID)
 	w.castVote(t, chair, hiddenVoteID, 0)
@@ -444,7 +445,8 @@ func TestVoteInvariants(t *testing.T) {
 	})
 }
 
-// Renames, removals and takeovers after the tally do not change the vote's record.
+// After a vote is tallied, its VoteRecord does not change when participants are renamed or removed, or when an
+// administrator takes over the meeting.
 func TestVoteRecordIsFrozenAtTally(t *testing.T) {
 	w := newMeetingWithOpenVote(t, liveVoteID)
 	was := w.state.People[member]
@@ -464,7 +466,8 @@ func TestVoteRecordIsFrozenAtTally(t *testing.T) {
 	if sealed.Presiding != chair || at < 0 || sealed.People[at].Name != was.Name || sealed.People[at].Position != was.Position {
 		t.Errorf("the record has changed: %+v", sealed)
 	}
-	// Votes without a record (untallied, or from an older version) use the last known name.
+	// A vote has no VoteRecord if it is not tallied yet or was stored by an older program version. For such a vote, the
+	// person's last known name is used.
 	if p, ok := w.state.Person(member); !ok || p.Name != "Tên Mới" {
 		t.Errorf("who was removed is %+v, %t", p, ok)
 	}

@@ -26,7 +26,8 @@ const (
 	MaxSizeBytes = 4 << 20 // bytes of packed ink and text
 )
 
-// ReducerVersion is the version of Apply. A stored snapshot with another version is not used.
+// ReducerVersion is the version of the logic in Apply. A stored snapshot that was made with a different version is
+// ignored.
 const ReducerVersion = 3
 
 // State is a person's notes in a meeting. It is immutable: Apply never modifies its argument. The zero State is empty.
@@ -59,8 +60,8 @@ func (s State) LayerIDs() []meeting.LayerID {
 	return out
 }
 
-// Decide returns the event that a command results in, or a *meeting.Refusal. It returns nil and no error if the
-// command is already satisfied. bounds describes the document's pages, as far as known.
+// Decide returns the event that a command produces, or a *meeting.Refusal. If the command would change nothing, it
+// returns nil and no error. The bounds argument holds whatever is known about the document's page count and page sizes.
 func Decide(s State, c meeting.Command, bounds ink.PageBounds, at time.Time) (*Event, error) {
 	var id meeting.LayerID
 	var body ink.Body

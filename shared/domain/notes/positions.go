@@ -37,14 +37,15 @@ func (PositionSaved) Kind() string { return "place.kept" }
 // Kind implements ink.Body. The value is persisted and must never change.
 func (BookmarkSet) Kind() string { return "page.marked" }
 
-// Position is a page of a document version, with the time at which it was read. If two positions conflict, the later
-// event in the stream wins, regardless of that time.
+// Position is a page of a document version, with the time at which the page was read. That time is not used to resolve
+// conflicts: the position from the later event in the log always wins.
 type Position struct {
 	Version, Page int
 	At            time.Time
 }
 
-// pageKey identifies a page within one version, since the same page number may differ between versions.
+// pageKey identifies a page in one version of a document. It includes the version because a page number can refer to
+// different content in different versions.
 type pageKey struct{ version, page int }
 
 func (p Position) key() pageKey { return pageKey{p.Version, p.Page} }
@@ -76,7 +77,8 @@ func (s State) bookmarkCount() int {
 	return n
 }
 
-// savePosition decides a reading position. An unchanged position yields no event.
+// savePosition validates a SaveReadingPosition command and returns the resulting event. It returns no event if the
+// position has not changed.
 func (s State) savePosition(c meeting.SaveReadingPosition, bounds ink.PageBounds) (ink.Body, error) {
 	if err := checkPageRef(c.PageRef, bounds); err != nil {
 		return nil, err
@@ -104,7 +106,8 @@ func (s State) setBookmark(c meeting.BookmarkPage, bounds ink.PageBounds) (ink.B
 	return BookmarkSet{Version: c.Version, Page: c.Page, On: c.On}, nil
 }
 
-// checkPageRef validates a page reference against the limits and, if known, the document.
+// checkPageRef checks that a page reference is within the general limits. If bounds describes the document, it also
+// checks that the page exists.
 func checkPageRef(p meeting.PageRef, bounds ink.PageBounds) error {
 	switch {
 	case p.Version < 1 || p.Version > meeting.MaxVersions:

@@ -142,8 +142,8 @@ func TestInvalidReadingCommandsAreRefused(t *testing.T) {
 	}
 }
 
-// Bookmarks beyond the limit are refused, and a new reading position replaces the oldest one. The encoded size of both
-// stays small.
+// When the bookmark limit is reached, new bookmarks are refused. When the limit on reading positions is reached, a new
+// position replaces the oldest one. The encoded notes therefore stay small.
 func TestReadingIsBounded(t *testing.T) {
 	var s notes.State
 	for n := range notes.MaxBookmarks {

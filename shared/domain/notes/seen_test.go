@@ -10,7 +10,8 @@ import (
 	"phonghop/shared/domain/notes"
 )
 
-// The last-seen time reaches every device, coexists with ink and positions, and is rate-limited.
+// The time when a person last viewed the meeting reaches all of their devices and does not affect annotations or
+// reading positions. Updates of this time are rate-limited.
 func TestMarkMeetingSeen(t *testing.T) {
 	s := mustApply(t, notes.State{}, addStrokeCommand("i", "d", "stroke"))
 	if !s.LastSeenAt().IsZero() {

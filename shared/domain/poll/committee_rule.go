@@ -2,15 +2,15 @@ package poll
 
 import "phonghop/shared/domain/roster"
 
-// RuleFromRoster converts a committee's custom rule to the form that a vote stores. The rule's required majority also
-// applies to elections: among the options that reach it, those with the most votes win.
+// RuleFromRoster converts a committee's custom rule to the Rule type that a vote stores. In an election, an option must
+// reach the rule's required majority. Among the options that do, those with the most votes win.
 func RuleFromRoster(r roster.Rule) Rule {
 	return Rule{Set: string(r.ID), Version: r.Version, Source: r.Name + " (" + r.Source + ")", Date: r.Date, Confirmed: true,
 		Base: Base(r.Base), Need: Share(r.Need), Quorum: Share(r.Quorum), Tie: Tie(r.Tie), StandIns: r.StandIns}
 }
 
-// SittingQuorumRule returns the rule for a sitting's quorum: the committee's newest own rule that has a quorum, or
-// else the built-in committee rule.
+// SittingQuorumRule returns the rule that defines the quorum of a sitting. It is the newest of customRules that
+// specifies a quorum. If none does, it is the built-in rule for committees.
 func SittingQuorumRule(customRules []roster.Rule) Rule {
 	var best roster.Rule
 	for _, r := range customRules {
@@ -25,8 +25,8 @@ func SittingQuorumRule(customRules []roster.Rule) Rule {
 	return r
 }
 
-// AdaptToMethod adapts the rule to a method. ChooseOne and ChooseMany use plurality without a tie-break. Approve and
-// Grade do not use plurality or seats.
+// AdaptToMethod returns a copy of the rule that fits a voting method. For ChooseOne and ChooseMany, the options with
+// the most votes win and ties are not broken. For Approve and Grade, the fields Plurality and Seats are not used.
 func (r Rule) AdaptToMethod(method Method, seats int) Rule {
 	r.Plurality, r.Seats = false, 0
 	if method == ChooseOne || method == ChooseMany {

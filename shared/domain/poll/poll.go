@@ -39,7 +39,8 @@ const (
 // Side says whether an answer in an Approve poll counts as for, against or neutral.
 type Side string
 
-// Values of Side. An answer without a side is counted and shown separately.
+// These are the values of Side. Votes for an answer whose Side is empty are counted and shown separately from the other
+// votes.
 const (
 	For     Side = "for"
 	Against Side = "against"
@@ -60,8 +61,8 @@ const (
 	maxShareDenominator = 1000 // largest numerator or denominator
 )
 
-// Option is an answer, proposal, candidate or grade. Label or Key must be set; Key names a label that every client
-// translates.
+// Option is an answer, proposal, candidate or grade. Either Label or Key must be set. Label is literal text, and Key is
+// a translation key that each client shows in its own language.
 type Option struct {
 	Key    string   `json:"key,omitempty"`
 	Label  string   `json:"words,omitempty"`
@@ -81,8 +82,8 @@ type Poll struct {
 	Grades []Option `json:"grades,omitempty"`
 	// MaxChoices is the number of options that a ChooseMany ballot may mark.
 	MaxChoices int `json:"most,omitempty"`
-	// AllowRemarks lets every ballot carry a text. It is invalid in a secret poll, where the text could identify the
-	// voter.
+	// AllowRemarks lets voters add a written comment to any ballot. It is not allowed in a secret poll, because the
+	// comment could identify the voter.
 	AllowRemarks bool `json:"remarks,omitempty"`
 	// AllowChanges lets voters change their ballot until the vote closes. It is invalid in a secret poll.
 	AllowChanges bool `json:"changes,omitempty"`
@@ -105,8 +106,8 @@ func (b Ballot) Equal(c Ballot) bool { return b.Remark == c.Remark && slices.Equ
 // Roll is the voter roll: it lists the committee's members, who may vote, and who is absent. It is fixed when the vote
 // opens. All lists are sorted.
 type Roll struct {
-	// Members lists all members of the committee. A rule with the base OfMembers computes its majority from their
-	// number.
+	// Members lists all members of the committee. If a rule's Base is OfMembers, the required majority is computed from
+	// the length of this list.
 	Members []PersonID `json:"members"`
 	// Absent are the Members and Voters who were not present.
 	Absent []PersonID `json:"absent,omitempty"`

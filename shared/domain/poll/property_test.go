@@ -187,8 +187,8 @@ func boolToInt(b bool) int {
 	return 0
 }
 
-// If the total from which the majority is computed is fixed, one more vote in favour never makes a passed vote fail.
-// (It can with the Chairman's tie-break, as the law prescribes.)
+// One more vote in favour never makes a passed vote fail, provided that the total from which the majority is computed
+// stays fixed. The only exception is the Chairman's tie-break, which the law prescribes.
 func TestTallyIsMonotonic(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		p, roll := approvalPoll(rt, poll.RuleSetCouncil, poll.NamedLive), genVoterRoll(rt)

@@ -23,7 +23,7 @@ type Share struct {
 	More bool `json:"more,omitempty"` // strictly more than the fraction; otherwise at least
 }
 
-// Threshold returns the smallest count out of n that satisfies the share.
+// Threshold returns the minimum number of votes, out of a total of n, that is needed to meet the required fraction s.
 func (s Share) Threshold(n int) int {
 	if s.Den == 0 {
 		return 0
@@ -36,12 +36,13 @@ func (s Share) Threshold(n int) int {
 
 func (s Share) isZero() bool { return s == Share{} }
 
-// valid reports whether the share is zero, or above 0 and at most 1. "More than all" is invalid.
+// valid reports whether the share is either unset or a fraction above 0 and at most 1. A share that requires more than
+// 100% is invalid.
 func (s Share) valid() bool {
 	return s.isZero() || s.Num > 0 && s.Den > 0 && s.Num <= s.Den && s.Den <= maxShareDenominator && (!s.More || s.Num < s.Den)
 }
 
-// Tie determines the outcome when as many vote for as against.
+// Tie determines the outcome of a vote when the numbers of votes for and against are equal.
 type Tie string
 
 // Tie-break rules.
@@ -51,15 +52,16 @@ const (
 	TieFails           Tie = "lost"     // the motion fails
 )
 
-// GradeThreshold is a rule for graded votes: if the given share of votes gives a low grade, a consequence applies. Key
-// names the consequence.
+// GradeThreshold is a rule for votes in which voters give grades. If the given share of voters gives a low grade, the
+// consequence identified by Key applies.
 type GradeThreshold struct {
 	Key   string `json:"key"`
 	Grade int    `json:"grade"` // index into Poll.Grades
 	Share Share  `json:"share"`
 }
 
-// Rule turns vote counts into a verdict. Rules are data with a legal source, never constants in the code.
+// Rule defines how vote counts determine the outcome of a vote. Each rule is stored as data, with the document that
+// defines it, so that required majorities are not hard-coded.
 type Rule struct {
 	// Set is the name of a built-in rule or the ID of a committee's custom rule.
 	Set string `json:"set"`
@@ -75,16 +77,18 @@ type Rule struct {
 	// non-binding, like an opinion poll.
 	Base Base  `json:"base,omitempty"`
 	Need Share `json:"need,omitzero"`
-	// Plurality lets the options with the most votes win; if Need is set, only among those that reach it.
+	// If Plurality is true, the options with the most votes win. If Need is also set, only options that reach the
+	// required fraction can win.
 	Plurality bool `json:"most,omitempty"`
 	// Seats is the number of options that can win; it is 1 for ChooseOne. 0 means 1.
 	Seats int `json:"seats,omitempty"`
 	// Quorum is the share of members who must be present.
 	Quorum Share `json:"quorum,omitzero"`
 	Tie    Tie   `json:"tie,omitempty"`
-	// StandIns lets stand-ins vote for the members they represent.
+	// StandIns is true if a substitute may vote in place of the absent member whom they represent.
 	StandIns bool `json:"stand_ins,omitempty"`
-	// Thresholds apply to the method Grade, in order of increasing severity.
+	// Thresholds lists the consequences of low grades, from least to most severe. Only polls with the method Grade use
+	// it.
 	Thresholds []GradeThreshold `json:"marks,omitempty"`
 }
 
@@ -166,9 +170,9 @@ const (
 	RuleSetCustom            = "own"        // a custom rule
 )
 
-// BuiltinRules returns the default rules. They are all unconfirmed, so the first vote asks the committee to enter its
-// own rule (document number, date, majority, tie-break, quorum). Until then, values from a repealed law may serve as
-// defaults, but that law is never cited as the source.
+// BuiltinRules returns the default voting rules. None is marked Confirmed, so at its first vote a committee is asked to
+// enter its own rule (document number, date, majority, tie-break, quorum). Some default values come from a repealed
+// law, but that law is never cited as their source.
 func BuiltinRules() []Rule {
 	const law, council = "Luật Tổ chức chính quyền địa phương số 72/2025/QH15", "Nghị quyết số 96/2023/QH15"
 	half := Share{Num: 1, Den: 2, More: true}

@@ -5,20 +5,22 @@ import (
 	"slices"
 )
 
-// Votes holds the ballots of one vote, named or secret.
+// Votes holds the ballots cast in one vote. The vote may be secret or non-secret.
 type Votes struct {
 	// Named holds the ballots of a non-secret vote, by voter.
 	Named map[PersonID]Ballot
 	// Secret are the ballots of a secret vote, in any order. BallotsIssued is the number of ballots issued.
 	Secret        []Ballot
 	BallotsIssued int
-	// Manual is the count of a show of hands or of paper ballots. If it is set, the other fields are ignored.
+	// Manual is the result counted by hand, from a show of hands or from paper ballots. If Manual is set, the other
+	// fields of Votes are ignored.
 	Manual *ManualTally
 }
 
 // ManualTally is a result counted by hand.
 type ManualTally struct {
-	// Counts holds the votes per option. The method Grade uses Grades instead: the votes per option and grade.
+	// Counts holds the number of votes for each option. A poll with the voting method Grade uses Grades instead, which
+	// holds the number of votes for each grade of each option.
 	Counts []int   `json:"counts"`
 	Grades [][]int `json:"grades,omitempty"`
 	// Cast is the number of ballots, including blank and spoilt ones.
@@ -27,7 +29,8 @@ type ManualTally struct {
 	Chairman int `json:"chairman"`
 }
 
-// Check returns the name of the first field that is inconsistent with the others, the poll or the roll, or "".
+// Check validates the manual tally against its own totals, the poll and the voter roll. It returns the name of the
+// first invalid field, or "" if all fields are valid.
 func (f ManualTally) Check(p Poll, roll Roll) (invalidField string) {
 	if f.Cast < 0 || f.Cast > roll.CountVotersPresent() {
 		return "cast"
@@ -117,7 +120,8 @@ const (
 	TiedForLastSeat        Reason = "equal_last"       // more options tie than there are seats left
 )
 
-// Outcome is the result for one option. Grades is used by the method Grade, and Count by all others.
+// Outcome is the result for one option of a poll. A poll with the voting method Grade uses the field Grades. All other
+// voting methods use the field Count.
 type Outcome struct {
 	Count  int   `json:"count"`
 	Grades []int `json:"grades,omitempty"`
@@ -173,8 +177,8 @@ func (r Result) Equal(q Result) bool {
 	return same && r.Rule.Equal(q.Rule) && numbers(r) == numbers(q) && r.Verdict == q.Verdict && r.Reason == q.Reason && r.NeedsConfirmation == q.NeedsConfirmation
 }
 
-// Tally counts the votes and returns the result. Each valid ballot of someone on the roll counts once, in any order.
-// The poll must have passed Normalize.
+// Tally counts the votes and returns the result. It counts each valid ballot of a person on the voter roll once; the
+// order of the ballots does not matter. The caller must first validate the poll with Normalize.
 func Tally(p Poll, roll Roll, votes Votes) Result {
 	r := Result{
 		Rule: p.Rule, Members: len(roll.Members), Present: roll.CountMembersPresent(),
@@ -245,7 +249,7 @@ func (r *Result) addManualTally(p Poll, tally ManualTally) {
 	}
 }
 
-// addToSide adds n to the total for, against or neutral.
+// addToSide adds n votes to the total of side s: for, against or neutral.
 func (r *Result) addToSide(s Side, n int) {
 	switch s {
 	case For:

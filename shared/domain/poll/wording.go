@@ -2,8 +2,8 @@ package poll
 
 import "strings"
 
-// Phrase is a translatable message: a catalogue key and its arguments, which are numbers, strings or nested phrases.
-// Without a key, the arguments are joined with commas.
+// Phrase is a translatable message. It has a key in the translation catalogue and arguments, which are numbers, strings
+// or nested phrases. A Phrase without a key is rendered as its arguments joined with commas.
 type Phrase struct {
 	Key  string `json:"key,omitempty"`
 	Args []any  `json:"args,omitempty"`
@@ -184,7 +184,7 @@ func (r Result) electionSentence(p Poll) Phrase {
 	return phrase("vote.result.elected_short", r.Needed, r.Rule.Need.Phrase(r.Rule.Base))
 }
 
-// listOptions lists the selected options with their counts.
+// listOptions returns a phrase that lists each option for which include returns true, with the option's vote count.
 func (r Result) listOptions(p Poll, include func(Outcome) bool) Phrase {
 	out := Phrase{}
 	for i, o := range r.Options {
@@ -195,8 +195,8 @@ func (r Result) listOptions(p Poll, include func(Outcome) bool) Phrase {
 	return out
 }
 
-// SourceWithStatus describes the rule's source for those who manage rules, and flags a rule that the committee has not
-// confirmed.
+// SourceWithStatus describes where the voting rule comes from, for the people who manage the rules. If the committee
+// has not confirmed the rule, the description says so.
 func (r Rule) SourceWithStatus() Phrase {
 	if r.Confirmed || r.Set == RuleSetStrawPoll {
 		return r.SourcePhrase()

@@ -49,7 +49,7 @@ func TestApprovalWording(t *testing.T) {
 		{plurality, poll.Failed, poll.Tied, "equal[7 5]"},
 		{poll.Rule{}, poll.NonBinding, "", "noted[7 within.agree 5 15]"},
 	} {
-		// All numbers differ, so that swapped arguments are noticed.
+		// Each number in this result is different, so the test fails if two arguments of a phrase are swapped.
 		r := poll.Result{Rule: c.rule, Verdict: c.verdict, Reason: c.reason,
 			For: 7, Against: 5, Cast: 15, InvalidBallots: 2, Members: 20, Present: 16, Base: 19, Needed: 10, Quorum: 13}
 		wantPhrase(t, r.VerdictSentence(p), "result."+c.want)

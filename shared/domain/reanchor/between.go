@@ -14,8 +14,8 @@ import (
 const (
 	// minLettersToMatchLine is the number of letters that a line needs to be matched by its text alone.
 	minLettersToMatchLine = 10
-	// minLettersInMatchedRun is the minimum number of letters in a group of consecutive matched lines. A shorter group
-	// is accepted only if a longer group moved between the same two pages.
+	// minLettersInMatchedRun is the minimum number of letters in a run of consecutive matched lines. A shorter run is
+	// accepted only if a long enough run has the same old page and the same new page as the short run.
 	minLettersInMatchedRun = 30
 	// headerFooterRowCount is the number of rows at the top and bottom of a page that may be headers or footers.
 	headerFooterRowCount = 2
@@ -89,8 +89,8 @@ func newDocument(pages []Page) document {
 	return r
 }
 
-// headersAndFooters returns the lines at page edges that repeat across pages except for the page number, or that have
-// no letters.
+// headersAndFooters returns the set of indexes of the header and footer lines. Such a line is at the top or bottom of a
+// page. It either has no letters, or repeats on other pages with only the page number changed.
 func (r document) headersAndFooters() map[int]bool {
 	type place struct {
 		row int // from the top or, if negative, from the bottom
@@ -240,13 +240,13 @@ func matchUnique(countA, countB int, keyA, keyB func(int) string, onMatch func(i
 	}
 }
 
-// sameTextAndSize reports whether two lines have the same text and size.
+// sameTextAndSize reports whether lines a and b have equal text and equal size.
 func sameTextAndSize(a, b line) bool {
 	return a.Text == b.Text && math.Abs(a.Box.MaxX-a.Box.MinX-b.Box.MaxX+b.Box.MinX) < tolerancePoints && math.Abs(a.Box.MaxY-a.Box.MinY-b.Box.MaxY+b.Box.MinY) < tolerancePoints
 }
 
-// dropWeakMatches removes short, isolated line matches. It keeps such a match if a longer group of matched lines moved
-// between the same two pages.
+// dropWeakMatches removes short, isolated line matches, because they may be coincidences. It keeps a short match if a
+// longer group of matched lines has the same old page and the same new page as that match.
 func dropWeakMatches(oldDoc, newDoc document, matches []int) {
 	type way struct{ from, to int }
 	sure := map[way]bool{}
@@ -368,7 +368,7 @@ func matchedAreas(oldDoc, newDoc document, matches []int, page int) (out []Area)
 	return out
 }
 
-// rowMovedIntact reports whether the row appears unchanged as a row of the other version.
+// rowMovedIntact reports whether row r of oldDoc appears unchanged as a whole row of newDoc.
 func rowMovedIntact(oldDoc, newDoc document, matches []int, r row) (shift displacement, targetRow int, ok bool) {
 	for n, i := range r.lines {
 		if matches[i] < 0 {
@@ -395,8 +395,8 @@ func lineAreas(oldDoc, newDoc document, matches []int, r row) (out []Area) {
 	return out
 }
 
-// areaOfConsecutiveRows returns the area of a run of rows, extended halfway into the gaps above and below, or to the
-// page's edge.
+// areaOfConsecutiveRows returns the area that covers consecutive rows of a page. The area extends halfway to the row
+// above and the row below. Where there is no such row, it extends to the edge of the page.
 func areaOfConsecutiveRows(oldDoc, newDoc document, page int, rowRange [2]int, shift displacement, targetRow int) Area {
 	old, now := oldDoc.rows[page], newDoc.rows[shift.page]
 	first, last := old[rowRange[0]], old[rowRange[1]-1]
@@ -419,7 +419,7 @@ func gapBelow(rows []row, r int, p Page) float64 {
 	return max(rows[r+1].top-rows[r].bottom, 0) / 2
 }
 
-// newArea creates an Area with values rounded for the wire. Tiny offsets become 0.
+// newArea creates an Area and rounds its values for sending over the network. Very small offsets become 0.
 func newArea(page int, box ink.Box, shift displacement) Area {
 	still := func(v float64) float64 {
 		if math.Abs(v) < tolerancePoints/2 {

@@ -202,7 +202,8 @@ func TestChangedTableCellIsNotMapped(t *testing.T) {
 	}
 }
 
-// After a page is inserted, neither a header nor a short line shared with the new page causes a false match.
+// The new version has an inserted page that shares a header and a short line with an old page. The shared text must not
+// make the two pages match.
 func TestHeadersAndShortLines(t *testing.T) {
 	lines := uniqueLines(3 * linesPerPage)
 	lines[linesPerPage] = "Nơi nhận như trên"
@@ -262,7 +263,8 @@ func TestRowsDifferingOnlyInNumbers(t *testing.T) {
 	}
 }
 
-// A note in the gap between two lines is not mapped once text fills that gap.
+// A note is written in the gap between two lines. If the new version has text in that gap, the note is not moved to the
+// new version.
 func TestNoteInFilledGapIsNotMapped(t *testing.T) {
 	old, now := paginate(uniqueLines(9)), paginate(uniqueLines(9))
 	old[0].Lines = slices.Delete(old[0].Lines, 4, 6)

@@ -27,15 +27,17 @@ type Line struct {
 	Box  ink.Box
 }
 
-// Map maps positions in one version to another. It is sent as JSON. The zero Map maps nothing.
+// Map maps positions in an old version of a document to positions in a new version. It is sent as JSON. The zero Map
+// maps nothing.
 type Map struct {
-	// Pages holds, for each old page, the new page that has most of its text, or 0.
+	// Pages has one element for each page of the old version. The element is the number of the new page that contains
+	// most of the old page's text, or 0 if there is no such page.
 	Pages []int `json:"pages"`
 	// Areas are sorted by Page.
 	Areas []Area `json:"areas"`
 }
 
-// Area is a part of a page that appears unchanged in the other version.
+// Area is a part of a page in the old document version that appears unchanged in the new version.
 type Area struct {
 	Page       int        `json:"page"` // 1-based
 	Box        [4]float64 `json:"box"`  // left, top, right, bottom
@@ -49,7 +51,8 @@ type Area struct {
 // a line's height.
 const MaxPointsOutsideArea = 8
 
-// MapPage returns the other version's page that has most of the page's text, or 0.
+// MapPage returns the page of the new document version that contains most of the text of the given old page. It returns
+// 0 if there is no such page.
 func (m Map) MapPage(page int) int {
 	if page < 1 || page > len(m.Pages) {
 		return 0
@@ -57,8 +60,9 @@ func (m Map) MapPage(page int) int {
 	return m.Pages[page-1]
 }
 
-// NearestPage returns the page of the other version at which to continue reading. It maps the given page or, if that
-// has no match, the closest earlier page that has one. The result is at least 1.
+// NearestPage returns the page of the new document version at which a reader of the given old page should continue. If
+// the old page has no match in the new version, NearestPage uses the last earlier page that has a match. The result is
+// at least 1.
 func (m Map) NearestPage(page int) int {
 	for p := min(page, len(m.Pages)); p > 0; p-- {
 		if to := m.MapPage(p); to > 0 {

@@ -33,8 +33,8 @@ type SetRoomName struct {
 // SetPerson adds or updates a person.
 type SetPerson struct {
 	Person Person `json:"person"`
-	// Returning allows the ID of a removed person to be used again. The server sets it only if the cluster's directory
-	// confirms that this is the same person.
+	// Returning allows the ID of a removed person to be used again. The server sets Returning only if the cluster's
+	// directory confirms that the person being added is the one who was removed.
 	Returning bool `json:"-"`
 }
 
@@ -50,7 +50,7 @@ func (RemovePerson) isCommand() {}
 // Event is a change to the roster.
 type Event interface{ Kind() string }
 
-// Events of the "room" stream, all at version 1.
+// These are the events of the "room" stream, the event log that stores the roster. All have format version 1.
 type (
 	// RoomNamed sets the room's name.
 	RoomNamed struct {
@@ -75,8 +75,8 @@ func (PersonSet) Kind() string { return "person.set" }
 // Kind implements Event.
 func (PersonRemoved) Kind() string { return "person.removed" }
 
-// Decide returns the events that a command results in, or a *Refusal. A command that is already satisfied yields no
-// events.
+// Decide returns the events that a command produces, or a *Refusal. It returns no events if the roster is already in
+// the state that the command asks for.
 func Decide(s State, a Actor, c Command) ([]Event, error) {
 	if !a.IsOwner && !s.People[a.Person].Admin {
 		return nil, &Refusal{"not_allowed", "only the room's secretaries keep the roster"}

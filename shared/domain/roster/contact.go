@@ -8,8 +8,8 @@ const (
 	MaxPhone = 16  // characters of a phone number
 )
 
-// Contact holds a person's e-mail address and phone number. It is separate from Person, which is visible before
-// sign-in; only secretaries may read a Contact.
+// Contact holds a person's e-mail address and phone number. Only secretaries may read these details. They are not
+// stored in Person, because Person is visible before sign-in.
 type Contact struct {
 	Mail string `json:"mail,omitempty"`
 	// Phone has only digits, with a leading plus sign before a country code.

@@ -78,7 +78,8 @@ func decideSetDaysOff(s State, c SetDaysOff) ([]Event, error) {
 	return []Event{DaysOffSet{c.Year, n}}, nil
 }
 
-// normalizeDays checks that the dates are in the year, and returns them sorted and without duplicates.
+// normalizeDays checks that every date in days belongs to the given year. It returns the dates sorted and without
+// duplicates.
 func normalizeDays(year int, field string, days []string) ([]string, error) {
 	if len(days) > MaxDaysOff {
 		return nil, &Refusal{"too_many", field}

@@ -33,8 +33,8 @@ const (
 	MaxEntry   = 200 // runes per entry
 )
 
-// SetList replaces a list or, with Defaults, restores the built-in entries. Blank and duplicate entries are dropped; a
-// list may be empty.
+// SetList is the command to replace the entries of an autocomplete list. If Defaults is true, it restores the built-in
+// entries instead. Blank and duplicate entries are dropped; a list may be empty.
 type SetList struct {
 	List     ListName `json:"list"`
 	Entries  []string `json:"entries,omitempty"`
@@ -43,7 +43,8 @@ type SetList struct {
 
 func (SetList) isCommand() {}
 
-// ListSet replaces a list or, with Defaults, removes the room's custom version.
+// ListSet is the event that replaces the entries of an autocomplete list. If Defaults is true, it removes the room's
+// custom entries, so the built-in entries apply again.
 type ListSet struct {
 	List     ListName `json:"list"`
 	Entries  []string `json:"entries,omitempty"`

@@ -25,7 +25,8 @@ func refusalCode(err error) string {
 	return ""
 }
 
-// decideAndApply decides a command and applies its events after a codec round trip.
+// decideAndApply passes a command to Decide. It encodes and decodes each resulting event and then applies the event to
+// the state.
 func decideAndApply(t rapid.TB, s roster.State, c roster.Command) (roster.State, int) {
 	t.Helper()
 	events, err := roster.Decide(s, roster.Actor{Person: "clerk"}, c)

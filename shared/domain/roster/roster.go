@@ -50,12 +50,12 @@ type Person struct {
 	Admin bool `json:"desk,omitempty"`
 }
 
-// State is the roster at one sequence number. It is immutable: Apply never modifies its argument.
+// State is the roster after a certain number of events. It is immutable: Apply never modifies its argument.
 type State struct {
 	Name   string              `json:"name"`
 	People map[PersonID]Person `json:"people"`
-	// Removed holds the IDs of removed people. Notes, audiences and tasks refer to people by ID, so an ID is never
-	// given to anybody else.
+	// Removed is the set of IDs of removed people. Such an ID is never given to another person, because existing notes,
+	// audiences and tasks would then refer to the wrong person.
 	Removed map[PersonID]bool `json:"removed,omitempty"`
 	// Lists holds the autocomplete lists that the room has customized.
 	Lists map[ListName][]string `json:"lists,omitempty"`

@@ -30,7 +30,8 @@ const (
 	TieFails           = "lost"
 )
 
-// Share is a fraction above 0 and at most 1. As a quorum, the zero Share requires nobody.
+// Share is a fraction above 0 and at most 1. The zero Share may be used as a quorum; it means that no minimum
+// attendance is required.
 type Share struct {
 	Num  int  `json:"num,omitempty"`
 	Den  int  `json:"den,omitempty"`
@@ -41,7 +42,8 @@ type Share struct {
 // Each vote stores a copy of its rule, so a change affects only votes that are prepared later.
 type Rule struct {
 	ID RuleID `json:"id"`
-	// Version starts at 1 and grows with each change. SetRule must carry the version it replaces, or 0 for a new rule.
+	// Version starts at 1 and grows with each change of the rule. In a SetRule command, Version must be the current
+	// version of the rule being replaced, or 0 for a new rule.
 	Version int    `json:"version"`
 	Name    string `json:"name"`
 	// Source is the number of the document that defines the rule, and Date its issue date (2006-01-02), or empty if
@@ -61,7 +63,7 @@ type SetRule struct {
 	Rule Rule `json:"rule"`
 }
 
-// RemoveRule removes a rule. Existing votes keep their copy.
+// RemoveRule removes a voting rule. Existing votes are not affected, because each vote stores a copy of its rule.
 type RemoveRule struct {
 	Rule RuleID `json:"rule"`
 }

@@ -20,8 +20,8 @@ type entry struct {
 	text, exact, folded string
 }
 
-// New indexes what s contains of a meeting: its title, kind and venue, and each item's title, unit, document titles
-// and current conclusion.
+// New builds the search index for the meeting state s. It indexes the meeting's title, kind and venue. For each agenda
+// item, it indexes the title, the responsible unit, the document titles and the current conclusion.
 func New(s meeting.State) (out Index) {
 	add := func(to *[]entry, at protocol.MeetingHit, content string) {
 		if exact, folded := text.SearchableForms(content); folded != "" {
@@ -49,12 +49,13 @@ func New(s meeting.State) (out Index) {
 	return out
 }
 
-// matches reports whether the text contains the phrase and the person may see it now.
+// matches reports whether the entry's text contains the query q and the given person may currently see the entry.
 func (e entry) matches(s meeting.State, who meeting.PersonID, q text.Query) bool {
 	return q.Matches(e.exact, e.folded) && (e.location.Item == "" || s.MaySeeItem(who, meeting.ItemID(e.location.Item)))
 }
 
-// Find returns the first hits for q that the person may see now, at most limit.
+// Find returns the first matches for the query q, up to limit. It returns only matches that the given person may
+// currently see.
 func (i Index) Find(s meeting.State, who meeting.PersonID, q text.Query, limit int) (out []protocol.MeetingHit) {
 	for _, e := range i.texts {
 		if len(out) == limit {
@@ -69,7 +70,8 @@ func (i Index) Find(s meeting.State, who meeting.PersonID, q text.Query, limit i
 	return out
 }
 
-// MatchesUnit reports whether the unit of an item that the person may see contains the phrase.
+// MatchesUnit reports whether the query q matches the name of the unit (department) of any agenda item that the given
+// person may see.
 func (i Index) MatchesUnit(s meeting.State, who meeting.PersonID, q text.Query) bool {
 	return slices.ContainsFunc(i.units, func(e entry) bool { return e.matches(s, who, q) })
 }

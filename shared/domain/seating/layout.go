@@ -6,8 +6,8 @@ import "math"
 // table is at the top.
 type Point struct{ X, Y float64 }
 
-// Layout holds the seat positions of a room, seat 1 first. Any two are at least one unit apart horizontally or
-// vertically, so unit squares never overlap, even if the layout is stretched.
+// Layout holds the seat positions of a room, starting with seat 1. Any two seats are at least one unit apart
+// horizontally or vertically. Seats drawn as 1×1 squares therefore never overlap, even if the layout is stretched.
 type Layout struct {
 	Width, Height float64
 	Seats         []Point
@@ -101,7 +101,8 @@ func rowSeatPositions(seats, headSeats int, aisleWidth float64) (positions []Poi
 	return positions
 }
 
-// layoutFromPositions translates the points to the origin and returns their bounding layout.
+// layoutFromPositions shifts the points so that their bounding box starts at the origin. It returns a Layout with the
+// shifted points and the size of that box.
 func layoutFromPositions(positions []Point) Layout {
 	left, top, right, bottom := math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)
 	for _, p := range positions {

@@ -72,7 +72,8 @@ func (p Plan) SeatOf(who roster.PersonID) int {
 	return slices.Index(p.People, who) + 1
 }
 
-// Assign moves the person to the seat. Its occupant gets the person's former seat, or none. Seat 0 unseats the person.
+// Assign returns a plan in which the person has the given seat. The previous occupant of that seat gets the person's
+// former seat, or no seat if the person had none. Seat 0 removes the person from the plan.
 func (p Plan) Assign(who roster.PersonID, seat int) Plan {
 	if who == "" || seat < 0 || seat > p.Seats || p.SeatOf(who) == seat {
 		return p
@@ -90,12 +91,13 @@ func (p Plan) Assign(who roster.PersonID, seat int) Plan {
 	return p.withoutTrailingFreeSeats()
 }
 
-// Equal reports whether both are the same plan.
+// Equal reports whether plans p and q are equal.
 func (p Plan) Equal(q Plan) bool {
 	return p.Shape == q.Shape && p.Seats == q.Seats && slices.Equal(p.People, q.People)
 }
 
-// withoutTrailingFreeSeats drops trailing free seats, so that each plan has one encoding.
+// withoutTrailingFreeSeats removes the empty entries at the end of People, so that equal plans are always encoded
+// identically.
 func (p Plan) withoutTrailingFreeSeats() Plan {
 	n := len(p.People)
 	for n > 0 && p.People[n-1] == "" {

@@ -46,14 +46,15 @@ func (n Note) size() int {
 	return len(data) + 1
 }
 
-// State is the state of one secretariat stream: an item's or the meeting's.
+// State holds the secretaries' working data for one agenda item or for the meeting as a whole. It is built from one
+// event log, called a secretariat stream.
 type State struct {
 	// Notes are sorted by At.
 	Notes []Note `json:"notes,omitempty"`
 	// NotesBytes is the encoded size of Notes in bytes.
 	NotesBytes int `json:"size,omitempty"`
-	// ServiceRequests holds the participants' service requests. It is set only in the meeting's secretariat stream, not
-	// in an item's.
+	// ServiceRequests holds the participants' service requests. It is set only in the State of the whole meeting, not
+	// in the State of an agenda item.
 	ServiceRequests ServiceRequests `json:"calls,omitempty"`
 	// Request names who submits the item's documents, and Submissions holds what was submitted.
 	Request     SubmissionRequest `json:"request,omitzero"`
@@ -72,7 +73,8 @@ func (s State) noteIndex(id NoteID) int {
 	return slices.IndexFunc(s.Notes, func(n Note) bool { return n.ID == id })
 }
 
-// HasSpaceForNote reports whether the note fits within MaxNotesSize, replacing any note with its ID.
+// HasSpaceForNote reports whether all notes would still fit within MaxNotesSize after n is stored. An existing note
+// with the ID of n counts as replaced.
 func (s State) HasSpaceForNote(n Note) bool {
 	old, there := s.Note(n.ID)
 	size := s.NotesBytes + n.size()
@@ -82,7 +84,8 @@ func (s State) HasSpaceForNote(n Note) bool {
 	return size <= MaxNotesSize
 }
 
-// AddNote inserts a note after those with the same or an earlier time, unless its ID exists.
+// AddNote inserts n after all notes whose time is not later than the time of n. It changes nothing if a note with the
+// ID of n already exists.
 func (s State) AddNote(n Note) State {
 	if s.noteIndex(n.ID) >= 0 {
 		return s

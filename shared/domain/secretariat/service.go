@@ -99,8 +99,8 @@ func (requests ServiceRequests) CountRecent(now time.Time) (n int) {
 	return n
 }
 
-// Add returns the list with the request added, unless its ID exists. It drops the oldest finished requests beyond the
-// limit.
+// Add returns the list with request c added. If the list already has a request with the ID of c, nothing changes. If
+// the list exceeds its size limit, Add drops the oldest finished requests.
 func (requests ServiceRequests) Add(c ServiceRequest) ServiceRequests {
 	if requests.index(c.ID) >= 0 {
 		return requests
@@ -157,8 +157,8 @@ func (announcements Announcements) CountRecent(by PersonID, now time.Time) (n in
 	return n
 }
 
-// Add returns the list with the announcement added, unless its ID exists. Only the newest MaxAnnouncements are
-// retained.
+// Add returns the list with announcement n added. If the list already has an announcement with the ID of n, nothing
+// changes. The list keeps at most MaxAnnouncements entries and drops the oldest.
 func (announcements Announcements) Add(n Announcement) Announcements {
 	if _, there := announcements.Find(n.ID); there {
 		return announcements
@@ -171,6 +171,6 @@ func (announcements Announcements) Add(n Announcement) Announcements {
 type Inbox struct {
 	ServiceRequests ServiceRequests `json:"calls,omitempty"`
 	Announcements   Announcements   `json:"notices,omitempty"`
-	// AbsenceReason is the person's own reason for absence.
+	// AbsenceReason is the reason why the participant who owns this inbox is absent.
 	AbsenceReason string `json:"absence,omitempty"`
 }

@@ -52,7 +52,8 @@ type Submission struct {
 	ResolvedBy PersonID        `json:"settled_by,omitempty"`
 	// ReturnReason is the reason why the submission was returned.
 	ReturnReason string `json:"text,omitempty"`
-	// Document is the ID of the item's document to which the accepted submission was added as a version.
+	// Document is the ID of a document of the agenda item. When the submission was accepted, its file became a version
+	// of that document.
 	Document string `json:"document,omitempty"`
 }
 
@@ -81,8 +82,8 @@ func (submissions Submissions) CountPending() (n int) {
 	return n
 }
 
-// Add returns the list with the submission added, unless its ID exists. It drops the oldest resolved ones beyond the
-// limit.
+// Add returns the list with submission p added. If the list already has a submission with the ID of p, nothing changes.
+// If the list exceeds its size limit, Add drops the oldest submissions that were already reviewed.
 func (submissions Submissions) Add(p Submission) Submissions {
 	if submissions.index(p.ID) >= 0 {
 		return submissions
@@ -98,7 +99,8 @@ func (submissions Submissions) Add(p Submission) Submissions {
 	})
 }
 
-// Resolve returns the list with a pending submission's outcome copied from resolution.
+// Resolve returns the list with the review outcome recorded on the pending submission that has the given ID. The
+// outcome is copied from the resolution argument.
 func (submissions Submissions) Resolve(id SubmissionID, resolution Submission) Submissions {
 	at := submissions.index(id)
 	if at < 0 || submissions[at].State != Submitted {
@@ -110,7 +112,8 @@ func (submissions Submissions) Resolve(id SubmissionID, resolution Submission) S
 	return submissions
 }
 
-// HasRequestedSubmission reports whether the requested submitter has a pending or accepted submission.
+// HasRequestedSubmission reports whether the person who was asked to submit the item's documents (see Request) has made
+// a submission that is pending or accepted.
 func (s State) HasRequestedSubmission() bool {
 	return slices.ContainsFunc(s.Submissions, func(p Submission) bool {
 		return p.By == s.Request.From && (p.State == Submitted || p.State == Accepted)

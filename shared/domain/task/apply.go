@@ -20,7 +20,7 @@ func newTask(e Event, b Assigned) Task {
 	return t.autoAccept(e.At).appendHistoryStep(e)
 }
 
-// autoAccept accepts a self-assigned task, since no other person needs to accept it.
+// autoAccept marks the task as accepted if the assigner and the assignee are the same person.
 func (t Task) autoAccept(at time.Time) Task {
 	if t.State == Open && t.Assignee.Person == t.Assigner.Person {
 		return t.withState(Accepted, at)

@@ -16,7 +16,8 @@ var eventTypeByKind = indexByKind[Body](
 	TaskSubmitted{}, TaskConfirmed{}, Returned{}, TaskWithdrawn{}, Amended{}, RemindersSet{}, TakenOver{}, PersonRemoved{}, Shown{}, Hidden{},
 )
 
-// commandTypeByKind are the commands that clients may send. Server-only commands cannot be decoded.
+// commandTypeByKind maps each command kind that clients may send to its Go type. Server-only commands are not in the
+// map, so they cannot be decoded.
 var commandTypeByKind = indexByKind[Command](
 	Assign{}, Accept{}, Report{}, Ask{}, Answer{}, SetDue{}, Reassign{}, Decline{}, Submit{}, Confirm{}, Return{}, Withdraw{}, Amend{},
 	SetReminders{}, TakeOver{},

@@ -33,18 +33,19 @@ type Actor struct {
 	MayAssignFor []PersonID
 	// IsAdmin is true if the actor manages the roster and may take over from an assigner who was removed.
 	IsAdmin bool
-	// IsServer is true for commands that the server itself issues. Such a command reports that a person was removed
-	// from the roster.
+	// IsServer is true if the server, not a user, issues the command. The server does so to report that a person was
+	// removed from the roster.
 	IsServer bool
 	// OpenTasks counts the unfinished tasks of the assigner named in the command. Only the server knows it.
 	OpenTasks int
 }
 
-// Task commands. In a command with a due date, IssuedAt is when it was created on the device (zero means now), so that
-// a task due today and written offline is still accepted tomorrow. The server fills in names, positions and units.
+// These are the task commands. The server fills in people's names, positions and units. A command with a due date also
+// has IssuedAt, the time when the device created the command (zero means now). The due date is checked against
+// IssuedAt, so a command written offline stays valid if it arrives after that date.
 type (
-	// Assign creates a task in the actor's name, or in that of Assigner. With Parent it creates a subtask of a task
-	// assigned to the actor.
+	// Assign creates a task. The assigner is the actor, unless the Assigner field names someone else. If Parent is set,
+	// the new task is a subtask of Parent, which must be assigned to the actor.
 	Assign struct {
 		Ref
 		Description string    `json:"what"` // may have several paragraphs
@@ -96,16 +97,17 @@ type (
 		Request StepID `json:"wish"`
 		Text    string `json:"text,omitempty"`
 	}
-	// Submit is the assignee's report that the task is done. Last is the previous submission that the device knows. If
-	// the assigner has since sent back a different submission, this message is stored as a progress report and the task
-	// stays in progress.
+	// Submit is the assignee's report that the task is done. Last identifies the latest submission that the sending
+	// device has seen. If the assigner has meanwhile returned a different submission for rework, the command is
+	// outdated: its message is stored as a progress report and the task stays in progress.
 	Submit struct {
 		Ref
 		Message
 		Last StepID `json:"last,omitempty"`
 	}
-	// Confirm is the assigner's confirmation that the task is done. Result is the submission they read, or empty to
-	// confirm without one. If there is a newer submission, the command is refused with Changed.
+	// Confirm is the assigner's confirmation that the task is done. Result identifies the submission that the assigner
+	// read; it is empty to confirm without a submission. If the task has a submission newer than Result, the command is
+	// refused with the code Changed.
 	Confirm struct {
 		Ref
 		Result StepID `json:"result,omitempty"`

@@ -74,7 +74,8 @@ func (d *decision) decide(c Command) error {
 	return newRefusal(meeting.UnknownKind, c.Kind())
 }
 
-// actForAssigner records that the actor acts on the assigner's behalf, unless the actor is the assigner.
+// actForAssigner records that the command's sender acts on behalf of the task's assigner. It does nothing if the sender
+// is the assigner.
 func (d *decision) actForAssigner() {
 	if d.actor.Person != d.task.Assigner.Person {
 		d.onBehalfOf = d.task.Assigner.Person
@@ -140,8 +141,8 @@ func (d *decision) emitMessage(b Body) error {
 	return nil
 }
 
-// isDuplicate reports whether the task's history already contains this message. It returns a refusal if a different
-// entry has the same ID.
+// isDuplicate reports whether the task's history already contains msg. It returns a refusal if the history has an entry
+// with the ID of msg but different content.
 func (d *decision) isDuplicate(msg Message, kind string) (bool, error) {
 	at := slices.IndexFunc(d.task.Steps, func(s Step) bool { return s.ID == msg.Step })
 	if at < 0 {
@@ -153,8 +154,9 @@ func (d *decision) isDuplicate(msg Message, kind string) (bool, error) {
 	return true, nil
 }
 
-// submit marks the task as submitted. A stale submission, written before the assigner's latest response, is stored as
-// a progress report, so that returned work is never resubmitted by accident.
+// submit marks the task as submitted. If the submission was written before the assigner's latest response, submit
+// stores it only as a progress report. Otherwise a delayed command could resubmit work that the assigner has already
+// sent back.
 func (d *decision) submit(c Submit) error {
 	if err := c.normalize(); err != nil {
 		return err
@@ -236,7 +238,8 @@ func (d *decision) confirm(c Confirm) error {
 	return nil
 }
 
-// finishSubtasks finishes a task's unfinished subtasks recursively.
+// finishSubtasks finishes all unfinished subtasks of parent, at every depth. It calls newEvent to create the event that
+// finishes each subtask.
 func (d *decision) finishSubtasks(parent ID, newEvent func(on Ref, with ID) Body) {
 	for _, part := range d.list.Subtasks(parent) {
 		if !part.IsFinished() {

@@ -186,8 +186,8 @@ func (d *decision) reassign(c Reassign) error {
 	return nil
 }
 
-// transferSubtasks makes the new assignee the assigner of the task's unfinished subtasks, since the old assignee is no
-// longer involved.
+// transferSubtasks runs when a task is reassigned. It makes the new assignee the assigner of the task's unfinished
+// subtasks. The old assignee, who created those subtasks, is no longer involved in the task.
 func (d *decision) transferSubtasks(assignee Party) {
 	for _, part := range d.list.Subtasks(d.task.ID) {
 		if !part.IsFinished() && part.Assigner.Person != assignee.Person {

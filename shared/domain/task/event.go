@@ -4,7 +4,7 @@ import "time"
 
 // Event is one entry in a task's event log. Its kind and version never change.
 type Event struct {
-	// By is the actor. For is the person on whose behalf they acted, if any.
+	// By is the person who sent the command. If By acted on behalf of another person, For is that other person.
 	By, For PersonID
 	At      time.Time
 	Body    Body
@@ -134,9 +134,10 @@ type (
 	}
 )
 
-// These events add a task to a person's list or remove it. They are not part of the task's history.
+// The following events add a task to one person's task list or remove the task from that list. They are not part of the
+// task's history.
 type (
-	// Shown adds an existing task to the list of someone who becomes involved.
+	// Shown adds an existing task to a person's task list when that person becomes involved in the task.
 	Shown struct {
 		Ref
 		State Task `json:"state"`

@@ -120,7 +120,8 @@ func newMessage(step string, text ...string) task.Message {
 	return task.Message{Step: task.StepID(step), Text: strings.Join(text, "\n")}
 }
 
-// newFixtureWithTask returns a fixture in which the chair has assigned a task to lead, with one helper.
+// newFixtureWithTask returns a fixture with one task. The chair is the assigner, the test person "lead" is the
+// assignee, and the task has one helper.
 func newFixtureWithTask(t rapid.TB) *fixture {
 	w := newFixture()
 	w.mustDo(t, clerk, task.Assign{

@@ -223,7 +223,8 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 	}
 }
 
-// A task due today and written offline is still accepted tomorrow.
+// A device that is offline creates a task that is due today. The server must accept the command when it arrives
+// tomorrow, although the due date has passed.
 func TestDueDateIsCheckedAgainstIssueTime(t *testing.T) {
 	w := newFixture()
 	c := task.Assign{Ref: taskRef, Description: "Việc", Due: "2026-11-24", Assignee: newParty(leadAssignee), IssuedAt: noon}
@@ -263,7 +264,8 @@ func TestSelfAssignedTaskIsAccepted(t *testing.T) {
 	}
 }
 
-// Subtasks pass to the new assignee, so they never wait for someone no longer involved.
+// When a task is reassigned, its new assignee becomes the assigner of its subtasks. Otherwise the subtasks would wait
+// for a response from the old assignee, who is no longer involved.
 func TestSubtasksFollowReassignment(t *testing.T) {
 	w := newFixtureWithTask(t)
 	part := func(id string, to task.PersonID) task.Assign {

@@ -8,7 +8,8 @@ import (
 	"slices"
 )
 
-// ReducerVersion is the version of Apply. A stored snapshot with another version is not used.
+// ReducerVersion is the version of the logic in Apply. A stored snapshot is ignored if it was written with a different
+// ReducerVersion.
 const ReducerVersion = 1
 
 // Limits on a task list.
@@ -26,8 +27,8 @@ type List struct {
 	evictionDisabled bool
 }
 
-// WithoutSizeLimit returns a list with the same tasks that never evicts any. The server uses such a list to validate
-// commands.
+// WithoutSizeLimit returns a copy of the list that has no size limit, so Apply never drops tasks from it. The server
+// uses such a list to validate commands.
 func (list List) WithoutSizeLimit() List {
 	list.evictionDisabled = true
 	return list
@@ -189,8 +190,8 @@ func Restore(snapshot []byte) (List, error) {
 	return NewList(in.Tasks...), nil
 }
 
-// AdaptEvent returns the event to send to the owner of this list. If the list no longer contains the task, it returns a
-// Shown event with the task's full new state instead of e.
+// AdaptEvent returns the event to send to the person whose tasks are in this list. Normally that is e. If the list no
+// longer contains the task, e could not be applied, so AdaptEvent returns a Shown event with the task's full new state.
 func (list List) AdaptEvent(e Event, after Task) Event {
 	switch e.Body.(type) {
 	case Assigned, Shown, Hidden:
@@ -202,7 +203,7 @@ func (list List) AdaptEvent(e Event, after Task) Event {
 	return e
 }
 
-// EventDelivery is an event as it is written to one person's stream.
+// EventDelivery pairs an event with the person to whose task stream (personal event log) the event is written.
 type EventDelivery struct {
 	To    PersonID
 	Event Event

@@ -38,7 +38,7 @@ func (p Party) normalize(field string) (Party, error) {
 
 func samePerson(a, b Party) bool { return a.Person == b.Person }
 
-// normalizeHelpers validates the helpers and removes duplicates and the assignee.
+// normalizeHelpers validates a list of helpers. It returns the list without duplicates and without the task's assignee.
 func normalizeHelpers(parties []Party, assignee PersonID) ([]Party, error) {
 	if len(parties) > MaxHelpers {
 		return nil, newRefusal(meeting.TooMany, "helpers")
@@ -113,7 +113,7 @@ func (f *File) normalize() error {
 	return nil
 }
 
-// matches reports whether the step has the same text and files.
+// matches reports whether history step s has the same text and files as msg.
 func (msg Message) matches(s Step) bool {
 	return msg.Text == s.Text && slices.Equal(msg.Files, s.Files)
 }

@@ -72,7 +72,8 @@ func runRandomCommands(t *rapid.T, afterEach func(w *fixture, before task.List, 
 	return w
 }
 
-// Replaying only one person's stream yields exactly the tasks that involve that person.
+// Each person has their own event stream. Replaying that stream alone must produce exactly the tasks that involve the
+// person.
 func TestListsRebuildIndependently(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := runRandomCommands(rt, nil)

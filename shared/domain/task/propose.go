@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// Proposal is a task extracted from a sentence of a conclusion. Fields that could not be parsed are empty. A person
-// reviews it before it is assigned.
+// Proposal is a suggested task, extracted from one sentence of a meeting's conclusion. Fields that could not be parsed
+// are empty. A person reviews the proposal before the task is assigned.
 type Proposal struct {
 	Description string
 	Assignee    PersonID
@@ -63,13 +63,14 @@ var abbreviations = map[string][]string{
 	"ubnd": text.Tokens(text.Canonical("Ủy ban nhân dân")), "hđnd": text.Tokens(text.Canonical("Hội đồng nhân dân")),
 }
 
-// tokenizedPersonName maps a tokenized name to a person.
+// tokenizedPersonName pairs the words of a name with the person that the name refers to.
 type tokenizedPersonName struct {
 	words  []string
 	person PersonID
 }
 
-// namesByFirstWord holds the names of people and units by their first word, longest first.
+// namesByFirstWord maps a word to the names of people and units that start with that word. The names for each word are
+// sorted longest first.
 type namesByFirstWord map[string][]tokenizedPersonName
 
 func indexNamesByFirstWord(people []roster.Person) namesByFirstWord {
@@ -117,8 +118,8 @@ var (
 	fillerWords     = tokenize("phối hợp chặt chẽ với cùng và các")
 )
 
-// findAssignee returns who is named at the start of the sentence or after a verb of assignment, skipping titles.
-// nextIndex is the index of the word after the name.
+// findAssignee returns the person whose name starts the sentence or follows a verb such as "giao" (assign). It skips
+// job titles before the name. nextIndex is the index of the word after the name.
 func (index namesByFirstWord) findAssignee(words []string) (who PersonID, nextIndex int) {
 	for start := range words {
 		if start > 0 && !slices.Contains(assignmentVerbs, words[start-1]) {
@@ -140,7 +141,7 @@ func isNumber(s string) bool {
 	return strings.IndexFunc(s, func(r rune) bool { return !unicode.IsDigit(r) }) < 0
 }
 
-// peopleNamedFrom returns the people named consecutively from word i.
+// peopleNamedFrom returns the people whose names follow one another in words, starting at index i.
 func (index namesByFirstWord) peopleNamedFrom(words []string, i int) (out []PersonID) {
 	for i < len(words) {
 		who, n := index.matchNameAt(words, i)
@@ -190,8 +191,8 @@ func splitSentences(conclusion string) (out []string) {
 	return out
 }
 
-// endsSentence reports whether the full stop at i ends a sentence: a space and a capital follow, and it comes after a
-// word rather than a list number or an abbreviation such as "TP.".
+// endsSentence reports whether the full stop at runes[i] ends a sentence. Such a full stop is followed by a space and a
+// capital letter. It must also come after a word, not after a list number or an abbreviation such as "TP.".
 func endsSentence(runes []rune, i int) bool {
 	if i+2 >= len(runes) || !unicode.IsSpace(runes[i+1]) || !unicode.IsUpper(runes[i+2]) {
 		return false

@@ -18,7 +18,8 @@ var (
 	thisWeekPhrase = text.Canonical("trong tuần này")
 )
 
-// deadlineWords are words that introduce a due date, as opposed to a document's date.
+// deadlineWords are the words, such as "trước" (before), that mark the following date as a due date and not as a
+// document's issue date.
 var deadlineWords = []string{text.Canonical("trước"), text.Canonical("chậm nhất"), text.Canonical("muộn nhất"), text.Canonical("hạn"), text.Canonical("hoàn thành"), text.Canonical("xong"), text.Canonical("trong"), text.Canonical("đến hết")}
 
 // deadlineWordSearchBytes is how many bytes before a date are searched for a word such as "trước" (before). It leaves
@@ -79,8 +80,8 @@ func regexpGroupAsInt(s string, m []int, group int) int {
 	return n
 }
 
-// nextOccurrence returns the date in the given year or, if year is 0, its next occurrence. It reports false for a past
-// date.
+// nextOccurrence returns the date that dateInYear computes for the given year. If year is 0, it returns the first such
+// date that is not in the past. It returns false if the date is in the past.
 func nextOccurrence(now time.Time, year int, dateInYear func(year int) time.Time) (string, bool) {
 	years := []int{year}
 	if year == 0 {

@@ -24,7 +24,7 @@ type ReminderRules struct {
 	// the assigner is notified. 0 means never.
 	Late     int `json:"late,omitempty"`
 	Escalate int `json:"escalate,omitempty"`
-	// Wait is how many days a person may take to respond before they get a reminder. 0 means no reminder.
+	// Wait is the number of working days that a person may take to respond before being reminded. 0 means no reminder.
 	Wait int `json:"wait,omitempty"`
 	// Again is the interval in days at which the Late, Escalate and Wait reminders repeat. 0 means never.
 	Again int `json:"again,omitempty"`
@@ -49,7 +49,8 @@ func (r *ReminderRules) check() error {
 	return nil
 }
 
-// Equal reports whether two rule sets are the same. Nil, which means the room's rules, equals only nil.
+// Equal reports whether r and o contain the same rules. A nil pointer stands for the room's default rules and equals
+// only another nil pointer.
 func (r *ReminderRules) Equal(o *ReminderRules) bool {
 	if r == nil || o == nil {
 		return r == o
@@ -113,9 +114,9 @@ func (schedule Schedule) morningIndexOfDueDate(due string) (int, bool) {
 	return schedule.workdays.WorkdayNumberAt(day.AddDate(0, 0, -1)) + 1, true
 }
 
-// Reminders returns the task's reminders that became due in the interval (after, now]. It uses the task's rules, or
-// else the room's rules. Each person gets at most one reminder, computed for the last morning in the interval. So a
-// server that was down for several days sends a missed reminder only once.
+// Reminders returns the task's reminders that became due in the interval (after, now]. It uses the task's reminder
+// rules, or roomRules if the task has none. Even if the interval spans several mornings, each person gets at most one
+// reminder, computed for the last morning. This prevents repeated reminders after the server was down for several days.
 func Reminders(t Task, roomRules ReminderRules, schedule Schedule, after, now time.Time) []Reminder {
 	span := morningRange{max(schedule.MorningIndexAt(after), schedule.MorningIndexAt(t.AssignedAt)) + 1, schedule.MorningIndexAt(now)}
 	if t.IsFinished() || span.from > span.to {
@@ -136,7 +137,8 @@ func Reminders(t Task, roomRules ReminderRules, schedule Schedule, after, now ti
 // morningRange is an inclusive range of reminder times, as numbered by Schedule.
 type morningRange struct{ from, to int }
 
-// contains reports whether the range contains first, or first plus a multiple of interval.
+// contains reports whether the range includes a morning on which a repeating reminder is due. The reminder is due on
+// the morning numbered first, and then every interval mornings.
 func (s morningRange) contains(first, interval int) bool {
 	if first >= s.from || interval <= 0 {
 		return first >= s.from && first <= s.to
@@ -152,7 +154,7 @@ type reminderBuilder struct {
 	reminders []Reminder
 }
 
-// add adds a reminder, keeping only the most urgent one per person.
+// add adds a reminder for a person. If that person already has a reminder, only the more urgent of the two is kept.
 func (r *reminderBuilder) add(who Party, reason ReminderReason, days int) {
 	if who.IsZero() || !who.RemovedAt.IsZero() {
 		return
@@ -193,7 +195,7 @@ func (r *reminderBuilder) addDueReminders(dueMorning int) {
 	}
 }
 
-// addPendingReminders adds reminders for the people whose response is pending.
+// addPendingReminders adds reminders for the people who have not yet responded to the task or to a request about it.
 func (r *reminderBuilder) addPendingReminders() {
 	wait := func(who Party, why ReminderReason, since time.Time, days int) {
 		from := r.schedule.MorningIndexAt(since)
@@ -246,9 +248,9 @@ func MorningOf(t time.Time, timeOfDay time.Duration) string {
 	return t.Add(-timeOfDay).In(workday.VietnamTimeZone).Format(time.DateOnly)
 }
 
-// ReminderWatermark returns the time after which reminders still have to be sent. Normally that is lastRun. If lastRun
-// is in the future because the clock was wrong, it returns now if today's reminders were already sent, and otherwise
-// the start of today. A duplicate reminder is better than a missed one.
+// ReminderWatermark returns a cutoff time: reminders due after it still have to be sent. Normally the cutoff is
+// lastRun. If a wrong clock put lastRun in the future, the cutoff is now when today's reminders were already sent, and
+// the start of today otherwise. This may repeat a reminder, which is better than missing one.
 func ReminderWatermark(lastRun, now time.Time, timeOfDay time.Duration) time.Time {
 	switch {
 	case !lastRun.After(now):

@@ -17,7 +17,8 @@ const reminderTimeOfDay = 7*time.Hour + 30*time.Minute
 // testSchedule covers the Lunar New Year of 2027, when 4 to 10 February are holidays.
 var testSchedule = task.NewSchedule(nil, reminderTimeOfDay, parseTime("2027-01-15 12:00"))
 
-// formatRemindersOfRuns formats the reminders that consecutive runs produce for a task.
+// formatRemindersOfRuns computes the reminders for task x at each of the times in runs, in order, and returns them as
+// text.
 func formatRemindersOfRuns(x task.Task, runs ...string) string {
 	var out []string
 	for i := range runs[1:] {
@@ -64,7 +65,8 @@ func TestRemindersBeforeTheNewYear(t *testing.T) {
 	}
 }
 
-// A server that was down sends missed reminders once, with current values.
+// After downtime, the server sends each missed reminder once. The number of days in the reminder is computed for the
+// day of sending.
 func TestRemindersAfterDowntime(t *testing.T) {
 	x := acceptedTask("2027-01-20")
 	x.Helpers = []task.Party{newParty(helper)}
@@ -110,7 +112,8 @@ func TestPendingResponseRemindsResponsiblePerson(t *testing.T) {
 	}
 }
 
-// For any pattern of runs and downtime, every due reminder is sent, and never twice for the same mornings.
+// Whenever the reminder job runs, and however long the server is down, every due reminder is sent. No morning's
+// reminder is sent twice.
 func TestRemindersAreSentExactlyOnce(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		start := parseTime("2027-01-04 12:00")

@@ -9,12 +9,13 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// TaskReviewItemTitle is the title of the agenda item, and of the report, that reviews the tasks from earlier
-// conclusions.
+// TaskReviewItemTitle is the title of the agenda item that reviews the progress of tasks assigned in earlier meetings'
+// conclusions. The report for that item also uses this title.
 const TaskReviewItemTitle = "Kiểm điểm việc thực hiện kết luận"
 
-// WorkdaysLeft returns the working days from at until the task's due date: 0 on that day and negative afterwards. ok
-// is false if there is no due date. A due date on a day off counts as the next working day.
+// WorkdaysLeft returns the number of working days between the given time and the task's due date. The result is 0 on
+// the due date and negative afterwards. ok is false if there is no due date. A due date on a day off counts as the next
+// working day.
 func WorkdaysLeft(t Task, c workday.Index, at time.Time) (days int, ok bool) {
 	day, err := time.ParseInLocation(time.DateOnly, t.Due, workday.VietnamTimeZone)
 	if err != nil {
@@ -35,7 +36,8 @@ func (t Task) CompletedAt() time.Time {
 	return t.Since
 }
 
-// Stats counts the tasks assigned in one month to the people of one unit, excluding withdrawn tasks.
+// Stats holds the task counts for one unit (department) and one month. It covers the tasks assigned to the unit's
+// people in that month, except withdrawn tasks.
 type Stats struct {
 	Unit  string `json:"unit"`  // empty if the unit is unknown
 	Month string `json:"month"` // 2006-01

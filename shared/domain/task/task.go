@@ -40,7 +40,7 @@ type StepID string
 // PersonID identifies a person on the roster.
 type PersonID = roster.PersonID
 
-// Party is a person involved in a task, with their name at the time they became involved.
+// Party is a person involved in a task. It stores the name that the person had when they became involved.
 type Party struct {
 	Person   PersonID `json:"person"`
 	Name     string   `json:"name,omitempty"`
@@ -87,8 +87,8 @@ const (
 	Withdrawn State = "withdrawn" // cancelled
 )
 
-// Request is a question or request that awaits the assigner's response. A task has at most one of each type; a newer
-// one replaces it.
+// Request is a question, an extension request or a reassignment request that awaits the assigner's response. A task has
+// at most one Request of each type; a new one replaces the older one of its type.
 type Request struct {
 	ID   StepID    `json:"id"`
 	By   PersonID  `json:"by"`
@@ -126,8 +126,8 @@ type Task struct {
 	// Clerk is the person who entered the task on behalf of the assigner. The clerk may act for the assigner.
 	Clerk  PersonID `json:"clerk,omitempty"`
 	Source Source   `json:"source,omitzero"`
-	// Parent is the parent task and Root the top of the tree. AncestorAssigners lists who assigned the ancestors, root
-	// first.
+	// Parent is the ID of the parent task, and Root is the ID of the top task in the tree of subtasks.
+	// AncestorAssigners lists the assigners of all ancestor tasks, starting with the root task.
 	Parent            ID         `json:"whole,omitempty"`
 	Root              ID         `json:"top,omitempty"`
 	AncestorAssigners []PersonID `json:"above,omitempty"`
@@ -160,8 +160,8 @@ func (t Task) IsHelper(who PersonID) bool {
 	return slices.ContainsFunc(t.Helpers, func(p Party) bool { return p.Person == who })
 }
 
-// MayActAsAssigner reports whether the person is the assigner, or the clerk who entered the task and is not its
-// assignee.
+// MayActAsAssigner reports whether the person has the assigner's rights for the task. The assigner has them. The clerk
+// who entered the task also has them, unless the clerk is the assignee.
 func (t Task) MayActAsAssigner(who PersonID) bool {
 	return who != "" && (who == t.Assigner.Person || who == t.Clerk && who != t.Assignee.Person)
 }
@@ -184,7 +184,7 @@ func (t Task) InvolvedPeople() []PersonID {
 	return slices.Compact(out)
 }
 
-// countRecentSteps counts the person's steps within rateWindow.
+// countRecentSteps returns the number of history entries that the person added during the last rateWindow before now.
 func (t Task) countRecentSteps(who PersonID, now time.Time) (n int) {
 	for _, s := range t.Steps {
 		if s.By == who && now.Sub(s.At) < rateWindow {

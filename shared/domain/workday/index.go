@@ -2,7 +2,8 @@ package workday
 
 import "time"
 
-// Index numbers the working days of a period, so that distances between dates take constant time.
+// Index gives consecutive numbers to the working days of a period. With these numbers, the working days between two
+// dates can be counted in constant time.
 type Index struct {
 	firstDay           time.Time // midnight
 	cumulativeWorkdays []int     // cumulative working days up to and including each day
@@ -38,8 +39,8 @@ func (c Calendar) workdayOverridesByDate(year int) map[string]bool {
 	return out
 }
 
-// WorkdayNumberAt returns the sequence number of the last working day on or before t. If t is before the indexed
-// period, it returns 0. If t is after it, it returns the highest number.
+// WorkdayNumberAt returns the sequence number of the last working day on or before t. It returns 0 if t is before the
+// indexed period, and the highest number if t is after that period.
 func (c Index) WorkdayNumberAt(t time.Time) int {
 	if len(c.cumulativeWorkdays) == 0 {
 		return 0

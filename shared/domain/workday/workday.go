@@ -43,7 +43,8 @@ func (c Calendar) Is(t time.Time) bool {
 	return !isWeekend(day)
 }
 
-// NextWorkday returns t if it falls on a working day, or else the same time on the next working day.
+// NextWorkday returns t if t falls on a working day. Otherwise it returns the next working day, with the time of day of
+// t.
 func (c Calendar) NextWorkday(t time.Time) time.Time {
 	for !c.Is(t) {
 		t = t.In(VietnamTimeZone).AddDate(0, 0, 1)
@@ -51,10 +52,12 @@ func (c Calendar) NextWorkday(t time.Time) time.Time {
 	return t
 }
 
-// AddWorkdays returns the same time n working days later, not counting the day of t. n must not be negative.
+// AddWorkdays returns t moved forward by n working days, with the time of day unchanged. The day of t is not counted. n
+// must not be negative.
 func (c Calendar) AddWorkdays(t time.Time, n int) time.Time { return c.shiftByWorkdays(t, n, 1) }
 
-// SubtractWorkdays returns the same time n working days earlier, not counting the day of t. n must not be negative.
+// SubtractWorkdays returns t moved back by n working days, with the time of day unchanged. The day of t is not counted.
+// n must not be negative.
 func (c Calendar) SubtractWorkdays(t time.Time, n int) time.Time { return c.shiftByWorkdays(t, n, -1) }
 
 func (c Calendar) shiftByWorkdays(t time.Time, n, step int) time.Time {
@@ -77,7 +80,8 @@ func (c Calendar) HasSchedule(t time.Time) bool {
 	return ok
 }
 
-// ScheduleFor returns the office's schedule for the year, or else the built-in one, which has no Source.
+// ScheduleFor returns the holiday schedule that the office entered for the year. If there is none, it returns the
+// built-in schedule, whose Source is empty.
 func (c Calendar) ScheduleFor(year int) Schedule {
 	if n, ok := c[year]; ok {
 		return n
@@ -127,11 +131,12 @@ func (d monthDay) dateInYear(year int) time.Time {
 	return time.Date(year, d.month, d.day, 0, 0, 0, 0, VietnamTimeZone)
 }
 
-// fixedHolidays are the holidays with a fixed date. The extra National Day holiday is announced each year as 1 or 3
-// September.
+// fixedHolidays are the holidays with a fixed date. The second day off for National Day is not listed, because it is
+// announced each year as either 1 or 3 September.
 var fixedHolidays = []monthDay{{time.January, 1}, {time.April, 30}, {time.May, 1}, {time.September, 1}, {time.September, 2}}
 
-// cultureDayHoliday is a public holiday starting with cultureDayFirstYear (Resolution 28/2026/QH16).
+// cultureDayHoliday is the date of Culture Day, which is a public holiday from the year cultureDayFirstYear onwards
+// (Resolution 28/2026/QH16).
 var cultureDayHoliday = monthDay{time.November, 24}
 
 const cultureDayFirstYear = 2026

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// defaultCalendar has no entered schedules.
+// defaultCalendar has no schedules entered by an office, so it uses only the built-in holidays.
 var defaultCalendar Calendar
 
 func parseDay(s string) time.Time {
@@ -32,7 +32,7 @@ func TestWorkingDays(t *testing.T) {
 		"2027-09-01": true, "2027-09-02": false, "2027-09-03": false,
 		// Lunar New Year is on 23 January 2031 and on 8 February 2035.
 		"2031-01-23": false, "2031-01-24": false, "2035-02-08": false, "2035-04-17": false,
-		// 1 May 2027 is a Saturday.
+		// The holiday on 1 May 2027 is a Saturday, so the following Monday is off.
 		"2027-05-03": false, "2027-05-04": true,
 		// The table has no lunar holidays for 2045.
 		"2045-01-02": false, "2045-01-03": true,
@@ -80,7 +80,8 @@ func TestDaysUseVietnamTime(t *testing.T) {
 	}
 }
 
-// An entered schedule fully replaces the built-in one, for its year only.
+// A holiday schedule that the office enters for a year completely replaces the built-in holidays of that year. Other
+// years are not affected.
 func TestEnteredSchedule(t *testing.T) {
 	c := Calendar{2028: {Source: "Thông báo số 12/TB-BNV", Off: []string{"2028-01-25", "2028-01-26"}, Worked: []string{"2028-02-05"}}}
 	for date, want := range map[string]bool{
@@ -98,7 +99,8 @@ func TestEnteredSchedule(t *testing.T) {
 	}
 }
 
-// The form for entering a schedule is prefilled from the built-in one, and saving it unchanged must change nothing.
+// The form for entering a holiday schedule is prefilled with the built-in schedule. Saving the prefilled values must
+// not change which days are working days.
 func TestBuiltinScheduleRoundTrips(t *testing.T) {
 	for year := 2024; year < 2040; year++ {
 		c := Calendar{year: defaultCalendar.ScheduleFor(year)}

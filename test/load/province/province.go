@@ -64,8 +64,8 @@ type job struct {
 	cost        time.Duration
 }
 
-// Simulate runs each machine's jobs in order of arrival on all its cores. The same seed gives the same load, whatever
-// the value of m.
+// Simulate simulates the load l on the machines m. Each machine runs its jobs in order of arrival, using all its cores.
+// The generated load depends on seed but not on m, so different machine setups can be compared.
 func Simulate(seed uint64, l Load, c CPUCosts, m Machines) (r Result) {
 	on := make([][]job, m.Count)
 	for room := range l.Rooms {
@@ -140,11 +140,12 @@ func (l Load) generateRoomJobs(random *rand.Rand, room int, c CPUCosts) (all []j
 	return all
 }
 
-// failoverMachine returns the machine that takes over a room of the failed one.
+// failoverMachine returns the index of the machine that takes over the room when the room's machine fails.
 func (m Machines) failoverMachine(room int) int { return 1 + room/m.Count%(m.Count-1) }
 
-// reconnectJobs returns the jobs for the devices of a room that reconnect after a machine fails. If the failed machine
-// owned the room, all devices reconnect. Otherwise only the devices that were connected through that machine reconnect.
+// reconnectJobs returns the jobs for a room's devices that reconnect after a machine fails. If the room was running on
+// the failed machine, all its devices reconnect. Otherwise only the devices that were connected through the failed
+// machine reconnect.
 func (m Machines) reconnectJobs(random *rand.Rand, room int, l Load, c CPUCosts) (all []job) {
 	const within = float64(time.Second)
 	count, at := l.DevicesPerRoom/m.Count, m.FailAt
@@ -158,8 +159,8 @@ func (m Machines) reconnectJobs(random *rand.Rand, room int, l Load, c CPUCosts)
 	return all
 }
 
-// runJobs runs one machine's jobs, calls onDone with the finish time of each, and returns the utilisation in its
-// busiest minute.
+// runJobs simulates one machine's jobs and calls onDone with each job and its finish time. It returns the machine's CPU
+// utilisation during its busiest minute.
 func (m Machines) runJobs(jobs []job, onDone func(job, time.Duration)) (peakCPU float64) {
 	slices.SortFunc(jobs, func(a, b job) int {
 		return cmp.Or(cmp.Compare(a.queuedAt, b.queuedAt), cmp.Compare(a.room, b.room))

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// DefaultLoad is the worst case: all communes of a province meet at once. In practice each commune meets once a month,
-// on different days, so most mornings have a tenth of this load.
+// DefaultLoad is the worst case: all communes of a province meet at once. In practice each commune meets once a month
+// and the communes choose different days, so most mornings have a tenth of this load.
 var DefaultLoad = Load{
 	Rooms: 168, DevicesPerRoom: 40,
 	ArrivalWindow: 2 * time.Minute, PINShare: 0.5,
@@ -19,7 +19,8 @@ var DefaultLoad = Load{
 // DefaultCosts were measured on 2026-12-24 on one core of an AMD EPYC.
 var DefaultCosts = CPUCosts{PerBroadcast: 550 * time.Microsecond, PerRecipient: 13 * time.Microsecond, PerArrival: 4 * time.Millisecond, PerPINCheck: 30 * time.Millisecond}
 
-// ParseCosts parses a list such as "turn=0.55ms,arrival=4ms". Omitted costs are those of DefaultCosts.
+// ParseCosts parses a list of CPU costs such as "turn=0.55ms,arrival=4ms". A cost that is not in the list keeps its
+// value from DefaultCosts.
 func ParseCosts(text string) (CPUCosts, error) {
 	c := DefaultCosts
 	into := map[string]*time.Duration{"turn": &c.PerBroadcast, "device": &c.PerRecipient, "arrival": &c.PerArrival, "pin": &c.PerPINCheck}

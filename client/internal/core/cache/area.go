@@ -7,19 +7,21 @@ import (
 	"strings"
 )
 
-// Area is one owner's namespace in a Store. Areas are isolated from each other.
+// Area is a separate namespace in a Store, such as the data of one user in one room. One area cannot read or change the
+// data of another area.
 type Area struct {
 	store *Store
 	dir   string
 }
 
-// Area returns the area identified by the owner strings. Without arguments it returns the device-wide area.
+// Area returns the area that the given strings identify, for example one user in one room. Without arguments it returns
+// the area that all users of the device share.
 func (s *Store) Area(owner ...string) *Area {
 	return &Area{s, hashName(strings.Join(owner, "\n"))}
 }
 
-// Backend file names are AREA/record/NAME and AREA/page/DOCUMENT/NAME. Record names are hashed, so each record starts
-// with its real name and a newline.
+// Backend file names have the form AREA/record/NAME or AREA/page/DOCUMENT/NAME. For a record, NAME is a hash of the
+// record's name. The record file therefore starts with the original name and a newline.
 const (
 	recordDir = "record"
 	pageDir   = "page"
@@ -32,8 +34,8 @@ func areaDirOfFile(name string) string {
 
 func isPageFileName(name string) bool { return strings.Contains(name, "/"+pageDir+"/") }
 
-// TilePrefix starts the name of every tile (a piece of a zoomed page image). A page may have thousands of tiles, so
-// they can be evicted even if their document is protected from eviction.
+// TilePrefix is the name prefix of every tile (a piece of a zoomed page image). A page may have thousands of tiles, so
+// the cache may evict tiles even if their document is protected from eviction.
 const TilePrefix = "t"
 
 func isTileFileName(name string) bool {
@@ -65,7 +67,8 @@ func (a *Area) SaveAsync(name string, data []byte) error {
 	return a.store.put(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data), !slow)
 }
 
-// Create is like Save but fails with fs.ErrExist if the record exists, even if another instance wrote it.
+// Create is like Save but fails with fs.ErrExist if the record exists. It also detects a record written by another
+// client instance, such as another browser tab.
 func (a *Area) Create(name string, data []byte) error {
 	return a.store.create(a.recordPath(name), slices.Concat([]byte(name), []byte{'\n'}, data))
 }
@@ -73,7 +76,7 @@ func (a *Area) Create(name string, data []byte) error {
 // IsPersistent reports whether the store's data survives a restart.
 func (a *Area) IsPersistent() bool { return a.store.IsPersistent() }
 
-// ReloadRecords calls Store.Refresh.
+// ReloadRecords picks up the records that other browser tabs saved or deleted. See [Store.ReloadRecords].
 func (a *Area) ReloadRecords() { a.store.ReloadRecords() }
 
 // Load reads a record. ok is false if it is missing or corrupt.
@@ -115,7 +118,7 @@ func (a *Area) RecordNames(prefix string) []string {
 	return out
 }
 
-// EvictionCount returns Store.Evictions.
+// EvictionCount returns the number of pages evicted from the whole store. See [Store.EvictionCount].
 func (a *Area) EvictionCount() uint64 { return a.store.EvictionCount() }
 
 // PutDocumentPart caches a part of a document. It returns ErrNotRetained if RetainOnlyDocuments excluded the document. name must be
@@ -177,8 +180,8 @@ func (a *Area) ProtectFromEviction(docs []string) {
 	a.store.protectedDocsByArea[a.dir] = setOfHashedNames(docs)
 }
 
-// Wipe deletes everything in the area except the named records. If files are encrypted, it destroys the key before
-// deleting them.
+// Wipe deletes everything in the area except the records listed in the argument. If the files are encrypted, Wipe
+// destroys the encryption key before it deletes the files.
 func (a *Area) Wipe(except ...string) error {
 	kept := map[string]bool{}
 	for _, name := range except {
@@ -201,7 +204,8 @@ func (a *Area) Wipe(except ...string) error {
 	return err
 }
 
-// destroyKey destroys the area's key, if any, after re-encrypting the named records with a new one.
+// destroyKey destroys the area's encryption key, if there is one. It first re-encrypts the records listed in except
+// with a new key, so that these records stay readable.
 func (a *Area) destroyKey(except []string) error {
 	m, ok := a.store.backend.(encryptingBackend)
 	if !ok {

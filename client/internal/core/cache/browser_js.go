@@ -51,7 +51,7 @@ func storageManager() (js.Value, bool) {
 	return m, m.Truthy()
 }
 
-// defaultPageLimitBytes returns the default page limit in bytes.
+// defaultPageLimitBytes returns the default limit on the total size of cached document pages, in bytes.
 func defaultPageLimitBytes() int64 {
 	m, ok := storageManager()
 	if !ok || !m.Get("estimate").Truthy() {

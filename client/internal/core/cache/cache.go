@@ -1,8 +1,8 @@
-// Package cache stores data on the device: records, which stay until they are deleted, and document pages, which are
-// evicted least recently used first. A Store is divided into one Area per owner.
-//
-// Each file has a checksum or, where keys can be stored, is encrypted with its area's key (see sealer). A corrupt file
-// is deleted when read and treated as missing. Writes are atomic, so a power cut is safe at any time.
+// Package cache stores two kinds of data on the device. Records stay until they are deleted. Document pages are evicted
+// when space is needed, least recently used first. A Store is divided into separate Areas, such as one for each user.
+// Each file has a checksum or, if the platform can store keys, is encrypted with its area's key (see
+// encryptingBackend). A corrupt file is deleted when it is read and is treated as missing. Writes are atomic, so a
+// power cut is safe at any time.
 package cache
 
 import (
@@ -16,7 +16,7 @@ import (
 	"time"
 )
 
-// DefaultDiskBytes is the default page limit on a device with a disk.
+// DefaultDiskBytes is the default limit on the total size of cached document pages on a device with a disk.
 const DefaultDiskBytes = 2 << 30
 
 // ErrNotRetained is returned by PutDocumentPart for a document that RetainOnlyDocuments did not list.
@@ -41,23 +41,26 @@ type backend interface {
 type sharedBackend interface {
 	// refresh reloads and returns the current file list.
 	refresh() ([]fileInfo, error)
-	// removePrefix removes all files with the prefix, including those of other instances, except the named ones.
+	// removePrefix removes all files whose names have the prefix, except the files listed in except. It also removes
+	// files that other browser tabs wrote.
 	removePrefix(prefix string, except map[string]bool) error
 }
 
 // encryptingBackend is a backend that encrypts files with a per-area key. Destroying the key erases an area of any
 // size with one small write.
 type encryptingBackend interface {
-	// seal encrypts data. It fails with errNoKey if the area's first key cannot be written.
+	// seal encrypts data with the area's key. It fails with errNoKey if the area has no key yet and a new key cannot be
+	// saved.
 	seal(area, name string, data []byte) ([]byte, error)
-	// unseal decrypts raw and may overwrite it. It fails with errCorrupt if the file is permanently unreadable.
+	// unseal decrypts the stored bytes and may overwrite the input slice. It fails with errCorrupt if the file is
+	// permanently unreadable.
 	unseal(area, name string, raw []byte) ([]byte, error)
 	// rotateKey destroys the area's key. If reencrypt is not nil, rotateKey first calls it to rewrite the remaining
 	// files with a new key. If reencrypt fails, the old key is kept.
 	rotateKey(area string, reencrypt func() error) error
 }
 
-// Errors returned by a sealer.
+// Errors returned by an encryptingBackend.
 var (
 	errCorrupt = errors.New("cache: file is corrupt or its key is missing")
 	errNoKey   = errors.New("cache: cannot store encryption key")
@@ -128,7 +131,8 @@ func (s *Store) seal(name string, data []byte) ([]byte, error) {
 	return raw, err
 }
 
-// unseal reverses seal. It also accepts unencrypted files, which earlier versions wrote.
+// unseal returns the original content of a stored file by decrypting the file or verifying its checksum. It accepts
+// unencrypted files on every backend, because earlier client versions did not encrypt.
 func (s *Store) unseal(name string, raw []byte) ([]byte, error) {
 	if data, ok := verifyChecksum(raw); ok {
 		return data, nil
@@ -202,7 +206,8 @@ func (s *Store) markUsed(name string, f *indexEntry) {
 // IsPersistent reports whether the store's data survives a restart.
 func (s *Store) IsPersistent() bool { return !s.memoryOnly }
 
-// ReloadRecords picks up records that other instances saved or deleted, if the backend is shared.
+// ReloadRecords picks up the records that other client instances (browser tabs) saved or deleted. It does nothing if
+// the backend is not shared between instances.
 func (s *Store) ReloadRecords() {
 	shared, ok := s.backend.(sharedBackend)
 	if !ok {
@@ -317,9 +322,9 @@ func (s *Store) CachedPageBytes() int64 {
 	return s.pageBytes
 }
 
-// evictDownTo evicts pages until at most maxBytes remain. It evicts the least recently used pages first, and the pages
-// of protected documents (but not their tiles) last. It frees a little extra space, so that not every new page causes
-// an eviction.
+// evictDownTo evicts pages until at most maxBytes remain, least recently used first. Pages of protected documents are
+// evicted last, but tiles of those documents get no protection. evictDownTo frees a little extra space, so that not
+// every new page causes an eviction.
 func (s *Store) evictDownTo(maxBytes int64) {
 	s.mu.Lock()
 	if s.pageBytes <= max(maxBytes, 0) {
@@ -339,7 +344,8 @@ func (s *Store) evictBytes(neededBytes int64) bool {
 	victims := s.evictionCandidates(neededBytes, false)
 	s.mu.Unlock()
 	for _, name := range victims {
-		// The caller may hold the mutex of a file name, so do not lock another one here.
+		// The caller may already hold the per-file mutex of the file that it is writing, so do not lock the mutex of
+		// the evicted file here.
 		s.removeFromIndex(name)
 		_ = s.backend.remove(name)
 	}

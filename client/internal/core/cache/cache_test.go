@@ -95,7 +95,8 @@ func TestEvictsLeastRecentlyUsedFirstAndProtectedLast(t *testing.T) {
 	}
 }
 
-// The many tiles of a large drawing must not evict its own pages or more recently read ones.
+// Zooming into a large drawing caches many tiles (pieces of a zoomed page). These tiles must not cause the eviction of
+// the drawing's page images or of pages that were read more recently.
 func TestEvictsTilesOfProtectedDocument(t *testing.T) {
 	s := NewMemory(50_000)
 	a := s.Area("x")
@@ -333,7 +334,8 @@ func TestCreateDoesNotOverwrite(t *testing.T) {
 	}
 }
 
-// noKeySpaceBackend is a sealer that cannot store a key while it holds any page.
+// noKeySpaceBackend is an encrypting backend that simulates a full disk: it cannot store a key as long as it contains
+// any page.
 type noKeySpaceBackend struct{ memoryBackend }
 
 func (c *noKeySpaceBackend) seal(_, name string, data []byte) ([]byte, error) {

@@ -10,8 +10,9 @@ import (
 	"time"
 )
 
-// The database has three object stores: small files, which are loaded into memory at start; pages; and each file's
-// size and last use time, so that pages need not be read at start.
+// The database has three IndexedDB object stores. The first contains small files, which are loaded into memory at
+// start. The second contains pages. The third contains each file's size and last use time, so that the pages need not
+// be read at start.
 const (
 	smallFileObjectStore = "small"
 	pageObjectStore      = "pages"
@@ -45,8 +46,9 @@ type database struct {
 	unwrittenPages  map[string][]byte // pages not yet written
 	queuedBytes     int               // size of the queued pages
 	lastWriteFailed bool              // the last page write failed
-	// changeSeqByFileName maps locally changed small files to the sequence number of their change. lastSeq is the
-	// latest sequence number, and committedSeq the latest committed one.
+	// changeSeqByFileName maps the name of each small file that this tab changed to the sequence number of that change.
+	// lastSeq is the number of the latest change, and committedSeq is the number of the latest change committed to
+	// IndexedDB.
 	changeSeqByFileName   map[string]uint64
 	lastSeq, committedSeq uint64
 }
@@ -134,7 +136,7 @@ func (d *database) list() ([]fileInfo, error) {
 	return all, nil
 }
 
-// transact calls run in one transaction and waits for it to complete.
+// transact runs the callback inside one IndexedDB transaction and waits for the transaction to complete.
 func (d *database) transact(mode string, strict bool, run func(objectStore func(string) js.Value)) error {
 	var tx js.Value
 	err := catchJS(func() {
@@ -298,8 +300,8 @@ func (d *database) run() {
 	}
 }
 
-// flush commits the queue in one transaction. If nobody is waiting, it first sleeps for batchDelay to collect more
-// operations.
+// flush commits all queued operations in one transaction. If no caller is waiting for a queued operation, flush first
+// sleeps for batchDelay to collect more operations.
 func (d *database) flush() (more bool) {
 	d.mu.Lock()
 	urgent := false
@@ -320,7 +322,8 @@ func (d *database) flush() (more bool) {
 	if err := d.commit(batch); err == nil {
 		d.finishBatch(batch, nil)
 	} else {
-		// Retry one by one, so that a write that exceeds the quota does not fail the others.
+		// The batch failed. Retry each operation separately, so that one write that exceeds the storage quota does not
+		// make the other operations fail.
 		for _, s := range batch {
 			d.finishBatch([]*dbOp{s}, d.commit([]*dbOp{s}))
 		}
@@ -370,8 +373,8 @@ func (d *database) apply(op *dbOp, objectStore func(string) js.Value) {
 	}
 }
 
-// applyRemovePrefix deletes all keys with the prefix, including other tabs' keys, by deleting the ranges between the
-// few excepted names.
+// applyRemovePrefix deletes all database keys with the prefix, including keys written by other tabs. To keep the few
+// files that the operation excludes, it deletes only the key ranges between their names.
 func (d *database) applyRemovePrefix(op *dbOp, objectStore func(string) js.Value) {
 	bounds := js.Global().Get("IDBKeyRange")
 	for _, p := range []string{pageObjectStore, smallFileObjectStore, lastUseObjectStore} {

@@ -12,11 +12,12 @@ import (
 	"time"
 )
 
-// DefaultMemoryBytes is the default page limit of an in-memory store.
+// DefaultMemoryBytes is the default limit on the total size of document pages in an in-memory store.
 const DefaultMemoryBytes = 256 << 20
 
-// Open opens the store in dir, creating the directory if needed. maxBytes caps the cached pages in bytes; 0 means
-// DefaultDiskBytes. If dir is empty, the store is in memory. If dir is unusable, only the writes fail.
+// Open opens the store in dir, creating the directory if needed. maxBytes limits the total size of the cached pages; 0
+// means DefaultDiskBytes. If dir is empty, the store is in memory. If dir is unusable, Open still returns a store, but
+// writes to that store fail.
 func Open(dir string, maxBytes int64) *Store {
 	if dir == "" {
 		if maxBytes == 0 {

@@ -28,8 +28,8 @@ const (
 // keysDir is the directory of the keys, separate from the encrypted files.
 const keysDir = "keys"
 
-// keyStore holds the encryption keys of a disk backend. Each area has its own key, created on the first write, so that
-// an area can be erased at once.
+// keyStore holds the encryption keys of a disk backend. Each area has a separate key, which is created on the first
+// write. Destroying that key makes all files of the area unreadable at once.
 type keyStore struct {
 	disk disk // rooted at keysDir; files are AREA/ID
 
@@ -173,7 +173,7 @@ func overwriteFile(path string) error {
 	return errors.Join(err, f.Sync(), f.Close())
 }
 
-// seal implements sealer.
+// seal implements encryptingBackend.
 func (d disk) seal(area, name string, data []byte) ([]byte, error) {
 	k, err := d.keys.currentKey(area)
 	if err != nil {
@@ -184,7 +184,7 @@ func (d disk) seal(area, name string, data []byte) ([]byte, error) {
 	return k.aead.Seal(out, nil, data, []byte(name)), nil //nolint:gosec // the AEAD generates a random nonce
 }
 
-// unseal implements sealer.
+// unseal implements encryptingBackend.
 func (d disk) unseal(area, name string, raw []byte) ([]byte, error) {
 	if len(raw) < encryptedHeaderLen || string(raw[:len(encryptedFileMagic)]) != encryptedFileMagic {
 		return nil, errCorrupt
@@ -206,7 +206,7 @@ func (d disk) unseal(area, name string, raw []byte) ([]byte, error) {
 	return data, nil
 }
 
-// rotateKey implements sealer.
+// rotateKey implements encryptingBackend.
 func (d disk) rotateKey(area string, reencrypt func() error) error {
 	d.keys.mu.Lock()
 	old, err := d.keys.keyFiles(area)

@@ -95,7 +95,8 @@ func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 	assertReadable(t, s.Area("y"), true, true)
 }
 
-// After a wipe, other instances must not be able to use the old key either.
+// Wipe re-encrypts the records that it keeps with a new key. Other Store instances on the same directory must not be
+// able to use the old key afterwards.
 func TestWipeRotatesKeyOfSurvivingRecords(t *testing.T) {
 	dir := t.TempDir()
 	a, window := Open(dir, 1<<20).Area("x"), Open(dir, 1<<20).Area("x")
@@ -147,7 +148,8 @@ func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 	assertReadable(t, b, true, true)
 }
 
-// Unencrypted files stay readable, get encrypted, and keep their last use time.
+// Files that an earlier client version stored unencrypted stay readable. The store encrypts them and keeps their last
+// use time.
 func TestLegacyFilesAreEncrypted(t *testing.T) {
 	dir := t.TempDir()
 	now := newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now).Area("x")

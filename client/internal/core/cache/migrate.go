@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// encryptLegacyFiles encrypts the files that earlier versions stored unencrypted. It encrypts the records last. If the
-// next start finds an unencrypted record, the migration was interrupted.
+// encryptLegacyFiles encrypts the files that earlier client versions stored unencrypted. It encrypts pages first and
+// records last. An unencrypted record at the next start therefore shows that the migration was interrupted.
 func (s *Store) encryptLegacyFiles() {
 	var pages, records []string
 	s.mu.Lock()

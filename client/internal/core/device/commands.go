@@ -21,7 +21,8 @@ func (d *Device) Submit(meetingID string, item meeting.ItemID, cmd meeting.Comma
 	return login.Session.Submit(meetingID, item, cmd)
 }
 
-// SubmitInk is like Submit for a document's shared layer or, if private is set, the user's own notes.
+// SubmitInk is like Submit for an annotation command. The command applies to the document's shared annotation layer or,
+// if private is set, to the user's private notes.
 func (d *Device) SubmitInk(meetingID string, layerID meeting.LayerID, private bool, cmd meeting.Command) error {
 	login := d.CurrentLogin()
 	if login == nil {
@@ -39,8 +40,8 @@ func (d *Device) SubmitTask(cmd task.Command) error {
 	return login.Session.SubmitTask(cmd)
 }
 
-// RunRequest runs request in a goroutine with the current server client, or calls onError with ErrSignedOut if nobody
-// is signed in. Exactly one of the two is called.
+// RunRequest runs the request callback in a goroutine and passes it the HTTP client of the current room. If nobody is
+// signed in, it calls onError with ErrSignedOut instead. Exactly one of the two callbacks is called.
 func (d *Device) RunRequest(request func(context.Context, *session.Server), onError func(error)) {
 	d.mu.Lock()
 	login := d.login
@@ -54,7 +55,8 @@ func (d *Device) RunRequest(request func(context.Context, *session.Server), onEr
 	}
 }
 
-// Fetch runs fetch in a goroutine and passes its result to done. done is called exactly once, on any goroutine.
+// Fetch runs the given request function in a goroutine and passes the result to the done callback. The callback is
+// called exactly once, on any goroutine.
 func Fetch[T any](h Host, done func(T, error), fetch func(context.Context, *session.Server) (T, error)) {
 	h.RunRequest(func(ctx context.Context, s *session.Server) { done(fetch(ctx, s)) }, func(err error) {
 		var zero T

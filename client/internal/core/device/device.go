@@ -45,13 +45,14 @@ type Options struct {
 	ClientVersion string
 	// DeviceName is the name that the server records for this device, e.g. "Tablet 12".
 	DeviceName string
-	// HomeURL is the address of the only room, such as the origin of the web client. If set, StageRoomList is skipped.
+	// HomeURL is the address of the only room that this client can use, such as the server that served the web client.
+	// If it is set, the device skips the room list (StageRoomList).
 	HomeURL string
 	// IsResumedTab is true if this start continues the previous run, as after a page reload. Nobody else can have used
 	// the device in between.
 	IsResumedTab bool
-	// SharedDevice is true if several people use this device. It applies to an existing sign-in that the device finds
-	// at HomeURL.
+	// SharedDevice is true if several people use this device. The value is used when the device finds that a user is
+	// already signed in to the room at HomeURL.
 	SharedDevice bool
 	// OpenRoomPage navigates the web client to a meeting in another room. It is nil in native clients, which switch
 	// rooms in process.
@@ -86,8 +87,8 @@ type Hooks struct {
 	OnCommandRefused func(r replica.RefusedCommand) (handled bool)
 	// OnLoginEnd is called when the user leaves the room, while the session still accepts commands.
 	OnLoginEnd func(login *Login)
-	// UnsentRecords returns the names of the cache records that the server has not received yet. A sign-out does not
-	// delete these records.
+	// UnsentRecords returns the names of the cache records whose content has not reached the server yet. The device
+	// keeps these records when the user signs out.
 	UnsentRecords func(area *cache.Area) []string
 }
 
@@ -133,8 +134,8 @@ type Login struct {
 	UserCache *cache.Area     // the user's cache area
 	Context   context.Context // cancelled when the user leaves
 	cancel    context.CancelFunc
-	// displayedMeetings holds the IDs of the meetings that a screen shows. subscribed holds the IDs of the meetings
-	// that the session is subscribed to.
+	// displayedMeetings holds the IDs of the meetings that a screen shows. subscribedMeetings holds the IDs of the
+	// meetings that the session is subscribed to.
 	displayedMeetings, subscribedMeetings map[string]bool
 }
 
@@ -306,8 +307,8 @@ func (d *Device) dispatchLoop() {
 	}
 }
 
-// copyMapValues returns a copy of a map's values in key order. The values are callbacks, which the caller can then run
-// without the lock.
+// copyMapValues locks mu and returns a copy of the map's values in key order. The values are callbacks, and the copy
+// lets the caller run them without holding the lock.
 func copyMapValues[F any](mu *sync.Mutex, m map[int]F) []F {
 	mu.Lock()
 	defer mu.Unlock()

@@ -66,8 +66,9 @@ func (d *Device) clearSignIn(room knownRoom) {
 	d.rememberRoom(room)
 }
 
-// signedOutInOtherTab reports whether another tab signed this user out or signed in someone else, and whether that tab
-// learned that the device is lost. Tabs share the list of known rooms.
+// signedOutInOtherTab reports whether another browser tab signed this user out or signed in a different user. It also
+// reports whether that tab learned that the device was reported lost. It reads both facts from the saved list of known
+// rooms, which all tabs share.
 func (d *Device) signedOutInOtherTab(room knownRoom) (signedOut, reportedLost bool) {
 	if d.opt.HomeURL == "" {
 		return false, false
@@ -93,8 +94,8 @@ func (d *Device) confirmSignOut(room knownRoom) {
 	}
 }
 
-// unsentRecords lists the user's cache records that exist only on this device. These are the outboxes of all tabs with
-// unanswered commands, and the records that the UnsentRecords hooks return.
+// unsentRecords lists the user's cache records whose content has not reached the server. These are the outboxes (saved
+// lists of unanswered commands) of all tabs, and the records that the UnsentRecords hooks return.
 func (d *Device) unsentRecords(r knownRoom) []string {
 	area := d.userCacheArea(r, r.LastUser.ID)
 	area.ReloadRecords()

@@ -28,11 +28,13 @@ type Host interface {
 
 	// Submit validates a command, applies it optimistically and queues it.
 	Submit(meetingID string, item meeting.ItemID, cmd meeting.Command) error
-	// SubmitInk is like Submit for a document's shared layer or, if private is set, the user's own notes.
+	// SubmitInk is like Submit for an annotation command. The command applies to the document's shared annotation layer
+	// or, if private is set, to the user's private notes.
 	SubmitInk(meetingID string, layerID meeting.LayerID, private bool, cmd meeting.Command) error
 	// SubmitTask is like Submit for a task command.
 	SubmitTask(cmd task.Command) error
-	// RunRequest runs request in a goroutine, or calls onError if it cannot start.
+	// RunRequest runs the request callback in a goroutine. If the request cannot be started, RunRequest calls onError
+	// instead.
 	RunRequest(request func(context.Context, *session.Server), onError func(error))
 	// Go runs f in a goroutine that the device waits for on Close.
 	Go(f func())

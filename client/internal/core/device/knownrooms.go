@@ -134,9 +134,9 @@ func (d *Device) userCacheArea(r knownRoom, person meeting.PersonID) *cache.Area
 	return d.store.Area("person", r.ID, r.Key.String(), string(person))
 }
 
-// wipeSharedDeviceData deletes the data of the users who chose "shared device" at sign-in. Unsent commands and ballots
-// exist nowhere else, so they are kept, hidden from other users, until their owner signs in again. A page reload does
-// not trigger the wipe.
+// wipeSharedDeviceData deletes the cached data of the users who chose "shared device" at sign-in. It keeps unsent
+// commands and ballots, because no other copy exists. Those stay hidden from other users until the user who created
+// them signs in again. A page reload does not trigger the wipe.
 func (d *Device) wipeSharedDeviceData() {
 	d.mu.Lock()
 	rooms := slices.Clone(d.knownRooms)

@@ -50,7 +50,7 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 	d.signIn = signInState{}
 	d.rememberRoom(room)
 	d.login = login
-	// Callbacks from the starting session block until d.mu is released.
+	// The new session may call its callbacks right away. These callbacks block until this function releases d.mu.
 	login.Session = session.Start(session.Options{
 		Server: server, Me: room.LastUser, UserCache: login.UserCache, DeviceID: d.id, ClientVersion: d.opt.ClientVersion, Now: d.Now,
 		OutboxName: d.outboxName, ClaimOutbox: claimOutbox,
@@ -84,7 +84,7 @@ func (d *Device) requestPersistence(sharedDevice bool) {
 	}
 }
 
-// endLogin ends a login. Cached data is not deleted.
+// endLogin ends the signed-in user's session in the current room. It does not delete cached data.
 func (d *Device) endLogin(login *Login) {
 	if login == nil {
 		return
@@ -142,8 +142,8 @@ func (d *Device) onCommandRefused(r replica.RefusedCommand) {
 	d.PostNotice(n)
 }
 
-// onCommandDeferred handles a command that the server cannot execute yet. It shows a notice only if the server's
-// storage is full, because a person must fix that. Other commands are retried silently.
+// onCommandDeferred handles a command that the server cannot execute yet. It shows a notice only if the cause is full
+// storage on the server, because a person must fix that. For any other cause, the command is retried without a notice.
 func (d *Device) onCommandDeferred(code string) {
 	if code == protocol.CodeStorageFull {
 		d.PostNotice(Notice{ErrorCode: UICode(code)})
@@ -170,9 +170,9 @@ func (d *Device) reconcile() {
 	}
 }
 
-// handleSignedOut returns to the sign-in screen after the server ended the sign-in, and deletes the data that wipeScope
-// names. Unsent commands are kept unless the device was reported lost. If thisRoomOnly is set, the user was removed
-// from this room only and stays signed in to the other rooms.
+// handleSignedOut returns to the sign-in screen after the server has ended the sign-in. wipeScope selects which cached
+// data is deleted; unsent commands are kept unless the device was reported lost. If thisRoomOnly is set, the user was
+// removed only from this room and stays signed in to the server's other rooms.
 func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bool) {
 	d.endLogin(login)
 	room := login.room
@@ -207,9 +207,9 @@ func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bo
 // maxBackgroundMeetings limits the subscriptions to meetings that no screen shows.
 const maxBackgroundMeetings = 12
 
-// The device subscribes to a meeting in the background from subscribeWindowBeforeMeeting before the meeting starts
-// until subscribeWindowAfterMeetingStart after it starts. The period begins early, because documents are sent out
-// several working days ahead.
+// These constants define the period in which the device subscribes to a meeting in the background. The period begins
+// subscribeWindowBeforeMeeting before the meeting's start and ends subscribeWindowAfterMeetingStart after the start. It
+// begins early because documents are distributed several working days before a meeting.
 const (
 	subscribeWindowBeforeMeeting     = 14 * 24 * time.Hour
 	subscribeWindowAfterMeetingStart = 48 * time.Hour
@@ -243,12 +243,13 @@ func (d *Device) updateSubscriptions(login *Login, v session.View) {
 	}
 }
 
-// selectBackgroundMeetingIDs lists the meetings to subscribe to even if no screen shows them. These are the meetings
-// that are in progress or start soon. Meetings whose cached state is out of date are included too, so that the device
-// deletes content that the user may no longer read.
+// selectBackgroundMeetingIDs lists the meetings to subscribe to even if no screen shows them: the meetings that are in
+// progress or start soon. It also lists meetings whose cached state is out of date. Subscribing updates that state, and
+// the device then deletes content that the user may no longer read.
 func selectBackgroundMeetingIDs(v session.View, cachedPhases map[string]meeting.Phase, now time.Time) []string {
 	var run, next, old []string
-	// The meeting list has the latest meeting first. Iterate backwards, because the earliest meeting has priority.
+	// The meeting list is sorted by start time, latest first. Iterate backwards, so that meetings that start earlier
+	// are selected first.
 	for _, m := range slices.Backward(v.MeetingList) {
 		phase := meeting.Phase(m.Phase)
 		begins := m.Starts.Sub(now)
@@ -281,8 +282,8 @@ func (d *Device) OpenMeeting(meetingID string) {
 	login.Session.SubscribeMeetings(meetingID)
 }
 
-// LeaveMeeting marks a meeting as no longer shown. It stays subscribed if it is in progress or starts soon, so that
-// its documents arrive in time.
+// LeaveMeeting records that no screen shows the meeting any more. The device stays subscribed to a meeting that is in
+// progress or starts soon, so that the meeting's documents are downloaded in time.
 func (d *Device) LeaveMeeting(meetingID string) {
 	d.mu.Lock()
 	if d.login != nil {

@@ -32,8 +32,8 @@ type RoomRow struct {
 	LastUserName string
 	// FoundOnNetwork means that discovery currently sees the room.
 	FoundOnNetwork bool
-	// KeyMismatch means that the device knows this room or address with a different key, so the server may be an
-	// impostor.
+	// KeyMismatch means that the server's key differs from the key that the device saved for this room or address. The
+	// server may be an impostor.
 	KeyMismatch bool
 }
 
@@ -42,7 +42,8 @@ type RoomRow struct {
 type RoomsView struct {
 	Rooms     []RoomRow
 	Searching bool
-	// JoiningRowKey is the key (or typed address) of the room being contacted, or "".
+	// JoiningRowKey identifies the room that the device is connecting to: it is a RoomRow.Key or the address that the
+	// user typed. It is "" if no attempt is in progress.
 	JoiningRowKey string
 	// ErrorCode is why the last attempt to enter a room failed, e.g. network, key_changed (nothing was sent) or
 	// version_old. It is "" if there was no error.

@@ -50,7 +50,7 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 	d.mu.Unlock()
 	room.ID, room.Name, room.Address, room.Key = target.ID, target.Name, base, key
 	room.Token, room.SharedDevice = from.Token(), login.room.SharedDevice
-	// A cached meeting can be opened offline.
+	// A meeting that is already cached can be opened even if the target room is unreachable.
 	if me := login.room.LastUser.ID; room.LastUser.ID != me || !session.IsMeetingCached(d.userCacheArea(room, me), meetingID) {
 		ctx, cancel := context.WithTimeout(login.Context, probeTimeout)
 		defer cancel()
@@ -88,8 +88,8 @@ func withPort(baseURL string, port uint16) (string, error) {
 	return u.Scheme + "://" + net.JoinHostPort(u.Hostname(), strconv.Itoa(int(port))), nil
 }
 
-// signOutOfSiblingRooms clears the token of the other rooms that share this sign-in, and deletes their cached data
-// except unsent records.
+// signOutOfSiblingRooms signs the user out of the other rooms that use the current room's sign-in. It clears their
+// saved tokens and deletes their cached data, except records that have not been sent to the server.
 func (d *Device) signOutOfSiblingRooms(login *Login) (err error) {
 	token := login.Session.Server().Token()
 	d.mu.Lock()
@@ -111,7 +111,8 @@ func (d *Device) signOutOfSiblingRooms(login *Login) (err error) {
 }
 
 // wipeSiblingRooms deletes all the user's data for the server's other rooms, after the device was reported lost. It
-// selects the rooms that have the same token or the same host, because either value may have changed.
+// selects each known room whose token or host equals that of the given room. Both values are compared, because either
+// one may have changed since a room was saved.
 func (d *Device) wipeSiblingRooms(room knownRoom, token string) (err error) {
 	d.mu.Lock()
 	var others []knownRoom

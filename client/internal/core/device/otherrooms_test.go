@@ -8,8 +8,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// Rooms of one installation can have different saved hosts (after a failover) and different tokens (after a sign-in
-// ended).
+// A device that is reported lost must wipe all rooms of the installation. This must work even if the device saved
+// different hosts for the rooms (after a failover) or different tokens (after a sign-in ended).
 func TestLostDeviceWipesSiblingRooms(t *testing.T) {
 	c := New(Options{CacheDir: t.TempDir()})
 	defer c.Close()

@@ -95,8 +95,9 @@ func (d *Device) tryStandbyServer() {
 	}
 }
 
-// probeLoop periodically checks whether the remembered rooms are reachable, because many networks block multicast
-// discovery. In a browser it retries the room that served the page.
+// probeLoop periodically checks whether the remembered rooms are reachable. Multicast discovery is not enough for this,
+// because many networks block it. In a browser, probeLoop instead retries connecting to the room that served the web
+// page.
 func (d *Device) probeLoop() {
 	t := time.NewTicker(probeInterval)
 	defer t.Stop()
@@ -235,8 +236,8 @@ func (d *Device) JoinRoomAtAddress(text string) error {
 	t := roomTarget{rowKey: a.URL(), baseURL: a.URL(), id: a.Room, keyFingerprint: a.Fingerprint, keyTrusted: !a.Fingerprint.IsZero()}
 	d.mu.Lock()
 	for _, r := range d.knownRooms {
-		// A remembered address must have the remembered key, so that the user is warned if another server responds
-		// there.
+		// If the device has saved a server key for this address, require that key. The user is then warned if a
+		// different server responds at the address.
 		if r.Address == t.baseURL && (t.keyFingerprint.IsZero() || t.keyFingerprint.Equal(r.Key)) || t.keyTrusted && t.keyFingerprint.Equal(r.Key) && (t.id == "" || t.id == r.ID) {
 			r.Address = t.baseURL
 			t.id, t.keyFingerprint, t.keyTrusted, t.room = r.ID, r.Key, true, r
@@ -301,7 +302,8 @@ func parseBaseURL(baseURL string) discovery.Address {
 	return a
 }
 
-// probeRoomAddress checks that a discovered room responds with its announced key.
+// probeRoomAddress checks that the server at a discovered address has the key that the room's network announcement
+// specified.
 func probeRoomAddress(ctx context.Context, r discovery.Room, address netip.AddrPort) error {
 	r.Addr = address
 	return session.Probe(ctx, roomURL(r), r.Fingerprint, r.ID)

@@ -129,7 +129,7 @@ func (d *Device) loadRoomInfo(ctx context.Context, t roomTarget, server *session
 // peopleRefreshInterval is how often the sign-in list is reloaded, so that newly added people appear.
 const peopleRefreshInterval = 10 * time.Second
 
-// refreshPeople reloads the sign-in list and reports whether it is still shown.
+// refreshPeople reloads the list of people on the sign-in screen. It reports whether that screen is still shown.
 func (d *Device) refreshPeople(ctx context.Context, server *session.Server) bool {
 	info, err := server.RoomInfo(ctx)
 	d.mu.Lock()
@@ -164,8 +164,8 @@ func (d *Device) SignIn() SignInView {
 	return out
 }
 
-// ConfirmKeyCode records that the user verified a new room's key code against the room's screen. Sign-in is blocked
-// until then.
+// ConfirmKeyCode records that the user has compared the code of a new room's server key with the code on the room's
+// screen. The user cannot sign in to a new room before this call.
 func (d *Device) ConfirmKeyCode() {
 	d.mu.Lock()
 	if d.signIn.connected && d.signIn.needsKeyCheck {
@@ -233,7 +233,8 @@ func (d *Device) TakePINResetNotices() (resets []protocol.PINReset) {
 	return resets
 }
 
-// sendSignOut tells the server that the user signed out or that the requested wipe is done.
+// sendSignOut sends the sign-out request to the server. The request is sent when the user signs out, and also to
+// confirm that the device has wiped its data as the server instructed.
 func (d *Device) sendSignOut(login *Login, room knownRoom) {
 	server := session.NewServer(login.Session.Server().BaseURL(), keypin.New(room.Key))
 	server.SetToken(login.Session.Server().Token())

@@ -11,8 +11,8 @@ import (
 	"phonghop/client/internal/core/session"
 )
 
-// instanceOutboxName creates a name for this tab's outbox and locks the name until the tab closes. A reloaded tab gets
-// a new outbox and takes over the commands of the old one.
+// instanceOutboxName creates a name for this tab's outbox (its saved list of unanswered commands) and locks the name
+// until the tab closes. A reloaded tab gets a new outbox and takes over the commands of its previous outbox.
 func instanceOutboxName() string {
 	name := session.OutboxRecordName + "/" + uuid.NewString()
 	claimOutbox(context.Background(), name, false)
@@ -22,16 +22,17 @@ func instanceOutboxName() string {
 // outboxLockTimeout limits how long a non-blocking lock request may take.
 const outboxLockTimeout = 2 * time.Second
 
-// acquiredWebLocks has one channel for each outbox lock that this page requested. The channel is closed when the lock
-// is granted, even if the requester has already timed out. Locks are never released, so a second request for the same
-// lock would block forever.
+// acquiredWebLocks has one channel for each outbox lock that this page has requested. The channel is closed when the
+// browser grants the lock, even if the caller has already timed out. The page must remember its requests: it never
+// releases a lock, so a second request for that lock would block forever.
 var acquiredWebLocks = struct {
 	sync.Mutex
 	locks map[string]chan struct{}
 }{locks: map[string]chan struct{}{}}
 
-// claimOutbox acquires an outbox's Web Lock. With wait set, it blocks until the owning tab ends. Without Web Locks
-// support it always succeeds; two tabs may then send the same command, which the server executes once.
+// claimOutbox acquires the Web Lock of an outbox (a tab's saved list of unanswered commands). If wait is set, it blocks
+// until the tab that holds the lock closes. Without Web Locks support it always succeeds. Two tabs may then send one
+// command twice, but the server executes it only once.
 func claimOutbox(ctx context.Context, name string, wait bool) (acquired bool) {
 	locks := js.Global().Get("navigator").Get("locks")
 	if !locks.Truthy() {

@@ -4,5 +4,6 @@ package session
 
 import "net/http"
 
-// makeAnonymous closes the request's connection afterwards, so that it is not reused.
+// makeAnonymous marks the request's connection to be closed after the response. No later request can then reuse the
+// connection and be linked to this request.
 func makeAnonymous(r *http.Request) { r.Close = true }

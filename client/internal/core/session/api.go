@@ -57,8 +57,8 @@ func (s *Server) Meetings(ctx context.Context) (out protocol.Meetings, err error
 	return out, s.callJSON(ctx, http.MethodGet, "/v1/meetings", nil, &out)
 }
 
-// Search searches a meeting's documents, optionally limited to one item or document hash. offset is 0 or the Next value
-// of the previous page.
+// Search searches a meeting's documents, optionally limited to one agenda item or one document hash. Results come in
+// batches: offset is 0 for the first batch, and otherwise the Next value of the previous response.
 func (s *Server) Search(ctx context.Context, meetingID, item, hash, phrase string, offset int) (found protocol.SearchResponse, err error) {
 	query := url.Values{"q": {phrase}}
 	for name, value := range map[string]string{"item": item, "hash": hash} {
@@ -79,7 +79,8 @@ type MeetingQuery struct {
 	After, Before      time.Time
 }
 
-// FindMeetings searches all meetings. offset is 0 or the Next value of the previous page.
+// FindMeetings searches all meetings. Results come in batches: offset is 0 for the first batch, and otherwise the Next
+// value of the previous response.
 func (s *Server) FindMeetings(ctx context.Context, search MeetingQuery, offset int) (found protocol.MeetingSearchResponse, err error) {
 	query := url.Values{}
 	for name, word := range map[string]string{"q": search.Phrase, "kind": search.Kind, "unit": search.Unit} {

@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/replica"
 )
 
-// Reconnect delays. All devices of a room may reconnect at once on the local network, so the delays are short and
-// jittered.
+// Reconnect delays. The delays are short because the server is on the local network. They are randomised because all
+// devices of a room may reconnect at once.
 const (
 	minBackoff     = 200 * time.Millisecond
 	maxBackoff     = 2 * time.Second // when the network is down
@@ -38,8 +38,8 @@ func (b *backoff) nextDelay(retry protocol.ReconnectPolicy) time.Duration {
 	return wait/2 + rand.N(wait/2+1) //nolint:gosec // jitter, not security-sensitive
 }
 
-// recordConnection adjusts the backoff after a connection ends. A stable connection resets the backoff. A short
-// connection reduces it if the network failed, but not if the server closed the connection.
+// recordConnection adjusts the reconnect delay after a connection ends. A long-lived connection resets the delay. After
+// a short connection, the delay is reduced if the network failed, but not if the server closed the connection.
 func (b *backoff) recordConnection(accepted bool, duration time.Duration, err error) {
 	var closed *CloseError
 	switch {
@@ -70,7 +70,8 @@ func (s *Session) connectLoop() {
 		}
 		wait.recordConnection(welcome, time.Since(start), err)
 		if errors.Is(err, replica.ErrProtocol) {
-			// The cached state may cause the repeated failures, so discard everything except the pending commands.
+			// The connection has failed repeatedly, and invalid cached state may be the cause. Discard all state except
+			// the pending commands.
 			if broken++; broken >= 3 {
 				s.resetReplica()
 				broken = 0
@@ -242,7 +243,7 @@ func (s *Session) connect() (accepted bool, err error) {
 	return accepted, err
 }
 
-// dial opens a socket. Redial cancels the attempt.
+// dial opens a socket to the server. A call to Redial cancels an attempt that is still in progress.
 func (s *Session) dial() (Socket, error) {
 	ctx, cancel := context.WithCancel(s.ctx)
 	defer cancel()

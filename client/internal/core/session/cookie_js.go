@@ -13,7 +13,8 @@ const codeWrongUser = protocol.CodeSignInRequired
 // requestSessionCookie asks for an HttpOnly cookie, so that the user stays signed in after a page reload.
 func requestSessionCookie(r *http.Request) { r.Header.Set("X-Phonghop-Cookie", "1") }
 
-// setPersonHeader names the expected user, so that the server rejects the cookie if it now belongs to someone else.
+// setPersonHeader adds a header with the ID of the user that this tab expects to be signed in. The server then rejects
+// the request if the cookie, which all tabs share, now belongs to a different user.
 func setPersonHeader(r *http.Request, person string) {
 	if person != "" {
 		r.Header.Set("X-Phonghop-Person", person)

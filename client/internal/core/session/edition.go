@@ -8,9 +8,10 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// rendererVersions tracks the version of the server's page renderer (the "edition" in the protocol). The version
-// increases when rendering or text extraction improves. Devices and proxies cache page images and texts forever, so
-// each version uses its own names. The files of the previous version are used until their replacements arrive.
+// rendererVersions holds the current and previous version of the server's page renderer. The protocol calls this
+// version the "edition"; it increases when rendering or text extraction improves. Devices and proxies cache page images
+// and texts forever, so the URLs and cache names include the version. Files from the previous version are used until
+// their replacements are downloaded.
 type rendererVersions struct{ current, previous atomic.Int64 }
 
 const rendererVersionRecordName = "edition"
@@ -79,8 +80,8 @@ func (s *Session) readPartOfCurrentRenderer(p documentPart) ([]byte, bool) {
 	return s.opt.UserCache.GetDocumentPart(p.ref.Hash, p.cacheName(s.rendererVersions.current.Load()))
 }
 
-// readCachedPart reads a document part from the cache. If the current renderer version is missing, it reads the
-// previous one.
+// readCachedPart reads a document part from the cache. If the part is not cached for the current version of the
+// server's page renderer, it reads the copy from the previous renderer version.
 func (s *Session) readCachedPart(p documentPart) ([]byte, bool) {
 	if data, ok := s.readPartOfCurrentRenderer(p); ok {
 		return data, true

@@ -80,7 +80,8 @@ func pageTextPart(r DocumentRef, page int) documentPart {
 	}}
 }
 
-// anchorMapPart is the map from positions in an earlier version (oldHash) to positions in this one.
+// anchorMapPart returns the document part that contains an anchor map. The map converts positions in an earlier
+// document version (oldHash) to positions in version r.
 func anchorMapPart(r DocumentRef, oldHash string) documentPart {
 	return documentPart{r, "c-" + oldHash, r.path() + "/carried?from=" + url.QueryEscape(oldHash), func(data []byte) error {
 		return json.Unmarshal(data, new(reanchor.Map))
@@ -127,7 +128,7 @@ func (s *Session) CachedPageText(r DocumentRef, page int) ([]byte, bool) {
 	return s.readCachedPart(pageTextPart(r, page))
 }
 
-// AnchorMap returns the map from positions in an earlier version of a document to positions in this one.
+// AnchorMap returns the map that converts positions in an earlier document version (oldHash) to positions in version r.
 func (s *Session) AnchorMap(ctx context.Context, r DocumentRef, oldHash string) (m reanchor.Map, err error) {
 	data, err := s.loadPart(ctx, anchorMapPart(r, oldHash))
 	if err != nil {
@@ -180,7 +181,7 @@ func (s *Session) EvictPageImage(r DocumentRef, page, width int) {
 	s.evictPart(pageImagePart(r, page, width))
 }
 
-// inflightFetch is a running download shared by all callers that want the same part.
+// inflightFetch is a running download of one document part. All callers that need that part share the download.
 type inflightFetch struct {
 	done        chan struct{}
 	data        []byte
@@ -190,7 +191,7 @@ type inflightFetch struct {
 }
 
 // loadPart returns a document part that the user is waiting for, from the cache or the server. If the download fails,
-// it returns the cached part from the previous renderer version.
+// it falls back to a cached copy that the previous version of the server's page renderer produced.
 func (s *Session) loadPart(ctx context.Context, p documentPart) ([]byte, error) {
 	if data, ok := s.readPartOfCurrentRenderer(p); ok {
 		return data, nil

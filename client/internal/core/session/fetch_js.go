@@ -15,9 +15,9 @@ import (
 	"phonghop/shared/keypin"
 )
 
-// browserFetch sends requests through the browser's Fetch API, which handles certificates and connections. net/http
-// could do the same, but it links the whole HTTP, TLS and TCP stack (a tenth of the binary), and it waits forever for
-// a stalled body instead of honouring the request's context.
+// browserFetch sends requests through the browser's Fetch API, which handles certificates and connections. net/http's
+// client is not used for two reasons. It links the whole HTTP, TLS and TCP stack, a tenth of the binary. It also waits
+// forever for a stalled response body, even after the request's context has ended.
 type browserFetch struct{}
 
 func newHTTPClient(*keypin.Pin, time.Duration) httpDoer { return browserFetch{} }

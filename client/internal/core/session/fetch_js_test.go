@@ -84,7 +84,8 @@ func TestBrowserFetchReadsWholeBody(t *testing.T) {
 	}
 }
 
-// A stalled response must end with its context, or it would block all later requests.
+// Reading a stalled response must fail when the request's context ends. Otherwise the stalled response would block all
+// later requests.
 func TestBrowserFetchEndsWithItsContext(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
 	defer cancel()

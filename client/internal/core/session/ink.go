@@ -13,8 +13,8 @@ import (
 	"phonghop/shared/replica"
 )
 
-// LiveStroke is a stroke that another user is still drawing. The finished stroke arrives in the layer with the same
-// ID.
+// LiveStroke is a pen stroke that another user is still drawing. When the user finishes, the annotation layer receives
+// the complete stroke, which has the stroke ID of this LiveStroke.
 type LiveStroke struct {
 	// Stroke holds the stroke's properties. Its Ink field is empty, because the points are in Points.
 	Stroke ink.Stroke
@@ -47,7 +47,8 @@ const (
 	maxRememberedOwnStrokeIDs = 16
 )
 
-// inkState is the annotation state that a session holds outside the replica.
+// inkState is the session's temporary annotation state, such as strokes that are still being drawn. It is separate from
+// the replica (the device's copy of the server's state).
 type inkState struct {
 	subscribedLayerByMeeting map[string]meeting.LayerID // subscribed layer, by meeting
 	liveStrokes              map[string][]LiveStroke    // by layer stream
@@ -84,8 +85,8 @@ func (s *Session) SubscribeLayer(meetingID string, layerID meeting.LayerID) {
 	})
 }
 
-// SubmitInk is like Submit for an annotation command on the shared layer or, if private is set, on the user's own
-// notes.
+// SubmitInk is like Submit for an annotation command. The command applies to the document's shared annotation layer or,
+// if private is set, to the user's private notes.
 func (s *Session) SubmitInk(meetingID string, layerID meeting.LayerID, private bool, c meeting.Command) error {
 	stream := inkStreamName(meetingID, layerID)
 	if private {
@@ -106,7 +107,8 @@ func (s *Session) SubmitInk(meetingID string, layerID meeting.LayerID, private b
 	return failure
 }
 
-// enqueue passes a command to the replica to be saved and sent. The caller holds s.mu.
+// enqueue adds a command to the pending commands of the replica (the device's copy of the server's state). The command
+// is then saved and sent. The caller holds s.mu.
 func (s *Session) enqueue(e *effects, meetingID, stream string, c meeting.Command) error {
 	got, err := s.replica.Submit(s.opt.Now(), uuid.NewString(), stream, c)
 	if err == nil {
@@ -205,8 +207,8 @@ func (s *Session) receiveStrokeSegments(stream string, segments []protocol.LiveS
 	s.ink.liveStrokes[stream] = all[max(0, len(all)-maxLiveStrokes):]
 }
 
-// liveStrokeTimeout is how long a stroke that stopped growing stays visible. Its author may have disconnected or
-// cancelled it.
+// liveStrokeTimeout is how long another user's unfinished stroke stays visible after its last segment arrived. Such a
+// stroke may never be finished, because its author may have disconnected or cancelled the stroke.
 const liveStrokeTimeout = 5 * time.Second
 
 // pruneLiveStrokes removes finished and abandoned strokes and returns a copy of the rest. The caller holds s.mu.

@@ -54,7 +54,7 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 		s.submissionsDue, s.takeoverCandidates, s.otherRoomMeetings = list.SubmissionRequests, list.TakeoverCandidates, list.OtherRooms
 		trySignal(s.wakePersistLoop)
 		for id := range s.knownMeetings {
-			// Subscribed meetings are updated by their own streams.
+			// Skip subscribed meetings here, because the server sends their changes through the subscription.
 			if !exists[id] && !s.subscribedMeetings[id] {
 				e.add(s.replica.Evict(id))
 				s.persist.markDirty(protocol.MeetingStream(id))

@@ -8,8 +8,8 @@ import (
 const (
 	// heartbeatInterval is how often the page records that it is running.
 	heartbeatInterval = 2 * time.Second
-	// suspendedPageThreshold is the time without a heartbeat after which the page counts as suspended. It exceeds a
-	// minute, because browsers run a background page's timers only once a minute.
+	// suspendedPageThreshold is the time without a heartbeat after which the web page is considered suspended. The
+	// value must exceed a minute, because browsers run the timers of a background page only once a minute.
 	suspendedPageThreshold = 75 * time.Second
 )
 

@@ -11,8 +11,9 @@ import (
 // addressPollInterval is how often the device's network addresses are checked.
 const addressPollInterval = time.Second
 
-// watchNetwork wakes the session when the device's IP addresses change, so that it notices a lost or new network
-// immediately. If the system hides its addresses, only pings detect the change.
+// watchNetwork wakes the session when the device's IP addresses change, so that the session notices a lost or new
+// network immediately. If the operating system does not reveal the addresses, the session notices a network change only
+// through its pings.
 func (s *Session) watchNetwork() {
 	t := time.NewTicker(addressPollInterval)
 	defer t.Stop()

@@ -24,8 +24,8 @@ const (
 	outboxAdoptionDone                         // deleted, or not usable by this session
 )
 
-// orphanedOutboxLoop looks for the outboxes of closed tabs whenever it is woken. If it finds one, it reconnects, so
-// that the session takes over the commands.
+// orphanedOutboxLoop looks for the outboxes (saved lists of unanswered commands) of closed tabs whenever it is woken.
+// If it finds one, it forces a reconnect, because the session can import those commands only while disconnected.
 func (s *Session) orphanedOutboxLoop() {
 	for {
 		select {
@@ -66,8 +66,8 @@ func (s *Session) claimOrphanedOutboxes() (found bool) {
 	return found
 }
 
-// awaitOutboxOwnerExit waits until the tab that owns an outbox closes. It then locks the outbox if the outbox still
-// exists, which is rare.
+// awaitOutboxOwnerExit waits until the browser tab that uses the given outbox (a saved list of unanswered commands)
+// closes. Usually the outbox no longer exists by then. If it still exists, this session locks it.
 func (s *Session) awaitOutboxOwnerExit(name string) {
 	if !s.opt.ClaimOutbox(s.ctx, name, true) {
 		return
@@ -87,8 +87,9 @@ func (s *Session) awaitOutboxOwnerExit(name string) {
 
 var errNoOutbox = errors.New("outbox not found")
 
-// importOutbox loads a saved outbox into the replica. It leaves an unreadable outbox in the cache, because another
-// client version may be able to read it. It also leaves an outbox that does not fit, until there is space.
+// importOutbox adds the commands of a saved outbox to the session's pending commands. An unreadable outbox stays in the
+// cache, because another client version may be able to read it. An outbox with too many commands also stays in the
+// cache, until the session has room for them.
 func (s *Session) importOutbox(name string) error {
 	data, ok := s.opt.UserCache.Load(name)
 	if !ok {
@@ -110,8 +111,8 @@ func (s *Session) importOutbox(name string) error {
 	return err
 }
 
-// adoptOrphanedOutboxes imports the commands of the closed tabs' outboxes that this session has locked. It must be
-// called while disconnected.
+// adoptOrphanedOutboxes takes over the unanswered commands of closed browser tabs. It imports each outbox of such a tab
+// that this session has locked. It must be called while the session is disconnected.
 func (s *Session) adoptOrphanedOutboxes() {
 	changed := false
 	for _, name := range s.claimedOutboxNames() {

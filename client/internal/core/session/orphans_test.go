@@ -84,7 +84,8 @@ func outboxWith(t *testing.T, ids ...string) []byte {
 	return data
 }
 
-// Exactly one remaining tab sends a closed tab's commands. A running tab's outbox is not touched.
+// When a browser tab closes with unsent commands, exactly one of the remaining tabs sends them. No tab takes over the
+// commands of a tab that is still open.
 func TestOrphanedOutboxIsSentOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
@@ -192,8 +193,8 @@ func assertSentOnce(t *testing.T, f *fakeServer, area *cache.Area) {
 	}
 }
 
-// The browser may release a closed tab's lock after the other tabs have checked it. The other tabs must still take over
-// the closed tab's outbox, online or offline.
+// The browser may release the lock of a closed tab only after the remaining tabs have already tried to acquire that
+// lock. The remaining tabs must still take over the closed tab's unsent commands, whether they are online or offline.
 func TestAdoptsOutboxWhenLockIsReleasedLate(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
@@ -370,8 +371,8 @@ func TestCompletedCommandIsRemovedFromOutbox(t *testing.T) {
 	}
 }
 
-// A refused command must leave the outbox at once. Otherwise it could be resent, and a restarted server could execute
-// it after the user was told that it failed.
+// A refused command must be removed from the saved outbox at once. Otherwise the device could resend the command, and a
+// restarted server could execute it after the user was told that it failed.
 func TestRefusedCommandIsRemovedImmediately(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f, area, l, s := openFirstTab(t)

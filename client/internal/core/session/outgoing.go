@@ -13,8 +13,9 @@ import (
 // position).
 const presenceInterval = 40 * time.Millisecond
 
-// replyTimeout is how long to wait for any message after sending a command before probing the connection. A silent
-// network failure is thus detected within this time plus the probe timeout.
+// replyTimeout is how long the session waits for any message from the server after sending a command. If nothing
+// arrives, the session probes the connection. A silent network failure is therefore detected within replyTimeout plus
+// the probe's timeout.
 const replyTimeout = 2 * time.Second
 
 // conn is one connection and its send queues.
@@ -28,8 +29,8 @@ type conn struct {
 	presenceQueue []protocol.Message // newest message per kind and stream
 }
 
-// queuedMessage is a message that waits to be sent. It may be sent once the outbox is saved up to sequence number
-// requiredSavedSeq.
+// queuedMessage is a message that waits to be sent. It may be sent only after all pending commands up to sequence
+// number requiredSavedSeq have been saved on the device.
 type queuedMessage struct {
 	message          protocol.Message
 	requiredSavedSeq uint64
@@ -55,7 +56,8 @@ func (s *Session) send(messages ...protocol.Message) {
 	trySignal(s.conn.messageQueued)
 }
 
-// sendPresence queues a presence message, replacing an unsent one of the same kind and stream. The caller holds s.mu.
+// sendPresence queues a presence message (a transient update such as the laser pointer position). If an unsent message
+// for this stream and of this kind is already queued, the new message replaces it. The caller holds s.mu.
 func (s *Session) sendPresence(stream string, p protocol.Presence) {
 	if s.conn == nil || !s.replica.IsReady() {
 		return
@@ -131,8 +133,8 @@ func (s *Session) nextOutgoingMessage(c *conn, includePresence bool) (m protocol
 			}
 		}
 	}
-	// Viewport and pointer updates refer to the page set by earlier commands, and the server drops those that arrive
-	// too early.
+	// Send viewport and pointer updates only after all queued commands. Such an update refers to the page that an
+	// earlier command selected, and the server drops an update that arrives before that command.
 	if includePresence && len(c.presenceQueue) > 0 && len(c.queue) == 0 {
 		m = c.presenceQueue[0]
 		c.presenceQueue = c.presenceQueue[1:]

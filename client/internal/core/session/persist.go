@@ -14,8 +14,9 @@ import (
 	"phonghop/shared/replica"
 )
 
-// OutboxRecordName is the name of the cache record with the pending commands. The record exists only while commands
-// are pending. When several client instances share a device, it is the prefix of their outbox names.
+// OutboxRecordName is the name of the cache record that contains the pending commands. The record exists only while
+// commands are pending. When several client instances (browser tabs) share a device, each has a separate record whose
+// name starts with OutboxRecordName.
 const OutboxRecordName = "outbox"
 
 // Cache record names.
@@ -34,8 +35,8 @@ func IsMeetingCached(a *cache.Area, meetingID string) bool {
 	return ok
 }
 
-// restoreRecord is the saved form of the restore report and of the server's epoch, an ID that changes when the server
-// is restored from a backup.
+// restoreRecord is the cache record that stores two values: the report of data lost in a restore from backup, and the
+// server's epoch. The epoch is an ID that changes whenever the server is restored from a backup.
 type restoreRecord struct {
 	Epoch string `json:"epoch"`
 	RestoreReport
@@ -49,8 +50,9 @@ const stateSaveDelay = time.Second
 type persistState struct {
 	outboxSeq      uint64 // sequence number of the last outbox change
 	savedOutboxSeq uint64 // sequence number of the last saved change
-	// hasFinishedCommands is true if the saved outbox still contains completed or rejected commands. A completed
-	// command is removed after the state that includes its effect is saved.
+	// hasFinishedCommands is true if the saved outbox still contains commands that the server has completed or
+	// rejected. A completed command is removed from the outbox only after the meeting state that contains its effect
+	// has been saved.
 	hasFinishedCommands bool
 	// dirtyMeetings holds the IDs of changed meetings; "" stands for the room.
 	dirtyMeetings    map[string]bool
@@ -59,8 +61,9 @@ type persistState struct {
 	saveImmediately       bool
 	saveFailedByDataKind  map[string]bool                // kinds of data whose last save failed
 	adoptionStateByOutbox map[string]outboxAdoptionState // outboxes of other client instances, by name
-	// deferDocumentDeletion means that some cached state was unreadable (e.g. written by another version). Documents
-	// are not deleted until the server has sent the state again.
+	// deferDocumentDeletion means that some cached meeting state was unreadable, for example because another client
+	// version wrote it. Without that state the session cannot tell which documents are still needed, so it deletes none
+	// until the server has sent the state again.
 	deferDocumentDeletion bool
 }
 
@@ -68,7 +71,8 @@ func newPersistState() persistState {
 	return persistState{dirtyMeetings: map[string]bool{}, saveFailedByDataKind: map[string]bool{}, adoptionStateByOutbox: map[string]outboxAdoptionState{}}
 }
 
-// outboxNamesInState returns the sorted names of the other outboxes that are in the given state.
+// outboxNamesInState returns the sorted names of the outboxes of other browser tabs that are in the given adoption
+// state.
 func (k *persistState) outboxNamesInState(state outboxAdoptionState) (names []string) {
 	for name, now := range k.adoptionStateByOutbox {
 		if now == state {
@@ -82,7 +86,7 @@ func (k *persistState) outboxNamesInState(state outboxAdoptionState) (names []st
 func (k *persistState) markOutboxDirty() { k.outboxSeq++ }
 
 func (k *persistState) markDirty(stream string) {
-	// Shared layers are not cached; the server sends them again.
+	// Shared annotation layers are not saved in the cache. The server sends them again at the next subscription.
 	if name, ok := protocol.ParseStream(stream); ok && name.Document == "" {
 		k.dirtyMeetings[name.Meeting] = true
 	}
@@ -164,8 +168,8 @@ func (s *Session) persistLoop() {
 	}
 }
 
-// saveOutbox saves the pending commands and then allows them to be sent, even if the save fails. If includeRemovals is
-// set, it also saves the outbox when the only change is that commands were removed.
+// saveOutbox saves the pending commands and then allows them to be sent, even if the save fails. If the only change is
+// that commands were removed, it saves the outbox only when includeRemovals is set.
 func (s *Session) saveOutbox(includeRemovals bool) {
 	s.mu.Lock()
 	n, count := s.persist.outboxSeq, s.replica.PendingCount()+s.replica.CompletedCommandCount()
@@ -289,7 +293,8 @@ func (s *Session) encodeStateRecord(meetingID string) (name string, data []byte,
 	return meetingRecordPrefix + meetingID, data, err
 }
 
-// resetReplica replaces the replica with an empty one that retains only the pending commands.
+// resetReplica discards the device's copy of the server's state (the replica) and starts with an empty copy. Only the
+// pending commands are kept.
 func (s *Session) resetReplica() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -316,8 +321,8 @@ func (s *Session) resetReplica() {
 	s.rebuildView()
 }
 
-// documentsToRetain lists the documents that the user may have cached: every version of every document in every known
-// meeting.
+// documentsToRetain lists the documents that are allowed to stay in the user's cache: every version of every document
+// in every known meeting.
 func (s *Session) documentsToRetain() (docs documentHashes) {
 	for id := range s.knownMeetings {
 		confirmed, _ := s.replica.ConfirmedMeeting(id)
@@ -340,8 +345,8 @@ func (s *Session) documentsToRetain() (docs documentHashes) {
 
 type documentHashes struct{ all, open []string }
 
-// pruneDocuments deletes cached documents that the user may no longer have. Calls are serialised, so an older list
-// never overwrites a newer one.
+// pruneDocuments deletes the cached documents that the user is no longer allowed to read. Calls run one at a time, so
+// that an older list of allowed documents never overwrites a newer list.
 func (s *Session) pruneDocuments() {
 	s.pruneMu.Lock()
 	defer s.pruneMu.Unlock()

@@ -19,15 +19,16 @@ type fetchState struct {
 	cachedPagesByHash    map[string]map[int]bool
 	progressByHash       map[string]DownloadProgress
 	lastEvictionCount    uint64
-	// prefetchAttemptedParts holds the parts that this session has prefetched, so that evicted or unavailable parts
-	// are not prefetched twice.
+	// prefetchAttemptedParts is the set of document parts that this session has already tried to prefetch. It prevents
+	// a second attempt for a part that was evicted from the cache or is unavailable.
 	prefetchAttemptedParts map[string]bool
-	// firstUntriedPageBySeries holds, for each document and image width, the first page that was not prefetched yet.
-	// It avoids rescanning earlier pages.
+	// firstUntriedPageBySeries maps a document and image width to the first page that the session has not tried to
+	// prefetch yet. The search for the next page starts there instead of at page 1.
 	firstUntriedPageBySeries map[pagesAtWidth]int
 }
 
-// pagesAtWidth identifies a document's pages at one width; width 0 means their text.
+// pagesAtWidth identifies the series of all page images of a document at one width in pixels. Width 0 stands for the
+// page texts instead of images.
 type pagesAtWidth struct {
 	hash  string
 	width int
@@ -205,15 +206,15 @@ func (s *Session) updateProgress() {
 	}
 }
 
-// removeDocument discards the counters of a document that is no longer subscribed.
+// removeDocument discards the download counters of a document that no longer belongs to a subscribed meeting.
 func (f *fetchState) removeDocument(hash string) {
 	delete(f.cachedPagesByHash, hash)
 	maps.DeleteFunc(f.firstUntriedPageBySeries, func(at pagesAtWidth, _ int) bool { return at.hash == hash })
 	maps.DeleteFunc(f.prefetchAttemptedParts, func(key string, _ bool) bool { return strings.HasPrefix(key, hash+"/") })
 }
 
-// meetingLookup returns a meeting's state as confirmed by the server. Pending commands are not applied, because the
-// server cannot serve the documents that they add.
+// meetingLookup returns a meeting's state as confirmed by the server, without the device's pending commands. A pending
+// command may add a document, and the server cannot serve that document until it has executed the command.
 type meetingLookup func(id string) (meeting.State, bool)
 
 // meetingsByPriority lists the subscribed meetings: those in progress first, then by start time.
@@ -237,14 +238,16 @@ func meetingsByPriority(lookup meetingLookup, subscribed map[string]bool) []stri
 	return ids
 }
 
-// itemsByPriority lists a meeting's items from the current one onwards, followed by the earlier ones.
+// itemsByPriority lists a meeting's agenda items in download order: first the current item and the items after it, then
+// the items before it.
 func itemsByPriority(m meeting.State) []meeting.ItemID {
 	at := max(slices.Index(m.Agenda, m.Current), 0)
 	return slices.Concat(m.Agenda[at:], m.Agenda[:at])
 }
 
-// documentsByPriority yields the presented document version and the latest version of every document, in the order in
-// which the user will need them. In each result, the page field holds the page count.
+// documentsByPriority yields the document version that is being presented and the latest version of every document. The
+// documents come in the order in which the user will need them. In each result, the page field holds the document's
+// page count, not a page number.
 func documentsByPriority(lookup meetingLookup, subscribed map[string]bool) iter.Seq[prefetchItem] {
 	return func(yield func(prefetchItem) bool) {
 		for _, id := range meetingsByPriority(lookup, subscribed) {

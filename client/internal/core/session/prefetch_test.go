@@ -190,7 +190,8 @@ func TestPrefetchPausesForForegroundFetch(t *testing.T) {
 	})
 }
 
-// Rescanning a long document before each fetch would take longer than downloading it.
+// The prefetcher must examine each page only once. If it scanned a long document from the start before each download,
+// the scans would take longer than the downloads.
 func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 	const pages = 5000
 	f, ref := newFetchState(), DocumentRef{Meeting: "m", Item: "i", Hash: fakeHash(1)}
@@ -232,7 +233,8 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 	}
 }
 
-// A page may arrive after the server's renderer version changes but before the cached pages are counted again.
+// When the server's renderer version changes, the session counts its cached pages again. The test covers a page
+// download that finishes after the version change but before the recount.
 func TestPageArrivingBeforeRecount(t *testing.T) {
 	f := newFetchState()
 	f.progressByHash = map[string]DownloadProgress{"a": {TotalPages: 2}}

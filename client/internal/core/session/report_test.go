@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A report is sent once per change and again after reconnecting.
+// The device reports its download progress to the server once for each change, and again after it reconnects.
 func TestReportsDownloadProgress(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2, 4)

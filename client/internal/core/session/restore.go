@@ -8,12 +8,12 @@ import (
 	"phonghop/shared/replica"
 )
 
-// RestoreReport describes data that this device had but that the server lost when it was restored from a backup. It is
-// saved until the user dismisses it.
+// RestoreReport describes data that this device had but that the server lost when the server was restored from a
+// backup. The device keeps the report until the user dismisses it.
 type RestoreReport struct {
 	ResentNotes int `json:"notes,omitempty"` // number of the user's own notes that were resent
-	// MissingTitles lists the titles of the lost content. It includes what a secretary had prepared, and the meetings
-	// in which the user had notes.
+	// MissingTitles lists the titles of the content that the server lost. The list covers content that a secretary had
+	// prepared, and lost meetings in which the user had notes.
 	MissingTitles []string `json:"lacks,omitempty"`
 }
 
@@ -63,7 +63,8 @@ func (s *Session) DismissRestoreReport() {
 	})
 }
 
-// reservedOutboxSlots is the number of outbox slots left free for new commands while lost notes are resent.
+// reservedOutboxSlots is the number of places in the queue of pending commands that stay free for the user's new
+// commands. The limit applies while the session resends notes that the server lost in a restore from backup.
 const reservedOutboxSlots = replica.MaxPendingCommands / 2
 
 // resendLostNotes resubmits the notes that the server lost in a restore from backup. The caller holds s.mu.

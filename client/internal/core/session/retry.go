@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// A command is dropped only if it can never succeed. If the server cannot execute commands for now (its disk is full or
-// stalled), they stay on the device and are resent in order.
+// The session drops a command only if the command can never succeed. If the server temporarily cannot execute commands
+// because its disk is full or stalled, the commands stay on the device and are resent in order.
 const (
 	minRetryDelay = 500 * time.Millisecond
 	maxRetryDelay = 10 * time.Second
@@ -18,8 +18,8 @@ type retryState struct {
 	attempts  int
 }
 
-// scheduleRetry schedules a resend of the commands that the server could not execute yet. It reports whether this is
-// the first such failure in a series. The caller holds s.mu.
+// scheduleRetry schedules a resend of the commands that the server could not execute yet. It returns true only for the
+// first of several consecutive failures. The caller holds s.mu.
 func (s *Session) scheduleRetry(code string) (changed bool) {
 	if code == "" || s.retry.scheduled {
 		return false

@@ -44,8 +44,8 @@ type httpDoer interface {
 	CloseIdleConnections()
 }
 
-// NewServer creates a client for an address such as "https://192.168.1.10:8443". If pin has no key yet, the key of the
-// first response is pinned.
+// NewServer creates an HTTP client for a server address such as "https://192.168.1.10:8443". The client accepts only
+// the server key stored in pin. If pin has no key yet, the key of the first server that responds is stored in it.
 func NewServer(baseURL string, pin *keypin.Pin) *Server {
 	return &Server{keyPin: pin, baseURL: baseURL, client: newHTTPClient(pin, callTimeout), transferClient: newHTTPClient(pin, uploadResponseTimeout)}
 }
@@ -81,8 +81,8 @@ func (s *Server) SetToken(token string) {
 	s.token = token
 }
 
-// SetExpectedPerson sets the user that requests must be authenticated as, because browser tabs share one cookie. ""
-// accepts any user.
+// SetExpectedPerson sets the ID of the user that the server must find signed in for each request. The check is needed
+// because browser tabs share one cookie, and another tab may sign in a different user. "" accepts any user.
 func (s *Server) SetExpectedPerson(id string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -149,7 +149,8 @@ func (s *Server) callJSON(ctx context.Context, method, path string, request, res
 	}
 }
 
-// callOnce makes one attempt under reqCtx. ctx is used only to detect cancellation by the caller.
+// callOnce sends the request once, using reqCtx as the request's context. ctx is used only to detect whether the caller
+// cancelled the call.
 func (s *Server) callOnce(ctx, reqCtx context.Context, method, path string, request, result any) error {
 	var body io.Reader
 	if request != nil {

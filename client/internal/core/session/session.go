@@ -22,11 +22,12 @@ type Options struct {
 	Me roster.Person
 	// UserCache is the user's area of the device cache.
 	UserCache *cache.Area
-	// OutboxName is the name of this instance's outbox record. The default is OutboxRecordName.
+	// OutboxName is the name of the cache record in which this client instance (browser tab) saves its pending
+	// commands. The default is OutboxRecordName.
 	OutboxName string
-	// ClaimOutbox tries to lock the named outbox until this client instance exits. It succeeds if the outbox's owner
-	// has exited. If wait is set, it blocks until the owner exits, or returns false when ctx is done. ClaimOutbox is
-	// nil if there are no other instances.
+	// ClaimOutbox tries to lock the outbox (saved pending commands) of another client instance, and keeps the lock
+	// until this instance exits. It succeeds only if the other instance has exited. If wait is set, it blocks until
+	// that instance exits, or returns false when ctx is done. ClaimOutbox is nil if there are no other instances.
 	ClaimOutbox func(ctx context.Context, outbox string, wait bool) bool
 	// DeviceID is the device's random ID. ClientVersion is the client's name and version.
 	DeviceID      string
@@ -211,8 +212,8 @@ func (s *Session) CachedMeeting(meetingID string) (meeting.State, bool) {
 	return s.replica.ConfirmedMeeting(meetingID)
 }
 
-// Submit validates a command locally and queues it for the item's stream, or for the meeting's stream if item is "".
-// It returns a *meeting.Refusal or an *Error.
+// Submit validates a command locally and queues it for sending. The command applies to the given agenda item, or to the
+// whole meeting if item is "". The error is a *meeting.Refusal or an *Error.
 func (s *Session) Submit(meetingID string, item meeting.ItemID, c meeting.Command) error {
 	stream := protocol.MeetingStream(meetingID)
 	if item != "" {
@@ -249,7 +250,8 @@ func (s *Session) sendFollowStatus() {
 	}
 }
 
-// SendViewport broadcasts the presenter's viewport to the item's subscribers. Only the latest one is sent.
+// SendViewport broadcasts the part of the page that the presenter sees to the devices subscribed to the agenda item. If
+// several viewports are waiting to be sent, only the latest is sent.
 func (s *Session) SendViewport(meetingID string, item meeting.ItemID, viewport Viewport) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -276,7 +278,8 @@ func (e *effects) add(o replica.Effects) {
 	e.Presence = append(e.Presence, o.Presence...)
 }
 
-// update runs change under s.mu, applies its effects, and then calls the callbacks without the lock.
+// update runs the change callback while holding s.mu and applies the effects that the callback collected. It then
+// releases the lock and calls the notification callbacks from Options.
 func (s *Session) update(change func(e *effects)) {
 	var e effects
 	s.mu.Lock()
@@ -304,7 +307,8 @@ func (s *Session) notifyChanged() {
 	}
 }
 
-// applyEffects carries out the effects requested by the replica.
+// applyEffects performs the follow-up actions that the replica (the device's copy of the server's state) returned after
+// a change.
 func (s *Session) applyEffects(e replica.Effects) {
 	s.send(e.MessagesToSend...)
 	for _, stream := range e.ChangedStreams {

@@ -57,7 +57,7 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 	})
 }
 
-// A user who sends a command on a silently failed network finds out within seconds.
+// If the network has failed without any error, sending a command makes the session detect the failure within seconds.
 func TestCommandDetectsSilentNetworkFailure(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer()

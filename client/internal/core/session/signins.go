@@ -49,7 +49,8 @@ func (s *Server) Devices(ctx context.Context, id roster.PersonID) (out protocol.
 	return out, s.callJSON(ctx, http.MethodGet, personPath(id)+"/devices", nil, &out)
 }
 
-// ReportDeviceLost reports the device with the given sign-in as lost.
+// ReportDeviceLost tells the server that one of a person's devices has been lost. The device is identified by its
+// sign-in.
 func (s *Server) ReportDeviceLost(ctx context.Context, id roster.PersonID, signInID string) error {
 	return s.callJSON(ctx, http.MethodDelete, personPath(id)+"/devices/"+url.PathEscape(signInID), nil, nil)
 }

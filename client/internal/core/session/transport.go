@@ -13,7 +13,7 @@ type Socket interface {
 	Read() ([]byte, error)
 	// Write sends a message and fails on timeout.
 	Write(data []byte) error
-	// Probe checks that the peer is alive. If it does not respond, Read fails soon.
+	// Probe checks that the peer is alive. If the peer does not respond, Read fails soon afterwards.
 	Probe()
 	// Close closes the connection and unblocks Read and Write.
 	Close()

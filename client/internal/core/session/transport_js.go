@@ -21,7 +21,8 @@ const (
 	probeTimeout     = 5 * time.Second
 )
 
-// Dial opens the WebSocket. It authenticates with a ticket, because browsers cannot set headers on it.
+// Dial opens the WebSocket. Browsers cannot set HTTP headers on a WebSocket request, so Dial first requests a ticket
+// from the server and authenticates with that ticket.
 func (s *Server) Dial(ctx context.Context) (Socket, error) {
 	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
 	defer cancel()

@@ -18,8 +18,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Connection timing. The dial timeout is short, so that a device whose network returns is not stuck in an earlier
-// attempt.
+// Connection timing. The dial timeout is short. Otherwise, when the network comes back, the device would still be
+// waiting for a connection attempt that began during the outage.
 const (
 	dialTimeout      = 2500 * time.Millisecond // allows for two lost TCP packets
 	handshakeTimeout = 15 * time.Second
@@ -34,9 +34,9 @@ func dialTCP(ctx context.Context, network, address string) (net.Conn, error) {
 	return d.DialContext(ctx, network, address)
 }
 
-// newHTTPClient creates a client that talks only to the pinned server and does not follow redirects. It uses HTTP/1.1
-// to avoid head-of-line blocking: a lost packet of a prefetch must not delay the page that the user is waiting for.
-// headerTimeout limits the wait for response headers.
+// newHTTPClient creates a client that accepts only the server with the pinned key and does not follow redirects.
+// headerTimeout limits the wait for response headers. The client uses HTTP/1.1, where parallel requests have separate
+// connections. A lost packet of a background download then cannot delay the page that the user is waiting for.
 func newHTTPClient(p *keypin.Pin, headerTimeout time.Duration) httpDoer {
 	return &http.Client{
 		Transport: &http.Transport{

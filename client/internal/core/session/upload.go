@@ -27,7 +27,7 @@ type UploadFile struct {
 	Size int64 // in bytes, or -1 if unknown
 	// Open opens the file at its start. It is called once or twice per attempt.
 	Open func() (io.ReadCloser, error)
-	// Progress, if not nil, is called with the number of bytes sent so far, from one goroutine at a time. After the
+	// OnProgress, if not nil, is called with the number of bytes sent so far, from one goroutine at a time. After the
 	// last call the server may still be processing the file.
 	OnProgress func(sent int64)
 	// Resume means that an earlier attempt may have left partial data on the server.
@@ -77,8 +77,9 @@ func (f UploadFile) query(offset int64) string {
 	return q.Encode()
 }
 
-// openForResume opens the file and skips the bytes that the server already has. If their hash differs (the file
-// changed, or a power cut damaged the partial upload), it starts from the beginning.
+// openForResume opens the file and skips the bytes that the server already has. It first compares the hash of the
+// server's bytes with the hash of the file's first bytes. If the hashes differ, because the file changed or a power cut
+// damaged the partial upload, it skips nothing.
 func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadCloser, offset int64, err error) {
 	var part protocol.UploadProgress
 	if f.ID != "" && f.Resume {

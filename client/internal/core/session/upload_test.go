@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// An upload resumes only if the server's partial data is a prefix of the same file.
+// An upload resumes only if the partial data on the server equals the beginning of the local file.
 func TestUploadResumes(t *testing.T) {
 	whole := bytes.Repeat([]byte("0123456789"), 1000)
 	sum := func(b []byte) string {

@@ -33,7 +33,8 @@ type Viewport struct {
 	Top, Height float64
 }
 
-// DownloadProgress counts a document's pages that are cached in low resolution (CachedPages) out of all its pages.
+// DownloadProgress is the download status of one document. CachedPages is the number of pages cached in low resolution,
+// and TotalPages is the document's page count.
 type DownloadProgress struct{ CachedPages, TotalPages int }
 
 // IsComplete reports whether every page can be read offline.
@@ -47,7 +48,8 @@ type View struct {
 	// RoomID is the room's ID. Me is the signed-in user.
 	RoomID string
 	Me     roster.Person
-	// Address is the host:port at which other devices reach the room, if it differs from the one this device uses.
+	// Address is the host:port at which other devices reach the room. It is set only if it differs from the address
+	// that this device uses.
 	Address string
 	// StandbyAddress is the host:port of the server that takes over if the primary fails.
 	StandbyAddress string
@@ -79,7 +81,8 @@ type View struct {
 	// has confirmed.
 	Notes       map[string]notes.State
 	NotesLoaded map[string]bool
-	// LiveStrokes holds other users' in-progress strokes, by layer stream.
+	// LiveStrokes holds the pen strokes that other users are still drawing. The key is the stream name of the
+	// annotation layer.
 	LiveStrokes map[string][]LiveStroke
 	Lasers      map[string]Laser // by item stream
 
@@ -100,7 +103,8 @@ type View struct {
 	// while online.
 	CacheFailing bool
 
-	// DownloadProgressByHash holds the download progress of the subscribed meetings' documents, by hash.
+	// DownloadProgressByHash maps the hash of each document in the subscribed meetings to that document's download
+	// progress.
 	DownloadProgressByHash map[string]DownloadProgress
 }
 

@@ -25,7 +25,7 @@ func (v VoteRef) path() string {
 	return "/v1/meetings/" + url.PathEscape(v.Meeting) + "/items/" + url.PathEscape(string(v.Item)) + "/votes/" + url.PathEscape(string(v.Vote))
 }
 
-// FetchVoteDetails fetches the details of a vote that are not in the item's stream.
+// FetchVoteDetails fetches the details of a vote that the server does not send to subscribers of the agenda item.
 func (s *Server) FetchVoteDetails(ctx context.Context, ref VoteRef) (v protocol.VoteView, err error) {
 	return v, s.callJSON(ctx, http.MethodGet, ref.path(), nil, &v)
 }

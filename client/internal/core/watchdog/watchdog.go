@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// Probe checks that one component responds. Ping must return immediately. It must call answered, on any goroutine, once
-// the component has handled the ping.
+// Probe checks that one component responds. Its Ping function must return immediately. When the component has handled
+// the ping, the callback that was passed to Ping must be called, on any goroutine.
 type Probe struct {
 	Component string
 	Ping      func(answered func())
@@ -35,8 +35,8 @@ type probeState struct {
 	hangReported    bool
 }
 
-// Watch probes every second until ctx ends. It calls report once when a component misses maxUnansweredProbeRounds
-// rounds, and once when it recovers.
+// Watch runs the probes every second until ctx ends. It calls the report callback once when a component has not
+// answered for maxUnansweredProbeRounds rounds, and once more when that component answers again.
 func Watch(ctx context.Context, probes []Probe, report func(component string, hung bool)) {
 	all := make([]*probeState, len(probes))
 	for i, q := range probes {

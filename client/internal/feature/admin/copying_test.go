@@ -10,7 +10,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Copying a meeting submits a series of commands: people first, then the remaining items.
+// Copying a meeting submits a series of commands. They add the participants first, and then the agenda items that were
+// not withdrawn.
 func TestCopyMeetingSkipsWithdrawnItems(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 3)

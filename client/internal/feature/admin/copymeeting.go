@@ -43,9 +43,10 @@ func (svc *MeetingService) PreviewCopy(sourceID string) (summary CopySummary, ok
 	return summary, true
 }
 
-// CopyMeeting creates a draft with the people, agenda and optionally the documents of an earlier meeting. It does not
-// copy results, votes, used times, stand-ins or withdrawn items. It uses cached state, so it works offline. If a step
-// is rejected, the partial draft remains and its ID is returned with the error.
+// CopyMeeting creates a draft meeting with the participants, agenda and optionally the documents of an earlier meeting.
+// It does not copy results, votes, the time spent on items, substitute attendees or withdrawn items. It uses cached
+// state, so it works offline. If one of its commands is rejected, the partial draft remains, and the draft's ID is
+// returned with the error.
 func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, withDocuments bool) (id string, err error) {
 	v := svc.device.SessionView()
 	s := v.Meetings[sourceID]
@@ -88,8 +89,8 @@ func (svc *MeetingService) copyContents(meetingID string, v session.View, s meet
 	return nil
 }
 
-// copyItem copies one item, placing it under its parent's copy. Its reporter and audience are limited to participants
-// of the new meeting.
+// copyItem copies one agenda item to the new meeting. A sub-item is placed under the copy of its parent. The item's
+// reporter and audience are copied only if they are participants of the new meeting.
 func (svc *MeetingService) copyItem(meetingID string, s meeting.State, original, parent meeting.ItemID, details meeting.ItemDetails, included map[meeting.PersonID]bool, withDocuments bool) (meeting.ItemID, error) {
 	i := s.Items[original]
 	if !included[details.Reporter] {

@@ -27,8 +27,9 @@ func (svc *MeetingService) UpdateMeeting(meetingID string, f MeetingForm) error 
 	return svc.device.Submit(meetingID, "", meeting.Describe{Description: f.description()})
 }
 
-// DiscardMeeting deletes a draft meeting. The meeting's secretaries can still see the reason. The command is never
-// queued offline, because a colleague might edit the draft meanwhile. done is called once, on any goroutine.
+// DiscardMeeting deletes a draft meeting. The meeting's secretaries can still see the reason for the deletion. The
+// command is never queued while offline, because a colleague might edit the draft before the command arrives. The done
+// callback is called once, on any goroutine.
 func (svc *MeetingService) DiscardMeeting(meetingID, reason string, done func(error)) {
 	command := uuid.NewString()
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
@@ -41,7 +42,8 @@ func (svc *MeetingService) RestoreMeeting(meetingID string) error {
 	return svc.device.Submit(meetingID, "", meeting.Discard{Undo: true})
 }
 
-// AddItem inserts an item before another one, or last among its siblings if before is "".
+// AddItem adds an agenda item in front of the item with the ID in before. If that ID is "", the new item is placed last
+// among its siblings.
 func (svc *MeetingService) AddItem(meetingID string, f ItemForm, before meeting.ItemID) (item meeting.ItemID, err error) {
 	item = meeting.ItemID(uuid.NewString())
 	err = svc.device.Submit(meetingID, "", meeting.AddItem{ID: item, Parent: f.Parent, Before: before, Type: f.Kind, Details: f.details(), Minutes: f.PlannedMinutes,
@@ -57,7 +59,8 @@ func (svc *MeetingService) SetItem(meetingID string, item meeting.ItemID, f Item
 	return svc.device.Submit(meetingID, item, meeting.ChangeItem{ID: item, Type: f.Kind, Details: f.details(), Minutes: f.PlannedMinutes})
 }
 
-// MoveItem moves an item and its sub-items under parent (top level if "") and before another item (last if "").
+// MoveItem moves an agenda item together with its sub-items. The parent argument is the new parent item, or "" for the
+// top level. The item is placed in front of the item with the ID in before, or last if that ID is "".
 func (svc *MeetingService) MoveItem(meetingID string, item, parent, before meeting.ItemID) error {
 	return svc.device.Submit(meetingID, item, meeting.MoveItem{ID: item, Parent: parent, Before: before})
 }
@@ -99,7 +102,8 @@ func (svc *MeetingService) RenameDocument(meetingID string, item meeting.ItemID,
 	return svc.device.Submit(meetingID, item, meeting.RetitleDocument{Item: item, Document: doc, Title: title, Type: kind})
 }
 
-// MoveDocument moves a document before another one of the same item, or last if before is "".
+// MoveDocument changes a document's position within its agenda item. The document is placed in front of the document
+// with the ID in before, or last if that ID is "".
 func (svc *MeetingService) MoveDocument(meetingID string, item meeting.ItemID, doc, before meeting.DocumentID) error {
 	return svc.device.Submit(meetingID, item, meeting.MoveDocument{Item: item, Document: doc, Before: before})
 }
@@ -109,8 +113,8 @@ func (svc *MeetingService) FindDocument(meetingID string, item meeting.ItemID, d
 	return svc.device.SessionView().Meetings[meetingID].Contents[item].Document(doc)
 }
 
-// RestoreDocument restores a removed document with its ID, versions and annotations. It is placed before another
-// document, or last if before is "".
+// RestoreDocument restores a removed document with its ID, versions and annotations. The document is placed in front of
+// the document with the ID in before, or last if that ID is "".
 func (svc *MeetingService) RestoreDocument(meetingID string, item meeting.ItemID, doc meeting.Document, before meeting.DocumentID) error {
 	for n, v := range doc.Versions {
 		var cmd meeting.Command = meeting.ReplaceDocument{Item: item, Document: doc.ID, Hash: v.Hash, Name: v.Name, Pages: v.Pages, Bytes: v.Bytes}
@@ -152,7 +156,8 @@ func (svc *MeetingService) RotatePages(meetingID string, item meeting.ItemID, do
 	}, done)
 }
 
-// SetLatestVersion makes the given content, e.g. an earlier version, the document's latest version.
+// SetLatestVersion makes the given file the document's latest version. The file can be, for example, one of the
+// document's earlier versions.
 func (svc *MeetingService) SetLatestVersion(meetingID string, item meeting.ItemID, doc meeting.DocumentID, v meeting.Version) error {
 	return svc.device.Submit(meetingID, item, meeting.ReplaceDocument{Item: item, Document: doc, Hash: v.Hash, Name: v.Name, Pages: v.Pages, Bytes: v.Bytes})
 }

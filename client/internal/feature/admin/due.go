@@ -14,8 +14,9 @@ const (
 	extraordinaryLeadWorkingDays = 1
 )
 
-// documentDeadline returns the day by which a meeting's documents are due (midnight in the time zone of starts), and
-// the number of working days from that day to the meeting. The day is zero if starts is zero.
+// documentDeadline returns the day by which a meeting's documents are due, and the number of working days from that day
+// to the meeting. The day is given as midnight in the time zone of the meeting's start time. It is zero if the start
+// time is zero.
 func documentDeadline(calendar workday.Calendar, kind string, starts time.Time) (day time.Time, days int) {
 	if starts.IsZero() {
 		return day, 0
@@ -57,8 +58,8 @@ func (c meetingContext) checkLateDocuments(v EditorView) PublishProblem {
 	return out
 }
 
-// checkMissingReporters counts the waiting items without a reporter. Items of kind Other, such as conclusions, need
-// none.
+// checkMissingReporters counts the agenda items that have not started and have no reporter (the person who reports on
+// the item). Items of kind Other, such as conclusions, need no reporter.
 func checkMissingReporters(v EditorView) PublishProblem {
 	out := PublishProblem{MessageKey: "desk.lacking_reporter"}
 	for _, i := range v.Items {

@@ -157,8 +157,8 @@ func checkItems(items []agenda.ItemRow) (noDocuments, tinyAudience PublishProble
 	return noDocuments, tinyAudience
 }
 
-// checkGuestsWithoutItems counts the guests who would see no item, since guests see only the items they are invited
-// to.
+// checkGuestsWithoutItems counts the guests who are not invited to any agenda item. A guest sees only the items that
+// they are invited to, so these guests would see nothing.
 func (c meetingContext) checkGuestsWithoutItems(v EditorView) PublishProblem {
 	out := PublishProblem{MessageKey: "desk.lacking_invitation"}
 	if len(v.Items) == 0 {

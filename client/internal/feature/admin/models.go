@@ -51,12 +51,13 @@ type EditorView struct {
 	// DeadlineWorkingDays is the number of working days from that day to the meeting.
 	DocumentDeadline    time.Time
 	DeadlineWorkingDays int
-	// DocumentDeadlinePassed means that the deadline has passed. DeadlineUncertain means that the year's days off are
-	// unknown, so the user should check the date.
+	// DocumentDeadlinePassed means that the deadline for documents has passed. DeadlineUncertain means that the year's
+	// days off are unknown. The deadline is counted in working days and may then be wrong, so the user should check it.
 	DocumentDeadlinePassed, DeadlineUncertain bool
 	// InvitationResponses summarises the invitation responses.
 	InvitationResponses InvitationResponsesView
-	// Submissions lists the items with requested or pending submissions, overdue ones first.
+	// Submissions lists the agenda items for which documents were requested or for which submitted documents await
+	// review. Overdue items come first.
 	Submissions []ItemSubmissionsRow
 }
 

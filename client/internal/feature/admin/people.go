@@ -111,7 +111,8 @@ func (v PeopleView) Person(id meeting.PersonID) (device.PersonRow, bool) {
 	return v.People[at], true
 }
 
-// SuggestionEntries returns the entries of a suggestion list: the room's own, or else the built-in ones.
+// SuggestionEntries returns the entries of a suggestion list. If the room has customised the list, it returns the
+// customised entries; otherwise it returns the built-in entries.
 func (v PeopleView) SuggestionEntries(list roster.ListName) []string {
 	if own, ok := v.SuggestionLists[list]; ok {
 		return own

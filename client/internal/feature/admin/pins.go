@@ -19,22 +19,23 @@ type PINBatch struct {
 	ErrorCode    string
 	// HandoutPDF has one handout for each person whose PIN was set.
 	HandoutPDF []byte
-	// Finished means that no more updates follow. If DoneCount > 0 but HandoutPDF is nil, RetryPINHandouts can retry.
+	// Finished means that no more progress updates follow. If DoneCount > 0 but HandoutPDF is nil, generating the
+	// handouts failed, and the caller can try again with RetryPINHandouts.
 	Finished bool
 
 	handouts []protocol.PINHandout
 }
 
-// Retry limits: a new PIN is generated if the server rejects one as weak, and the same PIN is resent after a network
-// error.
+// Limits on the attempts to set one person's PIN. If the server rejects a PIN as weak, the next attempt uses a newly
+// generated PIN. After a network error, the next attempt resends the unchanged PIN.
 const (
 	maxWeakPINRetries = 8
 	maxNetworkRetries = 3
 )
 
 // SetPINs sets new PINs one by one and then generates the printable handouts. onProgress is called on a background
-// goroutine after each person and at the end. If an update fails, the person usually keeps the old PIN. If only the
-// response was lost, the PIN has changed and must be set again.
+// goroutine after each person and at the end. If a request fails, the person usually keeps the old PIN. However, if the
+// server accepted the PIN and only its response was lost, the old PIN no longer works and a PIN must be set again.
 func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string, onProgress func(PINBatch)) {
 	all := append([]meeting.PersonID(nil), people...)
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {

@@ -10,9 +10,9 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// AddTaskReviewItem adds an item at the start of the agenda that reviews tasks from earlier meetings of the same kind,
-// with a PDF of the open tasks and their progress. Calling it again updates the PDF. done is called once, on any
-// goroutine; the PDF then appears among the uploads.
+// AddTaskReviewItem adds an item at the start of the agenda for reviewing earlier tasks. It attaches a PDF that lists
+// the open tasks from earlier meetings of this meeting's kind, with their progress. A second call updates the PDF. The
+// done callback is called once, on any goroutine; the PDF then appears among the uploads.
 func (svc *MeetingService) AddTaskReviewItem(meetingID string, done func(item meeting.ItemID, err error)) {
 	kind := svc.device.SessionView().Meetings[meetingID].Kind
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {

@@ -70,9 +70,10 @@ func (c meetingContext) invitationResponses() InvitationResponsesView {
 	return out
 }
 
-// AddStandIn adds a person to the meeting as a stand-in, who attends instead of an absent invitee. The stand-in sees
-// the invitee's unrestricted items and may speak, but cannot vote. The secretary grants access to restricted items
-// separately. The caller passes the whole account, because a new account may not be in the local roster yet.
+// AddStandIn adds a stand-in to the meeting: a person who attends instead of an absent invitee. The stand-in sees the
+// invitee's unrestricted items and may speak, but cannot vote. The secretary grants access to restricted items
+// separately. The caller passes the person's whole account instead of an ID, because a new account may not be in the
+// device's copy of the roster yet.
 func (svc *MeetingService) AddStandIn(meetingID string, absentee meeting.PersonID, account roster.Person) (err error) {
 	s := svc.device.SessionView().Meetings[meetingID]
 	p := meeting.Participant{Person: account.ID, Name: account.Name, Position: account.Position, Unit: account.Unit, Order: account.Order, StandInFor: absentee}

@@ -63,8 +63,8 @@ func yearRows(calendar workday.Calendar, now time.Time) (out []YearDaysOffRow) {
 	return out
 }
 
-// exampleCommitteeSizes are the committee sizes used in examples. "More than half" works out differently for odd and
-// even sizes.
+// exampleCommitteeSizes are the member counts used in the examples of a voting rule. There is one odd and one even
+// count, because a rule such as "more than half" is rounded differently for each.
 var exampleCommitteeSizes = []int{19, 20}
 
 // Rules returns the view model of the voting rules and days off.
@@ -83,7 +83,8 @@ func (svc *RoomService) Rules() RulesView {
 	return out
 }
 
-// RuleRowOf describes a rule, including one that is still being edited.
+// RuleRowOf returns the display row of a voting rule. It also accepts a rule that is still being edited and has not
+// been saved.
 func RuleRowOf(r roster.Rule) RuleRow {
 	p := poll.RuleFromRoster(r)
 	return RuleRow{Rule: r, Name: poll.LiteralPhrase(r.Name), Source: p.SourcePhrase(), Threshold: p.Need.Phrase(p.Base), Examples: p.Examples(exampleCommitteeSizes...)}

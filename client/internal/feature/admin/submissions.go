@@ -62,8 +62,8 @@ func (svc *MeetingService) WithdrawSubmission(meetingID, item, submission string
 	}, done)
 }
 
-// registerSubmission registers an uploaded file as a submission. The upload ID is the command ID, which makes retries
-// idempotent.
+// registerSubmission tells the server that an uploaded file is a submission for an agenda item. It uses the upload's ID
+// as the command ID, so the server executes a retried command only once.
 func registerSubmission(login *device.Login, u *uploadJob, response protocol.UploadResponse) error {
 	return login.Session.Server().SendCommand(login.Context, u.meetingID, u.ID,
 		meeting.Submit{Item: u.Item, Submission: secretariat.SubmissionID(u.ID), Hash: response.Hash, Name: response.Name})
@@ -89,13 +89,14 @@ type SubmissionRow struct {
 	secretariat.Submission
 	SubmitterName string
 	FileName      string
-	// ReplacedDocument is the document that would get this file as a new version, or "" for a new document.
-	// ReplacedDocumentTitle is its title.
+	// ReplacedDocument is the existing document that gets this file as a new version if the submission is accepted. It
+	// is "" if the file would become a new document. ReplacedDocumentTitle is the existing document's title.
 	ReplacedDocument      meeting.DocumentID
 	ReplacedDocumentTitle string
 }
 
-// submissions lists the items with requested or pending submissions: overdue ones first, then in agenda order.
+// submissions lists the agenda items for which documents were requested or for which submitted documents await review.
+// Overdue items come first, and the rest follow in agenda order.
 func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow {
 	today, s := formatDay(c.Now), c.State
 	var out []ItemSubmissionsRow
@@ -153,8 +154,8 @@ func (svc *MeetingService) RemindSubmitter(meetingID string, item meeting.ItemID
 	return svc.device.Submit(meetingID, item, meeting.RemindSubmitter{Item: item})
 }
 
-// AcceptSubmission adds a submission to the item as a new document, or as a new version of the document with the same
-// file name.
+// AcceptSubmission adds a submitted file to the agenda item. If the item already has a document with the submitted
+// file's name, the file becomes a new version of that document. Otherwise it becomes a new document.
 func (svc *MeetingService) AcceptSubmission(meetingID string, item meeting.ItemID, submission secretariat.SubmissionID, title, kind string) error {
 	s := svc.device.SessionView().Meetings[meetingID]
 	p, _ := s.Secretariat[item].Submissions.Find(submission)

@@ -78,8 +78,8 @@ func (svc *MeetingService) uploadDocument(uploadID, meetingID string, item meeti
 	return u.ID
 }
 
-// UploadFile uploads a file that does not belong to a meeting, under a caller-chosen ID. onDone is called on success,
-// on any goroutine. purpose groups uploads for UploadsFor.
+// UploadFile uploads a file that does not belong to a meeting. The caller chooses the upload's ID. The purpose argument
+// is a label by which UploadsFor finds the upload. onDone is called on success, on any goroutine.
 func (svc *MeetingService) UploadFile(uploadID, purpose string, f File, onDone func(response protocol.UploadResponse) error) {
 	u := newUploadJob(uploadID, purpose, "", f)
 	u.onDone = onDone
@@ -149,8 +149,8 @@ func (svc *MeetingService) RetryUpload(uploadID string) {
 	svc.device.MarkChanged()
 }
 
-// startNextUpload starts the next upload if the device is online and none is running. Sequential uploads make the
-// first file usable sooner. The caller holds svc.mu.
+// startNextUpload starts the next upload if the device is online and no upload is running. Files are uploaded one at a
+// time, so that the first file is usable sooner than with parallel uploads. The caller holds svc.mu.
 func (svc *MeetingService) startNextUpload() {
 	login := svc.device.CurrentLogin()
 	if login == nil || svc.device.SessionView().ConnState != session.Live {

@@ -17,8 +17,8 @@ type Upload struct {
 	// MissingGlyphs means that the upload succeeded but some characters do not render correctly. The upload stays
 	// listed until CancelUpload.
 	MissingGlyphs bool
-	// Pages is the page count once Stage is UploadDone. SubstitutedFonts lists the fonts that were replaced; if there
-	// are any, the upload also stays listed.
+	// Pages is the page count once Stage is UploadDone. SubstitutedFonts lists the document's fonts that the server
+	// replaced with other fonts. If it is not empty, the finished upload stays in the upload list as a warning.
 	Pages            int
 	SubstitutedFonts []string
 }

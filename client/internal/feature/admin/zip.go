@@ -29,8 +29,8 @@ const (
 // IsZip reports whether name has the .zip extension.
 func IsZip(name string) bool { return strings.EqualFold(path.Ext(name), ".zip") }
 
-// ListZip lists an archive's files, which are read lazily during upload. Errors have the codes that the server would
-// use. It can be slow, so do not call it on the UI goroutine.
+// ListZip lists the files in a ZIP archive. Their content is read only later, during the upload. A returned error has
+// the code that the server would return for that problem. ListZip can be slow, so do not call it on the UI goroutine.
 func ListZip(archive File) (files []File, err error) {
 	z, end, err := openZip(archive)
 	if err != nil {

@@ -10,12 +10,13 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Service builds the meeting list and agenda views, and caches anchor maps between document versions.
+// Service builds the meeting list and agenda views. It also caches anchor maps, which convert positions in one document
+// version to positions in another.
 type Service struct {
 	device device.Host
 
 	mu sync.Mutex
-	// lastPresentedItem holds the last item that the user presented, by meeting.
+	// lastPresentedItem maps a meeting ID to the last agenda item that the user presented in that meeting.
 	lastPresentedItem map[string]meeting.ItemID
 	anchorMaps        map[[2]string]*anchorMapEntry // keyed by the hashes of the earlier and later version
 	anchorMapCount    int                           // number of maps loaded

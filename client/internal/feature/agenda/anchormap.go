@@ -71,8 +71,9 @@ func (svc *Service) AnchorMapCount() int {
 	return svc.anchorMapCount
 }
 
-// MapPageToVersion maps a page from one version to another. exactPage is the matching page, or 0 if it is uncertain or
-// not loaded yet. nearestPage is the best page at which to continue reading.
+// MapPageToVersion finds the page in one document version that corresponds to a page of another version. exactPage is
+// the matching page; it is 0 if the match is uncertain or the mapping is not loaded yet. nearestPage is the best page
+// at which to continue reading, even without an exact match.
 func (svc *Service) MapPageToVersion(meetingID string, layerID meeting.LayerID, fromVersion, page, toVersion int) (exactPage, nearestPage int) {
 	if fromVersion == toVersion {
 		return page, page
@@ -84,8 +85,8 @@ func (svc *Service) MapPageToVersion(meetingID string, layerID meeting.LayerID, 
 	return m.MapPage(page), m.NearestPage(page)
 }
 
-// PositionInVersionAt maps a position to the version that was the latest at the given time (now, if zero). It returns
-// the position unchanged if there is no certain match.
+// PositionInVersionAt converts a document position to the document version that was the latest at the given time. A
+// zero time means now. If that version has no reliable match for the page, the position is returned unchanged.
 func (svc *Service) PositionInVersionAt(meetingID string, pos Position, when time.Time) Position {
 	d, ok := svc.device.SessionView().Meetings[meetingID].Contents[pos.Item].Document(pos.Place.Document)
 	if !ok || pos.Place.Page == 0 || pos.Place.Version == 0 {

@@ -19,8 +19,8 @@ type CheckInStatus struct {
 // NeedsCheckIn reports whether the user can check in and has not done so.
 func (c CheckInStatus) NeedsCheckIn() bool { return c.CanCheckIn && c.Presence != attendance.Present }
 
-// checkInDelayAfterSitting is how long check-in stays disabled after a sitting ends, so that people who are leaving do
-// not check in to the next sitting.
+// checkInDelayAfterSitting is how long check-in stays disabled after a sitting (one session of a meeting) ends. The
+// delay prevents people who are leaving from checking in to the next sitting by mistake.
 const checkInDelayAfterSitting = 30 * time.Minute
 
 // SittingJustEnded reports whether a sitting ended within checkInDelayAfterSitting.

@@ -50,7 +50,8 @@ func (c MeetingContext) WouldAccept(cmd meeting.Command) bool {
 	return err == nil
 }
 
-// WouldChange reports whether the command would be accepted and produce events.
+// WouldChange reports whether the command would be accepted and would change the meeting's state, that is, produce at
+// least one event.
 func (c MeetingContext) WouldChange(cmd meeting.Command) bool {
 	events, err := meeting.Decide(c.State, meeting.Actor{Person: c.Me, IsAdmin: c.View.Me.Admin}, cmd, c.Now)
 	return err == nil && len(events) > 0
@@ -70,7 +71,8 @@ func (c MeetingContext) Status() Status {
 	return st
 }
 
-// maxMissingTitlesShown is the number of titles that fit in a phone's footer.
+// maxMissingTitlesShown limits how many titles of content lost in a server restore are shown. This many titles fit in
+// the footer of a phone screen.
 const maxMissingTitlesShown = 3
 
 // StatusOf returns the header status for a screen without a meeting.
@@ -187,8 +189,8 @@ func (c MeetingContext) hasUnsentPageTurn() bool {
 	})
 }
 
-// ControlsPresentation reports whether the user turns the pages for everyone. The presenter does so. If the chair is
-// the presenter, a secretary who acts for the chair does so too.
+// ControlsPresentation reports whether the user's page turns apply to everyone. This is true for the presenter. If the
+// chair is the presenter, it is also true for a secretary who acts for the chair.
 func (c MeetingContext) ControlsPresentation(content meeting.Content) bool {
 	if content.Presenter == "" {
 		return false
@@ -226,8 +228,8 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	return out
 }
 
-// phaseKey returns the translation key of the meeting's phase. A meeting is shown as "publishing" until the server
-// acknowledges the command.
+// phaseKey returns the translation key of the meeting's phase. After the user publishes a draft, the phase is shown as
+// "publishing" until the server acknowledges the publish command.
 func (c MeetingContext) phaseKey() string {
 	waits := c.State.Phase == meeting.Published && slices.ContainsFunc(c.View.Outbox, func(p replica.Pending) bool {
 		_, sends := p.Command.(meeting.Publish)
@@ -260,8 +262,8 @@ func ParticipantsByPrecedence(s meeting.State) []meeting.Participant {
 // IsSittingInProgress reports whether a sitting is in progress, including breaks.
 func IsSittingInProgress(p meeting.Phase) bool { return p == meeting.Open || p == meeting.Paused }
 
-// wasNeverOpened reports whether a published meeting was not opened on its scheduled day. It is false for adjourned
-// meetings, because their next date is unknown.
+// wasNeverOpened reports whether a published meeting's scheduled day has passed without the meeting being opened. It is
+// false for an adjourned meeting, because the date on which such a meeting continues is unknown.
 func wasNeverOpened(m MeetingRow, now time.Time) bool {
 	end := m.Ends
 	if end.IsZero() {
@@ -273,8 +275,8 @@ func wasNeverOpened(m MeetingRow, now time.Time) bool {
 // maxSittingDuration is the longest plausible sitting, including one that runs into the night.
 const maxSittingDuration = 12 * time.Hour
 
-// IsSittingLeftOpen reports whether a sitting was left open: it began long ago and the meeting is not scheduled for
-// today.
+// IsSittingLeftOpen reports whether a sitting (one session of a meeting) was apparently never ended. That is the case
+// if the sitting began long ago and the meeting is not scheduled for today.
 func IsSittingLeftOpen(m protocol.MeetingSummary, now time.Time) bool {
 	began := m.Since
 	if began.IsZero() {
@@ -289,7 +291,8 @@ func IsScheduledToday(m protocol.MeetingSummary, now time.Time) bool {
 	return !m.Starts.IsZero() && day(m.Starts) <= day(now) && day(now) <= max(day(m.Starts), day(m.Ends))
 }
 
-// sameDay compares dates in the device's time zone, which is assumed to be the room's.
+// sameDay reports whether a and b fall on one calendar day in the device's time zone. The device is assumed to use the
+// time zone of the meeting room.
 func sameDay(a, b time.Time) bool {
 	ay, am, ad := a.Local().Date()
 	by, bm, bd := b.Local().Date()

@@ -13,12 +13,12 @@ type Invitation struct {
 	CanAnswer bool
 	// Answer is the latest response. Its Reply is "" if there is none.
 	Answer meeting.RSVP
-	// Reminded means that the secretaries sent a reminder for the missing response.
+	// Reminded means that the person has not responded and the secretaries have sent them a reminder.
 	Reminded bool
 }
 
-// AnswerInvitation records whether a person will attend. An empty answer.Person means the user; only secretaries may
-// answer for others.
+// AnswerInvitation records whether a person will attend. If answer.Person is empty, the answer is for the signed-in
+// user. Only secretaries may answer for another person.
 func (svc *Service) AnswerInvitation(meetingID string, answer meeting.GiveRSVP) error {
 	return svc.device.Submit(meetingID, "", answer)
 }

@@ -74,8 +74,8 @@ func (c MeetingContext) HasPendingBallot(item meeting.ItemID, vote meeting.VoteI
 	})
 }
 
-// HasPendingVoteCommand reports whether a command that changes the vote's state is waiting for the server. Such
-// commands are not applied optimistically.
+// HasPendingVoteCommand reports whether a command that changes the vote's state is waiting for the server's answer.
+// Unlike other commands, such a command has no visible effect on the device until the server confirms it.
 func (c MeetingContext) HasPendingVoteCommand(item meeting.ItemID, vote meeting.VoteID) bool {
 	at := struct {
 		item meeting.ItemID

@@ -74,8 +74,9 @@ func recentTakeover(v session.View, m protocol.MeetingSummary, now time.Time) Se
 	return SecretaryTakeover{by.Name, m.TakenOver.At}
 }
 
-// meetingIDToAutoOpen returns the ID of the meeting to open automatically: the only running meeting, or else today's
-// only meeting. It ignores sittings that were left open on an earlier day, and meetings in other rooms.
+// meetingIDToAutoOpen returns the ID of the meeting to open automatically. It selects the running meeting if there is
+// exactly one, or else today's meeting if there is exactly one. It ignores meetings in other rooms, and meetings that
+// began on an earlier day and were never ended.
 func meetingIDToAutoOpen(v MeetingsView) string {
 	at := slices.DeleteFunc(slices.Clone(v.Running), func(m MeetingRow) bool { return m.StaleSitting })
 	if len(at) == 0 {

@@ -11,7 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Server codes map to translation keys, and damaged documents to their titles where known.
+// The server's maintenance alert codes are converted to translation keys. Damaged documents are listed by title if the
+// device knows the title.
 func TestMaintenanceAlerts(t *testing.T) {
 	if got := maintenanceAlerts(session.View{}); got.BackupMessageKey != "" || got.DamagedDocuments > 0 || got.BallotsLost {
 		t.Errorf("with no problems: %+v", got)

@@ -20,9 +20,9 @@ type Status struct {
 	PendingCommands int
 	// CacheFailing means that the cache cannot save data, e.g. because the disk is full.
 	CacheFailing bool
-	// ResentNotes counts the user's notes that were resent after the server was restored from a backup. LostTitles
-	// lists the first few titles that the restore lost, and MoreLostCount counts the other titles. MaintenanceAlerts
-	// lists all of them. DismissRestoreReport clears these fields.
+	// These fields describe the effects of restoring the server from a backup. ResentNotes is the number of the user's
+	// notes that the device sent again. LostTitles lists the first few titles of lost content, and MoreLostCount is the
+	// number of remaining titles; MaintenanceAlerts has the full list. DismissRestoreReport clears these fields.
 	ResentNotes   int
 	LostTitles    string
 	MoreLostCount int
@@ -31,8 +31,8 @@ type Status struct {
 	TotalDocuments, CachedDocuments int
 }
 
-// ConfirmationMessageKey returns the message key that confirms an accepted command: onlineKey when online, otherwise
-// the "will be sent" key.
+// ConfirmationMessageKey returns the translation key of the message shown after a command is accepted. When the device
+// is online, it returns onlineKey. Otherwise it returns the key of a message that says the command will be sent later.
 func (s Status) ConfirmationMessageKey(onlineKey string) (key string) {
 	if s.ConnState != session.Live {
 		return "state.will_send"
@@ -60,13 +60,14 @@ type MeetingRow struct {
 	StaleSitting bool
 	// StartsToday means that the meeting starts today. Unseen means that the user has never viewed the meeting.
 	StartsToday, Unseen bool
-	// Invitation is the user's response. It is read-only if the meeting is not loaded.
+	// Invitation is the user's response to the meeting's invitation. The user cannot change the response while the
+	// meeting is not loaded.
 	Invitation Invitation
 	// TakenOver is set if another secretary recently took over the meeting. It is shown to the meeting's earlier
 	// secretaries.
 	TakenOver SecretaryTakeover
-	// OtherRoom is set if the meeting is in another room. Place then includes the room's name, and Device.SwitchRoom
-	// goes there.
+	// OtherRoom identifies the meeting's room if that is not the current room. The Place field then includes the room's
+	// name. Pass OtherRoom to Device.SwitchRoom to enter that room.
 	OtherRoom protocol.OtherRoom
 }
 
@@ -104,7 +105,8 @@ type ItemRow struct {
 	// item's sub-items.
 	Parent       meeting.ItemID
 	SubItemCount int
-	// Title is empty if the user may not see this restricted item. Show the message TitleKey instead.
+	// Title is empty if the item is restricted and the user may not see it. In that case, show the translation of
+	// TitleKey instead.
 	Title      string
 	TitleKey   string
 	Unit       string
@@ -118,7 +120,8 @@ type ItemRow struct {
 	// Readable means that the user may read the item's documents.
 	Readable bool
 	Audience []meeting.PersonID
-	// AudienceWiderThanParent is true for a sub-item that more people may see than its restricted parent.
+	// AudienceWiderThanParent is true for a sub-item that is visible to people who may not see its restricted parent
+	// item.
 	AudienceWiderThanParent bool
 	PlannedTime             time.Duration // 0 if not planned
 	UsedTime                time.Duration
@@ -137,8 +140,8 @@ type ItemRow struct {
 type MeetingView struct {
 	Status Status
 	ID     string
-	// Exists is false if the meeting is not loaded yet or the user has no access. UnavailableCode is "" in the first
-	// case and the error code in the second.
+	// Exists is false if the meeting is not loaded yet or the user has no access to it. If the user has no access,
+	// UnavailableCode holds the error code; while the meeting is loading, UnavailableCode is "".
 	Exists          bool
 	UnavailableCode string
 

@@ -54,8 +54,9 @@ const (
 type ReadingListView struct {
 	// Updates lists the changes since the user last viewed each meeting, earliest meeting first.
 	Updates []ReadingListEntry
-	// PriorityDocuments lists the documents that the user has not finished reading, for the items on which the user
-	// reports, decides or votes. They are sorted by meeting start, with unopened latest versions first.
+	// PriorityDocuments lists the documents that the user has not finished reading and that belong to items on which
+	// the user reports, decides or votes. They are sorted by the meeting's start time. Within a meeting, documents
+	// whose latest version the user has not opened come first.
 	PriorityDocuments []ReadingListEntry
 }
 
@@ -70,7 +71,8 @@ func (svc *Service) MarkMeetingSeen(meetingID string) {
 	v := svc.device.SessionView()
 	at := NewMeetingContext(v, meetingID, svc.device.Now())
 	if v.NotesLoaded[meetingID] && at.isUpcoming() && (at.lastViewedAt().IsZero() || len(at.updatesSinceLastView()) > 0) {
-		// This fails only if the outbox is full. The updates then stay marked as new.
+		// This call fails only if the queue of pending commands is full. The error is ignored, and the meeting's
+		// changes then stay marked as new.
 		_ = svc.device.SubmitInk(meetingID, meeting.LayerID{}, true, meeting.MarkMeetingSeen{})
 	}
 }

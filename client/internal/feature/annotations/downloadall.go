@@ -45,9 +45,9 @@ type downloadItem struct {
 	title, name string
 }
 
-// DownloadAll saves every document of the meeting that has private annotations to a folder, with those annotations. A
-// failed document does not stop the rest, but repeated network errors do. onProgress is called on any goroutine: at
-// the start, after each document, and at the end with Finished set.
+// DownloadAll saves to a folder every document of the meeting that has private annotations. The saved files include the
+// annotations. DownloadAll continues if one document fails, but stops after repeated network errors. onProgress is
+// called on any goroutine: at the start, after each document, and at the end with Finished set.
 func (svc *Service) DownloadAll(meetingID string, folder Folder, onProgress func(DownloadProgress)) {
 	docs := svc.annotatedDocuments(meetingID)
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {

@@ -13,8 +13,8 @@ const draftRecordPrefix = "typed/"
 // draftSaveDelay is the longest delay before typed text is saved.
 const draftSaveDelay = 200 * time.Millisecond
 
-// draftStore saves unsent text, so that it survives a reload, a closed tab or an empty battery. Drafts are in the
-// user's cache area and are wiped with it.
+// draftStore saves text that the user has typed but not sent, so that the text survives a page reload, a closed tab or
+// an empty battery. The drafts are stored in the user's cache area and are deleted when that area is wiped.
 type draftStore struct {
 	area    *cache.Area
 	writeMu sync.Mutex // held while flushing
@@ -82,14 +82,16 @@ func (t *draftStore) close() {
 	t.flush()
 }
 
-// SaveDraft saves the text of the named input field without blocking. An empty text deletes the draft.
+// SaveDraft saves the text of an input field without blocking. The name argument identifies the field. An empty text
+// deletes the draft.
 func (svc *Service) SaveDraft(name, text string) {
 	if t := svc.currentDrafts(); t != nil {
 		t.set(name, text)
 	}
 }
 
-// LoadDraft returns the saved text of the named input field, even from an earlier run.
+// LoadDraft returns the text that SaveDraft saved under the given field name, even if it was saved in an earlier run of
+// the client.
 func (svc *Service) LoadDraft(name string) string {
 	if t := svc.currentDrafts(); t != nil {
 		return t.get(name)

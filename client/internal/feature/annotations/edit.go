@@ -78,8 +78,9 @@ type EraseResult struct {
 	Remainder []ink.Stroke
 }
 
-// EraseStrokes deletes strokes or replaces them with their remainders. On the shared layer users may change only their
-// own strokes, but the chair may delete anyone's. Strokes that no longer exist are ignored.
+// EraseStrokes deletes strokes, or replaces a partly erased stroke with its remaining pieces. On the shared layer,
+// users may change only the strokes that they drew, but the chair may delete any stroke. Strokes that no longer exist
+// are ignored.
 func (svc *Service) EraseStrokes(meetingID string, target InkTarget, results []EraseResult) (err error) {
 	var edit inkEdit
 	var whole []string
@@ -176,7 +177,8 @@ func (svc *Service) undoOrRedo(meetingID string, selectStacks func(*undoHistory)
 	return err
 }
 
-// submitEdit submits an edit. Strokes that are already deleted stay deleted.
+// submitEdit submits the commands that remove and add the strokes of an edit. A stroke that has already been deleted
+// stays deleted.
 func (svc *Service) submitEdit(meetingID string, target InkTarget, edit inkEdit) (err error) {
 	ids := make([]string, len(edit.removed))
 	for i, s := range edit.removed {
@@ -217,8 +219,8 @@ func (svc *Service) CopyInk(meetingID string, toShared bool) (err error) {
 	return err
 }
 
-// onCommandRefused saves a shared stroke privately if the server rejected it, e.g. because the layer was locked or the
-// presenter changed.
+// onCommandRefused handles a stroke that the server rejected for the shared layer, for example because the layer was
+// locked or the presenter changed. It saves the stroke in the user's private layer instead.
 func (svc *Service) onCommandRefused(r replica.RefusedCommand) bool {
 	add, ok := r.Command.(meeting.AddStroke)
 	name, valid := protocol.ParseStream(r.Stream)

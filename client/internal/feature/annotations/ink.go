@@ -45,7 +45,8 @@ func (svc *Service) SharedInk(meetingID string, pos agenda.Position) InkView {
 	return out
 }
 
-// inkAt returns the annotations at a position, including those moved there from other versions of the document.
+// inkAt returns the annotations on the page at the given position. The result includes strokes that were drawn on other
+// versions of the document and mapped to this page.
 func (svc *Service) inkAt(s meetingContext, pos agenda.Position) InkView {
 	out := s.baseInkView(pos)
 	t := out.Target
@@ -117,8 +118,8 @@ func (c meetingContext) shareDeniedKey(item meeting.ItemID, l ink.Layer) string 
 	return ""
 }
 
-// fillPageSummary sets out.Authors, out.OldestSourceVersion and out.AnnotatedPages. original holds the strokes before
-// they were moved to the displayed document version.
+// fillPageSummary sets out.Authors, out.OldestSourceVersion and out.AnnotatedPages. The argument named original holds
+// the strokes as they were before being mapped to the displayed document version.
 func (c meetingContext) fillPageSummary(out *InkView, original InkView) {
 	older := func(l ink.Layer, id string) {
 		if s, _ := l.Stroke(id); s.Version < out.Target.Version && (out.OldestSourceVersion == 0 || s.Version < out.OldestSourceVersion) {
@@ -239,8 +240,8 @@ func (svc *Service) HideInk(meetingID string, hidden bool) error {
 	return svc.device.SubmitInk(meetingID, t.Layer, false, meeting.HideLayer{Item: t.Layer.Item, Document: t.Layer.Document, On: hidden})
 }
 
-// ClearInk erases all shared strokes on this page. Only the chair may call it. It erases by stroke ID, because strokes
-// from an earlier document version may have another page number in that version.
+// ClearInk erases all shared strokes on the current page. Only the chair may call it. It selects the strokes by ID and
+// not by page number, because a stroke drawn on an earlier document version keeps the page number of that version.
 func (svc *Service) ClearInk(meetingID string) (err error) {
 	v := svc.Ink(meetingID)
 	for part := range slices.Chunk(v.Shared.StrokesOnPage(v.Target.Page), ink.MaxStrokesPerCommand) {
@@ -257,8 +258,9 @@ func newEraseCommand(layerID meeting.LayerID, strokes []ink.Stroke) meeting.Eras
 	return out
 }
 
-// MyNotes lists the pages with the user's private annotations, in agenda order. Each row refers to the document's
-// latest version, or to an earlier version if the latest one has no matching page.
+// MyNotes lists the pages with the user's private annotations, in agenda order. Each row refers to the matching page in
+// the document's latest version. If the latest version has no matching page, the row refers to the earlier version that
+// was annotated.
 func (svc *Service) MyNotes(meetingID string) []NoteRow {
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	all := s.View.Notes[meetingID]

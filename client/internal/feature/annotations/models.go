@@ -77,8 +77,9 @@ func (h PenSettings) WithWidth(width int) PenSettings {
 	return h
 }
 
-// InkTarget is the page and layer to which a stroke is added. The UI reads it when the pen touches the screen and
-// passes it back with the finished stroke. A page turn in between therefore cannot move the stroke to another page.
+// InkTarget is the page and layer to which a stroke is added. The UI reads the target when the pen touches the screen,
+// and passes that target back with the finished stroke. If the page turns while the user draws, the stroke therefore
+// stays on the page where it began.
 type InkTarget struct {
 	Layer    meeting.LayerID `json:"Sheet"`
 	Page     int
@@ -110,11 +111,12 @@ type InkView struct {
 	OpenToAll, Locked, Hidden bool
 	// These fields report which chair actions are enabled.
 	CanOpenToAll, CanLock, CanHide, CanClear bool
-	// OldestSourceVersion is the oldest version that strokes on this page were written on, or 0 if all belong to the
-	// displayed version.
+	// OldestSourceVersion is the oldest document version on which any stroke of this page was drawn. It is 0 if all the
+	// strokes were drawn on the displayed version.
 	OldestSourceVersion int
-	// UnmatchedPages lists the pages of earlier document versions whose strokes could not be moved to the displayed
-	// version and belong near this page. Private pages come first.
+	// UnmatchedPages lists annotated pages of earlier document versions that have no match in the displayed version. It
+	// contains only the pages whose approximate position is near the current page. Pages with private strokes come
+	// first.
 	UnmatchedPages []UnmatchedPage
 	// AnnotatedPages lists the document's pages that have private strokes.
 	AnnotatedPages []int

@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/domain/reanchor"
 )
 
-// UnmatchedPage is a page of an earlier version whose strokes have no certain position in the displayed version. They
-// remain readable in the earlier one.
+// UnmatchedPage is an annotated page of an earlier document version whose strokes cannot be placed reliably in the
+// displayed version. The user can still see the strokes by opening the earlier version.
 type UnmatchedPage struct {
 	Position    agenda.Position // in the earlier version
 	StrokeCount int
@@ -40,9 +40,9 @@ type remappedStroke struct {
 	isCertainMatch   bool
 }
 
-// remapLayerToVersion moves a layer's strokes to their positions in one document version. anchored holds the strokes
-// that were written on that version, and the strokes of earlier versions that have a certain match in it.
-// unanchoredPages lists the pages of the other strokes.
+// remapLayerToVersion maps a layer's strokes to their positions in the given document version. The first result holds
+// the strokes drawn on that version, and the strokes of earlier versions that have a reliable match in that version.
+// The second result lists the pages of the strokes that have no match.
 func (svc *Service) remapLayerToVersion(meetingID string, layerID meeting.LayerID, version int, shared bool, layer ink.Layer) (anchored ink.Layer, unanchoredPages []UnmatchedPage) {
 	if layer.Len() == 0 || svc.device.CurrentLogin() == nil {
 		return layer, nil
@@ -95,7 +95,8 @@ func (svc *Service) remapLayerToVersion(meetingID string, layerID meeting.LayerI
 	return now.remapped, now.unmatchedPages
 }
 
-// anchorMap maps positions from an earlier version to the displayed one, if loaded is set.
+// anchorMap converts positions in an earlier document version to positions in the displayed version. The mapping is
+// valid only if the loaded field is true.
 type anchorMap struct {
 	reanchor.Map
 	loaded bool
@@ -110,8 +111,8 @@ func (l *remappedLayer) cachedStroke(s ink.Stroke) (remappedStroke, bool) {
 	return before, ok && before.source == s
 }
 
-// addUnmatchedStroke counts a stroke that has no match in the displayed document version. Until the page mapping is
-// loaded, the stroke is reported on the page with the same number.
+// addUnmatchedStroke counts a stroke that has no match in the displayed document version. While the page mapping is not
+// loaded, a stroke drawn on page N of an earlier version is reported on page N of the displayed version.
 func addUnmatchedStroke(pages map[meeting.PageRef]*UnmatchedPage, layerID meeting.LayerID, s ink.Stroke, m anchorMap) {
 	at := meeting.PageRef{Document: layerID.Document, Version: s.Version, Page: s.Page}
 	p := pages[at]

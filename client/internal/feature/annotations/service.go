@@ -1,5 +1,6 @@
-// Package annotations is the client side of writing on documents: private and shared strokes, undo, re-anchoring to
-// new versions, and downloading annotated copies. It also saves unsent text drafts.
+// Package annotations is the client side of writing on documents. It handles private and shared strokes, undo, moving
+// annotations to new document versions, and downloading annotated copies. It also saves text that the user has typed
+// but not sent.
 package annotations
 
 import (
@@ -19,7 +20,7 @@ type Service struct {
 
 	mu  sync.Mutex
 	pen PenSettings
-	// sharedLayerPages holds the page on which the user selected the shared layer, by meeting.
+	// sharedLayerPages maps a meeting ID to the page on which the user switched to the shared annotation layer.
 	sharedLayerPages map[string]agenda.Position
 	undoHistories    map[undoHistoryKey]*undoHistory
 	remappedLayers   map[remappedLayerKey]*remappedLayer // cache of re-anchored layers

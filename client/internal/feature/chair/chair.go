@@ -143,9 +143,9 @@ func (c meetingContext) nextStepDuringSitting() Step {
 	return st
 }
 
-// itemAfter returns the next agenda item that still has to be discussed. After the last item it continues with the
-// skipped ones. If after is "", it starts at the beginning. It skips a parent item if after is the parent's last
-// unfinished sub-item.
+// itemAfter returns the next agenda item to discuss after the given item. If the given ID is "", the search starts at
+// the beginning of the agenda. At the end of the agenda, the search continues with earlier items that were skipped. A
+// parent item is not returned if the given item is its last unfinished sub-item.
 func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 	open := func(id meeting.ItemID) bool {
 		st := c.State.Items[id].State
@@ -160,7 +160,8 @@ func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 	return ""
 }
 
-// endsWithSubItem reports whether the item last is the only unfinished sub-item of the item id.
+// endsWithSubItem reports whether ending one sub-item would also finish its parent. id is the parent's ID and last is
+// the sub-item's ID. The result is true if the parent has no other unfinished sub-item.
 func (c meetingContext) endsWithSubItem(id, last meeting.ItemID) bool {
 	return id == c.State.Items[last].Parent && !slices.ContainsFunc(c.State.SubItems(id), func(x meeting.ItemID) bool {
 		st := c.State.Items[x].State

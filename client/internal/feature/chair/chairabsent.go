@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// ChairAbsence describes a sitting in which all chairs are disconnected, so that nobody can lead it. The user is
-// allowed to take over.
+// ChairAbsence describes a meeting in progress in which everyone who can chair it is disconnected, so nobody can lead
+// the meeting. The signed-in user is allowed to take over the chair's work.
 type ChairAbsence struct {
 	Meeting   string
 	ChairName string // name of the presiding chair
@@ -38,7 +38,8 @@ func (svc *Service) ChairAbsence() ChairAbsence {
 	return ChairAbsence{}
 }
 
-// ContinueWithoutChair makes the user the presiding chair or an acting secretary of the meeting.
+// ContinueWithoutChair lets the user lead a meeting whose chair is disconnected. The user becomes either the presiding
+// chair or a secretary who may give the chair's commands.
 func (svc *Service) ContinueWithoutChair(a ChairAbsence) error {
 	me := svc.device.SessionView().Me.ID
 	if a.CanPreside {

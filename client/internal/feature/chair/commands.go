@@ -8,7 +8,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// PerformStep performs a step returned by ConsoleView. It fails with bad_state if the meeting has moved on since.
+// PerformStep performs a step returned by ConsoleView. It fails with the code bad_state if the meeting's state has
+// changed so that the step no longer applies.
 func (svc *Service) PerformStep(meetingID string, step Step) error {
 	now := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now()).nextStepForPhase()
 	if step.command == nil || now.Kind != step.Kind || now.Item != step.Item || now.Vote != step.Vote {
@@ -34,7 +35,8 @@ func (svc *Service) Publish(meetingID string) error {
 	return svc.device.Submit(meetingID, "", meeting.Publish{})
 }
 
-// OpenSitting starts a sitting. If presiding is "", the first chair presides.
+// OpenSitting starts a sitting (one session of the meeting). The presiding argument is the person who chairs the
+// sitting; if it is "", the meeting's first chair does.
 func (svc *Service) OpenSitting(meetingID string, presiding meeting.PersonID) error {
 	return svc.device.Submit(meetingID, "", meeting.OpenSitting{Presiding: presiding})
 }
@@ -89,7 +91,7 @@ func (svc *Service) EndItem(meetingID string, item meeting.ItemID) error {
 	return svc.setItemState(meetingID, item, meeting.Done, "")
 }
 
-// SuspendItem leaves the running item so that it can be resumed later.
+// SuspendItem interrupts the running agenda item without finishing it, so that the item can be resumed later.
 func (svc *Service) SuspendItem(meetingID string, item meeting.ItemID) error {
 	return svc.setItemState(meetingID, item, meeting.Suspended, "")
 }

@@ -7,7 +7,8 @@ import (
 	"phonghop/client/internal/feature/agenda"
 )
 
-// meetingContext extends the shared meeting context with this package's methods.
+// meetingContext wraps agenda.MeetingContext, the snapshot of a meeting as one user sees it, so that this package can
+// define methods on it.
 type meetingContext struct{ agenda.MeetingContext }
 
 func newMeetingContext(v session.View, meetingID string, deviceTime time.Time) meetingContext {

@@ -61,23 +61,23 @@ type UndoTarget struct {
 	Number string
 }
 
-// ConsoleView is the view model of the chair's console. Acting secretaries use it too.
+// ConsoleView is the view model of the chair's console. Secretaries who act for the chair also use this console.
 type ConsoleView struct {
 	agenda.MeetingView
 	// ActingForName is the name of the chair for whom the user acts, or "".
 	ActingForName string
-	// ActsWithoutConsent is true if the user acts for the chair without the chair's consent. CoveringSecretary is the
-	// secretary who does so; the chair sees the name after reconnecting.
+	// ActsWithoutConsent is true if the user gives the chair's commands without the chair's consent. CoveringSecretary
+	// is the name of the secretary who acts without that consent. The chair sees this name after reconnecting.
 	ActsWithoutConsent    bool
 	CoveringSecretary     device.PersonRow
 	NextStep              Step
 	CanUndoSittingOpening bool
-	// Undo is the item that the user just left and can still return to.
+	// Undo is the agenda item that the user has just moved on from and can still return to with ReturnToItem.
 	Undo UndoTarget
 	// CanTakeChair means that the user is eligible to preside and can take the chair.
 	CanTakeChair bool
-	// Quorum is the members' attendance as the roll call shows it. OpeningQuorum is that of the sitting that NextStep
-	// would open; the two differ just after a sitting has ended.
+	// Quorum is the members' attendance as the roll call shows it. OpeningQuorum is the attendance for the sitting (one
+	// session of the meeting) that NextStep would open. The two values differ just after a sitting has ended.
 	Quorum, OpeningQuorum rollcall.Quorum
 	Guests                rollcall.GuestsView
 	Followers             session.FollowerCounts
@@ -98,7 +98,8 @@ type ConsoleView struct {
 	// ReadingAheadForbidden means that readers may not go ahead of the presenter. CanForbidReadingAhead means that the
 	// user can toggle this.
 	ReadingAheadForbidden, CanForbidReadingAhead bool
-	// ActingSecretaries lists the secretaries who may act for the chair. Secretaries lists all of them.
+	// ActingSecretaries lists the secretaries who may act for the chair. Secretaries lists all secretaries of the
+	// meeting.
 	ActingSecretaries []meeting.PersonID
 	Secretaries       []device.PersonRow
 	// HiddenFromProjector means that the projector shows only a neutral message, because the running item is
@@ -129,7 +130,8 @@ type ProjectorView struct {
 	Page         int
 	PageCount    int
 	Viewport     *session.Viewport
-	// Presenter is the presenter's name. PresenterIsReporter means that the agenda names them as the reporter.
+	// Presenter is the name of the person who is presenting. PresenterIsReporter means that the agenda also lists this
+	// person as the item's reporter.
 	Presenter           string
 	PresenterIsReporter bool
 	// Speaker is the name of the person who has the floor.
@@ -153,10 +155,11 @@ type ProjectorView struct {
 	BreakEndsAt time.Time
 	// Mode is what the chair chose to show.
 	Mode meeting.ProjectorView
-	// Seats is the seating plan, if that mode is selected.
+	// Seats is the seating plan. It is set only if the chair chose to show the seating plan (see Mode).
 	Seats rollcall.SeatsView
 	Now   time.Time
 }
 
-// ExpectedAttendee is a person who is expected at a meeting. StandInFor names the person they stand in for, if any.
+// ExpectedAttendee is a person who is expected at a meeting. If this person attends instead of an invitee, StandInFor
+// is the invitee's name.
 type ExpectedAttendee struct{ Name, Position, StandInFor string }

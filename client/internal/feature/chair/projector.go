@@ -38,10 +38,10 @@ func (svc *Service) Projector() ProjectorView {
 // endMessageDuration is how long the projector shows that a meeting or sitting has ended.
 const endMessageDuration = 15 * time.Minute
 
-// pickMeetingForProjector picks the meeting that the projector shows. awaited is true if the meeting's next sitting
-// has not started. If several meetings are in progress, it prefers one in which this projector is a participant, and
-// then the one opened last. It picks a sitting that was left open (see agenda.IsSittingLeftOpen) only if there is no
-// other meeting.
+// pickMeetingForProjector picks the meeting that the projector shows. The awaited result is true if that meeting's next
+// sitting (session) has not started. Among several meetings in progress, it prefers a meeting that lists this projector
+// as a participant, and then the meeting opened last. A meeting that somebody forgot to end (see
+// agenda.IsSittingLeftOpen) is picked only if there is no other meeting.
 func pickMeetingForProjector(list []protocol.MeetingSummary, now time.Time) (m protocol.MeetingSummary, awaited, ok bool) {
 	var running, stale, ended, next []protocol.MeetingSummary
 	for _, m := range list {
@@ -162,8 +162,9 @@ func (c meetingContext) hasStandIn(person meeting.PersonID) bool {
 	return false
 }
 
-// remainingItems returns the open items from the running or next one onwards, followed by skipped ones. Restricted
-// items are redacted until they run, even if the projector may see them, because the whole room reads the agenda.
+// remainingItems returns the unfinished agenda items, starting with the running or next item and ending with earlier
+// items that were skipped. The text of a restricted item is removed until that item runs. This applies even if the
+// projector may see the item, because everyone in the room can read the projected agenda.
 func (c meetingContext) remainingItems() (out []agenda.ItemRow) {
 	s := c.State
 	at := slices.Index(s.Agenda, c.itemAfter(s.Current))

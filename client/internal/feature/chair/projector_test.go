@@ -11,7 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The projector picks the right one of two meetings at any time of day, even if it was just switched on.
+// When two meetings are scheduled, the projector shows the correct meeting for each time of day, even if the projector
+// was just switched on.
 func TestPickMeetingForProjector(t *testing.T) {
 	noon := time.Date(2026, 11, 23, 12, 0, 0, 0, time.Local)
 	at := func(id string, p meeting.Phase, starts, since time.Duration, functions ...string) protocol.MeetingSummary {

@@ -14,8 +14,9 @@ import (
 // itemChangeUndoWindow is how long the chair can return to the previous agenda item after leaving it.
 const itemChangeUndoWindow = time.Minute
 
-// itemUndoState is the saved state of the agenda item that the user just left. Leaving an item clears the speaker
-// queue, dismisses the guests and resets the presenter. This state lets the user undo all three after a wrong tap.
+// itemUndoState is the saved state of the agenda item that the user has just moved on from. Moving on from an item
+// clears the speaker queue, dismisses the item's guests and resets the presenter. The saved state lets the user undo
+// these three effects after tapping the wrong button.
 type itemUndoState struct {
 	meeting      string
 	item         meeting.ItemID
@@ -27,7 +28,8 @@ type itemUndoState struct {
 	guestsInRoom []meeting.PersonID
 }
 
-// submitWithUndo submits a command and saves undo state if the command leaves the running item.
+// submitWithUndo submits a command. If the command moves on from the running agenda item, submitWithUndo also saves
+// that item's state, so that the user can return to the item.
 func (svc *Service) submitWithUndo(meetingID string, item meeting.ItemID, cmd meeting.Command) (err error) {
 	v := svc.device.SessionView()
 	s := v.Meetings[meetingID]
@@ -43,8 +45,8 @@ func (svc *Service) submitWithUndo(meetingID string, item meeting.ItemID, cmd me
 	return nil
 }
 
-// withPreconditions adds the state that the user saw to a command, so that the server can detect a stale command that
-// was queued offline.
+// withPreconditions adds to a command the meeting state that the user saw when giving it. A command that was queued
+// offline may arrive after that state has changed, and the server uses the added state to detect this.
 func withPreconditions(s meeting.State, cmd meeting.Command) meeting.Command {
 	switch c := cmd.(type) {
 	case meeting.SetItemState:
@@ -82,7 +84,8 @@ func captureUndoState(s meeting.State, item meeting.ItemID) itemUndoState {
 	return undo
 }
 
-// undoableItem returns the item that can be returned to now, or "".
+// undoableItem returns the agenda item that the user has just moved on from, if ReturnToItem can still restart it.
+// Otherwise it returns "".
 func (svc *Service) undoableItem(v session.View, meetingID string) meeting.ItemID {
 	svc.mu.Lock()
 	undo := svc.undoState

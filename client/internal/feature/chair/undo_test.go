@@ -12,7 +12,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// A command that was queued offline may arrive after other users have changed the meeting's state.
+// A command that was queued offline may arrive after other users have changed the meeting. The chair's commands
+// therefore include the state that the chair saw, so that the server can detect an outdated command.
 func TestCommandsCarryPreconditions(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)

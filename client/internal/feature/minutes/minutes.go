@@ -42,12 +42,13 @@ type View struct {
 	CanTakeNotes bool
 	// Target is the item for the next note. Its ID is "" for a general note.
 	Target NoteTarget
-	// Speaker is the name of the current speaker. While the user types a note, it is the person who was speaking at the
-	// first keystroke.
+	// Speaker is the name of the current speaker. While the user types a note, Speaker stays the name of the person who
+	// was speaking at the first keystroke.
 	Speaker string
 	// TypingSince is when the user started typing, or zero.
 	TypingSince time.Time
-	// Rows holds the newest notes, up to the requested limit. Total counts all of them.
+	// Rows holds the newest notes, up to the limit passed to NotesView. Total is the number of notes without that
+	// limit.
 	Rows  []NoteRow
 	Total int
 }
@@ -106,7 +107,8 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 	return out
 }
 
-// targetItem returns the chosen item, or else the running one.
+// targetItem returns the agenda item that the next note belongs to: the item with the given ID or, if the ID is "", the
+// running item.
 func (c meetingContext) targetItem(itemID meeting.ItemID) meeting.ItemID {
 	if itemID == "" && c.State.MaySeeSecretariatStream(c.Me, c.State.Current) {
 		return c.State.Current
@@ -142,8 +144,8 @@ func (c meetingContext) newestNoteRows(itemID meeting.ItemID, limit int) (out []
 	return out, total
 }
 
-// itemWithNewestNote returns the item that has the newest note. It breaks ties by the later agenda position, which
-// keeps the order stable.
+// itemWithNewestNote returns the agenda item that has the newest note. If the newest notes of several items have equal
+// times, it picks the item that is later in the agenda, so that the result is deterministic.
 func (c meetingContext) itemWithNewestNote(notesByItem map[meeting.ItemID][]secretariat.Note) (newest meeting.ItemID) {
 	var last time.Time
 	for _, id := range append([]meeting.ItemID{""}, c.State.Agenda...) {
@@ -167,8 +169,9 @@ func (svc *Service) NoteTargets(meetingID string) []NoteTarget {
 	return out
 }
 
-// UpdateNoteDraft must be called whenever the text of the input field changes. The first character sets the note's
-// time and item, and clearing the field resets them. itemID has the same meaning as in NotesView.
+// UpdateNoteDraft must be called whenever the text of the note's input field changes. When the user types the first
+// character, it records the note's time and agenda item. When the field is cleared, it discards both. itemID is the
+// agenda item whose notes are shown, or "" for the whole meeting.
 func (svc *Service) UpdateNoteDraft(meetingID string, itemID meeting.ItemID, text string) {
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	svc.mu.Lock()

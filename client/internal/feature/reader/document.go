@@ -31,8 +31,8 @@ type documentLoadResult struct {
 }
 
 // Document returns the source of a document's pages. If the document's info is not cached, it starts a download and
-// returns nil, nil. Subscribers are notified when the download ends. After a failure it returns the error once, and the
-// next call retries.
+// returns nil, nil. The device notifies its subscribers when the download ends. If the download failed, the next call
+// returns the error, and the call after that starts a new download.
 func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string) (d *Document, err error) {
 	view := svc.device.SessionView()
 	allowed := hasVersion(view.Meetings[meetingID], item, hash) || isOwnSubmission(view.SubmissionsDue, meetingID, item, hash)
@@ -76,7 +76,8 @@ func (svc *Service) document(ref session.DocumentRef, allowed bool) (d *Document
 	return nil, nil
 }
 
-// Signatures returns the digital signatures of a document version, oldest first. Errors are as for Document.
+// Signatures returns the digital signatures of a document version, oldest first. It handles downloads and errors in the
+// same way as Service.Document.
 func (svc *Service) Signatures(meetingID string, item meeting.ItemID, hash string) (all []protocol.Signature, err error) {
 	d, err := svc.Document(meetingID, item, hash)
 	if d == nil {
@@ -108,7 +109,8 @@ func hasVersion(s meeting.State, item meeting.ItemID, hash string) bool {
 	return false
 }
 
-// isOwnSubmission reports whether the user submitted the file, which lets them read it before it is approved.
+// isOwnSubmission reports whether the user submitted the file for an agenda item. A user may read a file that they
+// submitted even before a secretary approves it.
 func isOwnSubmission(requests []protocol.SubmissionRequest, meetingID string, item meeting.ItemID, hash string) bool {
 	return slices.ContainsFunc(requests, func(x protocol.SubmissionRequest) bool {
 		return x.Meeting == meetingID && x.Item == string(item) && slices.ContainsFunc(x.Submissions, func(p protocol.Submission) bool { return p.Hash == hash })
@@ -169,7 +171,8 @@ func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA,
 	return nil, err
 }
 
-// thumbnailFromCache scales down a cached larger image to avoid downloading a thumbnail.
+// thumbnailFromCache makes a page's thumbnail by scaling down a larger cached image of the page, so that the thumbnail
+// need not be downloaded.
 func (d *Document) thumbnailFromCache(page int) (*image.RGBA, bool) {
 	if _, ok := d.session.CachedPageImage(d.ref, page, protocol.WidthThumb); ok {
 		return nil, false

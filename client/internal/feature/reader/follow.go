@@ -7,11 +7,11 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// FollowState tracks whether a reader follows the presenter, and both their positions. It is immutable: methods return
-// the next state. The zero value follows.
-//
-// Turning a page or opening a document stops following. Rejoin, or a recall by the chair, resumes it. The presenter
-// always follows: their page turns are commands that change the presented page and bypass this type.
+// FollowState tracks whether a reader follows the presenter, as well as the reader's and the presenter's positions. It
+// is immutable: methods return the next state. In the zero value, the reader follows. The reader stops following by
+// turning a page or opening a document. Following resumes with ResumeFollowing, or when the chair calls everyone back
+// to the presented page. The presenter always counts as following, because the presenter's page turns are commands that
+// change the presented page and do not go through this type.
 type FollowState struct {
 	stoppedFollowing             bool
 	position                     agenda.Position
@@ -34,8 +34,8 @@ func (f FollowState) IsOffPresentedPage() bool {
 	return f.stoppedFollowing && !f.presentedPosition.IsZero() && f.position != f.presentedPosition
 }
 
-// Update returns the follow state for the meeting's current state. It needs no intermediate states, so a device that
-// was asleep shows the right page immediately.
+// Update returns the follow state that results from the meeting's current state. The result does not depend on meeting
+// states that the device missed, so a device that was asleep shows the right page immediately.
 func (f FollowState) Update(s meeting.State) FollowState {
 	f.presentedPosition = agenda.PresentedPosition(s)
 	if c, ok := s.Contents[s.Current]; ok && s.Current != "" {
@@ -70,7 +70,7 @@ func (f FollowState) Open(to agenda.Position) FollowState {
 	return f
 }
 
-// TurnTo goes to another page of the same document and stops following.
+// TurnTo moves the reader to another page of the open document. The reader then no longer follows the presenter.
 func (f FollowState) TurnTo(page int) FollowState {
 	to := f.position
 	to.Place.Page = page

@@ -6,7 +6,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// codeReadingAheadForbidden is the error code for a page turn beyond the limit set by the chair.
+// codeReadingAheadForbidden is the error code for turning to a page after the presented page while the chair forbids
+// reading ahead.
 const codeReadingAheadForbidden = "together"
 
 // maxAllowedPage returns the last page that the user may open while the chair forbids reading ahead, or 0 for no limit.
@@ -18,8 +19,8 @@ func maxAllowedPage(v session.View, meetingID string, pos agenda.Position) int {
 	return v.Meetings[meetingID].LastReadablePage(v.Me.ID, pos.Item, pos.Place.Document)
 }
 
-// ClampToPage moves a reader who is beyond maxPage back to that page; 0 means no limit. A reader who lands on the
-// presented page follows again.
+// ClampToPage moves a reader who is on a page after maxPage back to maxPage. A maxPage of 0 means no limit. If the move
+// puts the reader on the presented page, the reader follows the presenter again.
 func (f FollowState) ClampToPage(maxPage int) FollowState {
 	if maxPage < 1 || f.position.Place.Page <= maxPage {
 		return f

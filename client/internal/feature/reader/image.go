@@ -77,8 +77,9 @@ func tileFromPageImage(img *image.RGBA, width, column, row int) (*image.RGBA, bo
 	return out, true
 }
 
-// tileFromCoarserTile makes the tile with the given bounds by enlarging part of a lower-resolution tile. levels is the
-// number of zoom levels between the two tiles; each level halves the page width.
+// tileFromCoarserTile makes the tile with the given bounds by enlarging part of a lower-resolution tile. The levels
+// argument is the number of zoom levels between the two tiles. At each lower level, the page is rendered at half the
+// width.
 func tileFromCoarserTile(img *image.RGBA, levels, column, row int, bounds image.Rectangle) (*image.RGBA, bool) {
 	if bounds.Empty() {
 		return nil, false

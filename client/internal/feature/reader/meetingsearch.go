@@ -31,7 +31,8 @@ func (a MeetingFilter) timeRange() (after, before time.Time) {
 	return time.Date(a.Year, 1, 1, 0, 0, 0, 0, time.Local), time.Date(a.Year+1, 1, 1, 0, 0, 0, 0, time.Local)
 }
 
-// Matches reports whether a meeting matches Kind and Year. It ignores Unit, which the meeting list does not have.
+// Matches reports whether a meeting matches the filter's Kind and Year fields. It ignores the Unit field, because the
+// entries of the meeting list contain no units.
 func (a MeetingFilter) Matches(kind string, starts time.Time) bool {
 	return (a.Kind == "" || a.Kind == kind) && (a.Year == 0 || !starts.IsZero() && starts.Local().Year() == a.Year)
 }
@@ -77,10 +78,10 @@ func (svc *Service) OrganizationUnits() (out []string) {
 	return slices.Compact(out)
 }
 
-// FindMeetings starts a search across all meetings that the user may see, replacing the previous one. It uses the
-// server if reachable, and the cache otherwise. Results appear in MeetingSearchResults. The phrase may be empty if the
-// filter has a unit. A phrase without letters or digits ends the search, and fails with the code "invalid" unless it is
-// empty.
+// FindMeetings starts a search across all meetings that the user may see, and cancels the previous search. It searches
+// on the server if the server is reachable, and in the cache otherwise. Results appear in MeetingSearchResults. The
+// phrase may be empty if filter.Unit is set. Otherwise an empty phrase only ends the previous search. A non-empty
+// phrase without letters or digits also ends it, and returns the error code "invalid".
 func (svc *Service) FindMeetings(filter MeetingFilter, phrase string) error {
 	phrase = strings.TrimSpace(phrase)
 	q, ok := text.ParseQuery(phrase)
@@ -102,7 +103,7 @@ func (svc *Service) FindMeetings(filter MeetingFilter, phrase string) error {
 	return nil
 }
 
-// FindMoreMeetings loads the next page of results, if any.
+// FindMoreMeetings loads the next batch of results of the current meeting search, if there is one.
 func (svc *Service) FindMoreMeetings() {
 	svc.mu.Lock()
 	defer svc.device.MarkChanged()
@@ -142,15 +143,16 @@ func (svc *Service) MeetingSearchResults() MeetingSearchView {
 	return v
 }
 
-// matchesUnit reports whether the meeting has an item of the filter's unit that the person may see.
+// matchesUnit reports whether the meeting has an agenda item that belongs to the organisational unit filter.Unit and
+// that the person may see.
 func matchesUnit(s meeting.State, person meeting.PersonID, filter MeetingFilter) bool {
 	q, asked := text.ParseQuery(filter.Unit)
 	return !asked || index.New(s).MatchesUnit(s, person, q)
 }
 
-// removeHiddenHits removes the hits that the person may no longer see. The server gives only one page count for the
-// whole meeting. If any item may have become hidden, removeHiddenHits therefore counts only the listed hits that
-// remain.
+// removeHiddenHits removes the search hits that the person may no longer see. The server reports one total of matching
+// pages for the whole meeting, so the pages of a hidden item cannot be subtracted from it. If any item may have become
+// hidden since the search, removeHiddenHits replaces the total with a count of the remaining listed hits.
 func removeHiddenHits(atSearch, current meeting.State, person meeting.PersonID, m protocol.MeetingMatch) protocol.MeetingMatch {
 	var left []protocol.MeetingHit
 	pages := 0
@@ -210,7 +212,8 @@ func (svc *Service) fetchMeetingResults(search *meetingSearch) {
 	})
 }
 
-// updateMeetingSearch applies change unless the search was cancelled or replaced.
+// updateMeetingSearch runs the change callback to update the search's results. It does nothing if the search was
+// cancelled or replaced by a newer search.
 func (svc *Service) updateMeetingSearch(ctx context.Context, search *meetingSearch, change func()) {
 	svc.mu.Lock()
 	if svc.meetingSearch == search && ctx.Err() == nil {
@@ -220,8 +223,8 @@ func (svc *Service) updateMeetingSearch(ctx context.Context, search *meetingSear
 	svc.device.MarkChanged()
 }
 
-// findMeetingsOffline searches the cached meetings, newest first, and publishes each match. For meetings that are not
-// cached it searches only the list entry.
+// findMeetingsOffline searches the cached meetings, newest first, and adds each match to the results as soon as it is
+// found. For a meeting that is not cached, it searches only the meeting's entry in the meeting list.
 func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session, search *meetingSearch) {
 	svc.updateMeetingSearch(ctx, search, func() { search.view.Offline, search.view.Meetings = true, nil })
 	view := svc.device.SessionView()

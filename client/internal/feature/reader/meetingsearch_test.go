@@ -7,8 +7,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The number of matching pages must exclude an item that became hidden after the search, even if none of its hits was
-// listed.
+// If an agenda item becomes hidden after a search, the number of matching pages must no longer include that item's
+// pages. This applies even if the result list showed no hit from that item.
 func TestPageCountExcludesHiddenItems(t *testing.T) { // [H24a]
 	state := func(restricted bool) meeting.State {
 		return meeting.State{Phase: meeting.Published, People: map[meeting.PersonID]meeting.Participant{"a": {Person: "a"}},

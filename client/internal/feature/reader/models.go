@@ -23,7 +23,8 @@ type View struct {
 	OffPresentedPage      bool
 	IsInPresentedDocument bool
 	Presenting            agenda.PresentationView
-	// Viewport is the presenter's viewport. It is nil unless the user is following and it is known.
+	// Viewport is the part of the page that the presenter sees. It is nil if the user does not follow the presenter, or
+	// if the presenter's viewport is not known.
 	Viewport *session.Viewport
 	// Followers counts who follows the presenter. It is set only for the presenter and the chair.
 	Followers         session.FollowerCounts
@@ -36,8 +37,8 @@ type View struct {
 	CanTakePresenterRole                        bool // become the presenter immediately (chair only)
 	CanReturnAllToPresenter                     bool
 	// ReadingAheadForbidden means that the chair does not let readers go ahead of the presenter. LastAllowedPage is
-	// then the last page that the user may turn to; 0 means no limit. CanForbidReadingAhead means that the user, as
-	// chair, can toggle this.
+	// then the last page that the user may turn to; 0 means no limit. CanForbidReadingAhead means that the user is the
+	// chair and can switch the restriction on or off.
 	ReadingAheadForbidden bool
 	LastAllowedPage       int
 	CanForbidReadingAhead bool

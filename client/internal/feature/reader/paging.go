@@ -20,8 +20,8 @@ func (svc *Service) View(meetingID string) View {
 	return svc.withNavigation(meetingID, out)
 }
 
-// TurnPage moves by delta pages within the document. If the user is presenting and following, the page turns for
-// everyone.
+// TurnPage moves by delta pages within the open document. If the user controls the presentation and follows the
+// presented page, the page turns for everyone.
 func (svc *Service) TurnPage(meetingID string, delta int) error {
 	v := svc.View(meetingID)
 	return svc.goToPage(meetingID, v, v.Page+delta)
@@ -109,8 +109,9 @@ func (svc *Service) ShareViewport(meetingID string, top, height float64) {
 	}
 }
 
-// ProjectorViewportHeight is the fraction of a portrait page that the projector shows at once. The page fills the
-// screen's width, so it is legible from the back row. Landscape pages are shown whole.
+// ProjectorViewportHeight is the fraction of a portrait page's height that the projector shows at once. The projector
+// enlarges such a page to the full screen width, so that it is legible from the back row. Landscape pages are shown
+// whole.
 const ProjectorViewportHeight = 0.35
 
 // IsPresentedPagePortrait reports whether the presented page is taller than it is wide. A page of unknown size counts
@@ -130,8 +131,8 @@ func (svc *Service) IsPresentedPagePortrait(meetingID string) bool {
 	return h > w
 }
 
-// ScrollProjector scrolls the projector to top, a fraction of the page height. It is for presenters who do not have
-// the page on their own screen.
+// ScrollProjector scrolls the page on the projector. The top argument is the new upper edge, as a fraction of the page
+// height. The method is for presenters who do not have the page on their device's screen.
 func (svc *Service) ScrollProjector(meetingID string, top float64) {
 	p := svc.View(meetingID).Presenting
 	if login := svc.device.CurrentLogin(); login != nil && p.UserIsPresenter && !p.Position.IsZero() {

@@ -37,7 +37,8 @@ type Bookmark struct {
 // navigationState is the local navigation state for one meeting. The service's mutex guards it.
 type navigationState struct {
 	backStack, forwardStack []agenda.Position
-	// unsyncedPositions holds the positions that are not synced yet, by document.
+	// unsyncedPositions maps a document to the user's reading position in it. It holds only positions that have not
+	// been sent to the user's other devices yet.
 	unsyncedPositions map[meeting.LayerID]meeting.PageRef
 	syncTimer         *time.Timer
 	syncedAt          time.Time
@@ -53,8 +54,9 @@ func (svc *Service) navigationOf(meetingID string) *navigationState {
 	return p
 }
 
-// schedulePositionSync records a page that the user navigated to and syncs it after a delay, or immediately if the
-// user changed documents. The caller holds svc.mu.
+// schedulePositionSync records the page that the user navigated to, and sends this reading position to the user's other
+// devices after a delay. If the user switched to another document, it sends the position immediately. The caller holds
+// svc.mu.
 func (svc *Service) schedulePositionSync(meetingID string, to agenda.Position) {
 	if to.IsZero() {
 		return
@@ -98,8 +100,9 @@ func (svc *Service) takeUnsyncedPositions(meetingID string) map[meeting.LayerID]
 	return out
 }
 
-// submitPositions submits the positions and ignores errors (full outbox, removed document), since only a reading
-// position is lost. The caller holds syncMu, so that positions are sent in order.
+// submitPositions submits the reading positions as commands. It ignores errors, such as a full command queue or a
+// removed document, because an error loses only a reading position. The caller holds syncMu, so that positions are sent
+// in order.
 func (svc *Service) submitPositions(meetingID string, unsynced map[meeting.LayerID]meeting.PageRef) {
 	for layerID, at := range unsynced {
 		_ = svc.device.SubmitInk(meetingID, layerID, true, meeting.SaveReadingPosition{Item: layerID.Item, PageRef: at})
@@ -128,7 +131,8 @@ func (svc *Service) syncAllPositions(login *device.Login) {
 // LeaveReader syncs the reading position when the user leaves the reader.
 func (svc *Service) LeaveReader(meetingID string) { svc.syncPositions(meetingID) }
 
-// recordNavigation records a move by the user, and adds jumps to the back history. The caller holds svc.mu.
+// recordNavigation records that the user moved to another position. If the move was a jump rather than a turn to an
+// adjacent page, it adds the previous position to the history for GoBack. The caller holds svc.mu.
 func (svc *Service) recordNavigation(meetingID string, from, to agenda.Position) {
 	if to.IsZero() || from == to {
 		return
@@ -150,8 +154,9 @@ func areAdjacentPages(a, b agenda.Position) bool {
 	return a == b && step >= -1 && step <= 1
 }
 
-// LastReadPage returns the page of the latest version that corresponds to where the user last read, on any device and
-// in any version. If that page was removed, it returns the preceding one. The default is 1.
+// LastReadPage returns the page at which the user should continue in the document's latest version. It takes the page
+// that the user last read, on any device and in any version, and maps it to the latest version. If that page was
+// removed, it returns the preceding page. If the user never read the document, it returns 1.
 func (svc *Service) LastReadPage(meetingID string, item meeting.ItemID, doc meeting.DocumentID) int {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
@@ -175,7 +180,7 @@ func (svc *Service) OpenLatestVersion(meetingID string) error {
 	return svc.OpenDocument(meetingID, pos.Item, pos.Place.Document, pos.Place.Version, pos.Place.Page)
 }
 
-// positionInLatestVersion returns the corresponding position in the latest version.
+// positionInLatestVersion returns the position in the document's latest version that corresponds to pos.
 func (svc *Service) positionInLatestVersion(meetingID string, pos agenda.Position) agenda.Position {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
@@ -185,8 +190,9 @@ func (svc *Service) positionInLatestVersion(meetingID string, pos agenda.Positio
 	return pos
 }
 
-// GoBack returns to the position before the last jump. Turning to an adjacent page is not a jump. If the user is
-// presenting and stays within the item, the page is shown to everyone.
+// GoBack returns to the position before the last jump. A jump is any move except turning to an adjacent page. If the
+// user is the presenter and the earlier position is in the same agenda item as the current one, that page is also
+// presented to everyone.
 func (svc *Service) GoBack(meetingID string) error {
 	return svc.navigateHistory(meetingID, func(p *navigationState) (from, to *[]agenda.Position) { return &p.backStack, &p.forwardStack })
 }
@@ -246,8 +252,9 @@ func (svc *Service) SetBookmark(meetingID string, pos agenda.Position, bookmarke
 	return svc.device.SubmitInk(meetingID, agenda.LayerAt(pos), true, meeting.BookmarkPage{Item: pos.Item, PageRef: pos.Place, On: bookmarked})
 }
 
-// bookmarksByPage groups a document's bookmarks by their page in the given version. It includes the bookmarks of
-// earlier versions. Key 0 holds the bookmarks whose page has no certain match in this version. The caller holds svc.mu.
+// bookmarksByPage groups a document's bookmarks, including those set in earlier versions. The map key is the bookmark's
+// page number in the given version. Key 0 holds the bookmarks whose page has no reliable match in that version. The
+// caller holds svc.mu.
 func (svc *Service) bookmarksByPage(meetingID string, layerID meeting.LayerID, version int) map[int][]notes.Position {
 	out := map[int][]notes.Position{}
 	for _, mark := range svc.device.SessionView().Notes[meetingID].Bookmarks(layerID) {
@@ -259,8 +266,9 @@ func (svc *Service) bookmarksByPage(meetingID string, layerID meeting.LayerID, v
 	return out
 }
 
-// Bookmarks lists, in agenda order, the bookmarks in documents that the user may read. Each refers to the document's
-// latest version, or to an earlier version if the latest one has no certain match for the page.
+// Bookmarks lists, in agenda order, the bookmarks in documents that the user may read. Each bookmark refers to the
+// matching page in the document's latest version. If that version has no reliable match, the bookmark refers to the
+// earlier version in which it was set.
 func (svc *Service) Bookmarks(meetingID string) []Bookmark {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
@@ -319,8 +327,9 @@ type legacyBookmark struct {
 	Page     int                `json:"page"`
 }
 
-// migrateLegacyPositions moves positions and bookmarks from the legacy local record to the user's stream once the
-// meeting is fully loaded, then deletes the record. Corrupt or obsolete entries are ignored.
+// migrateLegacyPositions sends to the server the reading positions and bookmarks that earlier client versions stored
+// only on the device. It runs once the meeting is fully loaded, and then deletes the old local record. Corrupt or
+// obsolete entries are ignored.
 func (svc *Service) migrateLegacyPositions(login *device.Login, v session.View) {
 	if v.ConnState != session.Live {
 		return

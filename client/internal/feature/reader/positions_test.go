@@ -14,7 +14,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// A position syncs after a pause and at most every ten seconds. Switching documents syncs immediately.
+// The reading position is sent to the user's other devices after the user has stayed on a page for a while, and at most
+// every ten seconds. When the user switches documents, it is sent immediately.
 func TestPositionSyncIsDebounced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := device.New(device.Options{}) // not signed in
@@ -65,7 +66,8 @@ func TestPositionSyncIsDebounced(t *testing.T) {
 	})
 }
 
-// lockCheckingDevice fails the test if a position is submitted without syncMu, which could reorder positions.
+// lockCheckingDevice is a fake device that fails the test if a reading position is submitted while syncMu is not held.
+// Without that lock, positions could be sent out of order.
 type lockCheckingDevice struct {
 	*devicetest.Device
 	t           *testing.T

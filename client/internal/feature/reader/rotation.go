@@ -8,7 +8,8 @@ import (
 // rotationsRecordName is the cache record of the document rotations.
 const rotationsRecordName = "turns"
 
-// maxSavedRotations limits the saved rotations. At the limit all are cleared, since they are easy to set again.
+// maxSavedRotations limits the number of documents whose rotation is saved. When the limit is reached, all saved
+// rotations are cleared, because the user can easily rotate a document again.
 const maxSavedRotations = 500
 
 // DocumentRotation returns a document's display rotation on this device, in clockwise quarter turns (0 to 3).

@@ -14,7 +14,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// MaxSearchHits limits the listed hits. Beyond it the user should refine the search.
+// MaxSearchHits limits the number of search hits that are listed. If there are more hits, the user should refine the
+// search.
 const MaxSearchHits = 200
 
 // SearchScope limits a search to one item or one document version. The zero value searches the whole meeting.
@@ -90,9 +91,9 @@ type documentSearch struct {
 	unsearchable []UnsearchableDocument
 }
 
-// Search starts a search in a meeting's documents, replacing the previous one. It uses the server if reachable, and the
-// cache otherwise. Results appear in SearchResults. A phrase without letters or digits ends the search, and fails with
-// the code "invalid" unless it is empty.
+// Search starts a search in a meeting's documents and cancels the previous search. It searches on the server if the
+// server is reachable, and in the cache otherwise. Results appear in SearchResults. An empty phrase only ends the
+// previous search. A non-empty phrase without letters or digits also ends it, and returns the error code "invalid".
 func (svc *Service) Search(meetingID string, scope SearchScope, phrase string) error {
 	phrase = strings.TrimSpace(phrase)
 	q, ok := text.ParseQuery(phrase)
@@ -168,7 +169,8 @@ func (svc *Service) runSearch(ctx context.Context, s *session.Session, meetingID
 	})
 }
 
-// updateSearch applies change unless the search was cancelled or replaced.
+// updateSearch runs the change callback to update the search's results. It does nothing if the search was cancelled or
+// replaced by a newer search.
 func (svc *Service) updateSearch(ctx context.Context, meetingID string, search *documentSearch, change func()) {
 	svc.mu.Lock()
 	if svc.searches[meetingID] == search && ctx.Err() == nil {
@@ -283,7 +285,8 @@ func (svc *Service) searchCachedDocument(ctx context.Context, s *session.Session
 // text.
 func isGarbageRune(r rune) bool { return r == unicode.ReplacementChar || unicode.Is(unicode.Co, r) }
 
-// searchPageText searches a page's cached JSON text. A substring check skips most pages without decoding them.
+// searchPageText searches the cached text of one page, which is stored as JSON. It first does a quick substring check
+// on the raw JSON, so that most pages without a match need not be decoded.
 func searchPageText(data []byte, q text.Query) (matches []protocol.PageMatch, blank bool) {
 	raw := string(data)
 	if strings.Contains(raw, `"words":[{`) && !strings.ContainsFunc(raw, isGarbageRune) {

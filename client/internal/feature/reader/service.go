@@ -24,7 +24,8 @@ type Service struct {
 	searches                 map[string]*documentSearch // keyed by meeting ID
 	meetingSearch            *meetingSearch             // nil if there is none
 	navigationByMeeting      map[string]*navigationState
-	// positionsMigratedByMeeting holds the meetings whose legacy positions were migrated.
+	// positionsMigratedByMeeting is the set of IDs of the meetings whose reading positions were already migrated from
+	// the format of earlier client versions.
 	positionsMigratedByMeeting map[string]bool
 	quarterTurnsByHash         map[string]int // by document hash; nil until loaded
 }
@@ -100,8 +101,8 @@ func (svc *Service) CurrentPosition(meetingID string) agenda.Position {
 	return svc.updateFollowState(meetingID).Position()
 }
 
-// navigate changes the reading position and records it in the history. The presented page is not recorded, because it
-// has its own back button.
+// navigate changes the reading position and records the move in the history for GoBack. The presented page is not added
+// to the history, because a separate button returns to that page.
 func (svc *Service) navigate(meetingID string, step func(FollowState) FollowState) {
 	svc.mu.Lock()
 	f := svc.followStates[meetingID]

@@ -10,8 +10,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Tile returns the 512-pixel tile at column x and row y (0-based) of the page rendered at width, which is 3200 times a
-// power of two, up to MaxTileWidth. It may return a low-resolution fallback image together with an error.
+// Tile returns one 512-pixel tile of a zoomed page. x and y are the tile's 0-based column and row. The width argument
+// is the width of the whole rendered page in pixels; it must be 3200 times a power of two, and at most MaxTileWidth. On
+// failure, Tile may return a low-resolution substitute image together with the error.
 func (d *Document) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
 	data, err := d.session.Tile(ctx, d.ref, page, width, x, y)
 	if err == nil {
@@ -33,8 +34,8 @@ func (d *Document) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA
 	return img, err
 }
 
-// isResolutionError reports whether a request for a lower-resolution tile might succeed. This is so if the server does
-// not support the resolution, the page has no more detail, or rendering was too expensive.
+// isResolutionError reports whether a tile request failed in a way that a lower resolution might avoid. This covers
+// three cases: the server does not support the resolution, the page has no more detail, or rendering was too expensive.
 func isResolutionError(err error) bool {
 	code := session.CodeOf(err)
 	return code == protocol.CodeInvalid || strings.HasPrefix(code, "pdf_") && code != "pdf_no_such_page"
@@ -66,7 +67,8 @@ func (d *Document) reduceMaxTileWidth(page, width int) {
 	}
 }
 
-// fallbackTile builds a tile from a cached coarser tile or, failing that, from a cached page image.
+// fallbackTile builds a substitute for a missing tile by enlarging a cached lower-resolution tile. If there is none, it
+// enlarges part of a cached page image.
 func (d *Document) fallbackTile(page, width, x, y int) (*image.RGBA, bool) {
 	for n := 1; width>>n >= protocol.TileWidth; n++ {
 		data, ok := d.session.CachedTile(d.ref, page, width>>n, x>>n, y>>n)

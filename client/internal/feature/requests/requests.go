@@ -20,7 +20,8 @@ type AssistanceRequest struct {
 	secretariat.ServiceRequest
 	Requester device.PersonRow
 	Seat      int // 0 if the person has no seat
-	// RequesterRemoved means that the person is no longer a participant and cannot be sent a reply.
+	// RequesterRemoved is true if the person who made the request is no longer a participant. A reply cannot be sent to
+	// that person.
 	RequesterRemoved bool
 }
 
@@ -33,7 +34,8 @@ type View struct {
 	// first.
 	CanHandleRequests bool
 	OpenRequests      []AssistanceRequest
-	// CanAnnounce means that the user may send announcements. Item is the running item, if the user may see it.
+	// CanAnnounce is true if the user may send announcements. Item is the agenda item in progress; it is set only if
+	// the user may see that item.
 	CanAnnounce bool
 	Item        meeting.ItemID
 }
@@ -84,7 +86,7 @@ func buildView(c agenda.MeetingContext) View {
 	return out
 }
 
-// AnnouncementRecipients lists the people who can be sent a private announcement, by precedence.
+// AnnouncementRecipients lists the people to whom the user can send a private announcement, most senior first.
 func (svc *Service) AnnouncementRecipients(meetingID string) (out []device.PersonRow) {
 	v := svc.device.SessionView()
 	for _, p := range agenda.ParticipantsByPrecedence(v.Meetings[meetingID]) {
@@ -95,12 +97,13 @@ func (svc *Service) AnnouncementRecipients(meetingID string) (out []device.Perso
 	return out
 }
 
-// RequestAssistance sends a request to the secretaries. Only questions have text.
+// RequestAssistance sends a request for assistance to the secretaries. A request carries text only if it is a question.
 func (svc *Service) RequestAssistance(meetingID string, kind secretariat.ServiceKind, text string) error {
 	return svc.device.Submit(meetingID, "", meeting.RequestService{Call: secretariat.ServiceRequestID(uuid.NewString()), Type: kind, Text: text})
 }
 
-// SetRequestState changes a request's state. Secretaries may change any; others may only withdraw their own.
+// SetRequestState changes the state of an assistance request. A secretary may change any request. Other users may only
+// withdraw their own requests.
 func (svc *Service) SetRequestState(meetingID string, request secretariat.ServiceRequestID, state secretariat.ServiceState) error {
 	return svc.device.Submit(meetingID, "", meeting.SetServiceState{Call: request, State: state})
 }

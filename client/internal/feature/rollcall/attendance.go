@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// Quorum is the members' attendance measured against the quorum rule.
+// Quorum compares the number of members who are present with the number that the quorum rule requires.
 type Quorum struct {
 	attendance.Quorum
 	// RuleCitation cites the rule, or is "" if the committee has not entered one.
@@ -30,7 +30,8 @@ type Attendee struct {
 	Presence    attendance.Presence
 	Since       time.Time
 	ArrivedLate bool
-	// InvitationResponse is the invitation response. Only secretaries see its reason.
+	// InvitationResponse is the person's reply to the meeting invitation. Only secretaries see the reason given in the
+	// reply.
 	InvitationResponse meeting.RSVP
 }
 
@@ -73,8 +74,8 @@ func QuorumOf(c agenda.MeetingContext) Quorum {
 	return out
 }
 
-// ListedQuorumOf returns the quorum that the attendance list shows. Unlike QuorumOf, it describes the last sitting for a
-// while after that has ended, and once the meeting is closed.
+// ListedQuorumOf returns the quorum that the attendance list shows. Unlike QuorumOf, it still describes the last
+// sitting for a while after that sitting ends. It also describes the last sitting when the meeting is closed.
 func ListedQuorumOf(c agenda.MeetingContext) Quorum {
 	out := QuorumOf(c)
 	if listsEndedSitting(c) {
@@ -156,7 +157,8 @@ func (svc *Service) RecordPresence(meetingID string, person meeting.PersonID, pr
 	return svc.device.Submit(meetingID, "", meeting.RecordPresence{People: []meeting.PersonID{person}, As: presence, Sitting: svc.Attendance(meetingID).SittingNumber})
 }
 
-// MarkAllPresent records everyone without an entry as present, except those who declined.
+// MarkAllPresent records as present everyone who has no attendance entry yet, except the people who declined the
+// invitation.
 func (svc *Service) MarkAllPresent(meetingID string) error {
 	var who []meeting.PersonID
 	list := svc.Attendance(meetingID)

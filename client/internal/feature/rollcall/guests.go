@@ -12,7 +12,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// GuestRow is a guest of the running item. Presence is their status; "" and attendance.Left mean that they are outside.
+// GuestRow is a guest who is invited to the agenda item in progress. Presence is the guest's attendance status. The
+// values "" and attendance.Left mean that the guest is outside the room.
 type GuestRow struct {
 	device.PersonRow
 	Presence attendance.Presence
@@ -60,7 +61,8 @@ type GuestCall struct {
 	Since         time.Time
 }
 
-// PendingGuestCall returns the item for which the user has been called in.
+// PendingGuestCall returns the pending request, if any, that asks the user to enter the meeting room as a guest for an
+// agenda item.
 func (svc *Service) PendingGuestCall() GuestCall {
 	return guestCallFor(svc.device.SessionView())
 }

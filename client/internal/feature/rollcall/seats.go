@@ -21,7 +21,8 @@ type SeatRow struct {
 	Presence attendance.Presence
 	// IsSpeaking is true if the person is the current speaker and the user is allowed to know that.
 	IsSpeaking bool
-	// IsGuest means that the person is invited to individual items only. The projector does not show this.
+	// IsGuest is true if the person is invited only to some agenda items. The projector screen does not show who is a
+	// guest.
 	IsGuest bool
 }
 

@@ -25,8 +25,8 @@ type FloorView struct {
 	QueueClosed                           bool
 	CanRequestToSpeak, CanWithdrawRequest bool
 	CanRaisePointOfOrder                  bool
-	// CanAddSpeakers means that the user may queue people who raise a hand. CanGiveFloor means that the user acts as
-	// chair.
+	// CanAddSpeakers is true if the user may add other people, who raised a hand, to the speaker queue. CanGiveFloor is
+	// true if the user acts as chair and can let a person speak.
 	CanAddSpeakers, CanGiveFloor bool
 	// The remaining fields are set only if CanAddSpeakers is true.
 	Queue     []QueueEntry
@@ -39,12 +39,13 @@ type FloorView struct {
 type Speaker struct {
 	device.PersonRow
 	Elapsed time.Duration
-	// Remaining is negative once the time is up. It is valid only if HasTimeLimit is set.
+	// Remaining is the speaking time that is left. It is negative after the time limit has passed, and is valid only if
+	// HasTimeLimit is true.
 	Remaining    time.Duration
 	HasTimeLimit bool
 }
 
-// InLastMinute reports whether at most a minute of a limited speech remains.
+// InLastMinute reports whether the speech has a time limit and at most one minute is left.
 func (s Speaker) InLastMinute() bool {
 	return s.HasTimeLimit && s.Remaining <= floor.SpeechEndWarningTime
 }
@@ -70,8 +71,8 @@ func (svc *Service) Floor(meetingID string) FloorView {
 func floorView(c agenda.MeetingContext) FloorView {
 	s := c.State
 	content, known := s.Contents[s.Current]
-	// Return an empty view until the item's stream has loaded, because the user's request to speak could not be shown
-	// before then.
+	// Return an empty view until the events of the agenda item have loaded. Without those events, the view could not
+	// show the user's request to speak.
 	if !known || !agenda.IsSittingInProgress(s.Phase) || !s.MaySeeItem(c.Me, s.Current) {
 		return FloorView{}
 	}
@@ -156,7 +157,8 @@ func (svc *Service) GiveFloor(meetingID string, person meeting.PersonID, makePre
 	})
 }
 
-// ExtendSpeakingTime extends the speaker's time, counting from now if it has already run out.
+// ExtendSpeakingTime gives the current speaker extra time. If the speaker's time has already run out, the extra time
+// starts now.
 func (svc *Service) ExtendSpeakingTime(meetingID string, extra time.Duration) error {
 	s := svc.Floor(meetingID).Speaker
 	limit := s.Elapsed + max(s.Remaining, 0) + extra
@@ -165,7 +167,8 @@ func (svc *Service) ExtendSpeakingTime(meetingID string, extra time.Duration) er
 	})
 }
 
-// EndSpeech ends a person's speech (chair only), or the user's own if person is "".
+// EndSpeech ends the speech of the given person. If person is "", it ends the user's own speech. Only the chair may end
+// another person's speech.
 func (svc *Service) EndSpeech(meetingID string, person meeting.PersonID) error {
 	if person == "" {
 		person = svc.device.SessionView().Me.ID
@@ -173,7 +176,8 @@ func (svc *Service) EndSpeech(meetingID string, person meeting.PersonID) error {
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command { return meeting.EndSpeech{Item: i, Person: person} })
 }
 
-// MoveInQueue moves a queued person before another one, or to the end if before is "". Only the chair may call it.
+// MoveInQueue moves a person within the speaker queue. The before argument is the person who will follow the moved
+// person; "" means the end of the queue. Only the chair may call it.
 func (svc *Service) MoveInQueue(meetingID string, person, before meeting.PersonID) error {
 	return agenda.SubmitToCurrentItem(svc.device, meetingID, func(i meeting.ItemID) meeting.Command {
 		return meeting.MoveFloorRequest{Item: i, Person: person, Before: before}

@@ -25,7 +25,7 @@ type QuestionRow struct {
 
 // QuestionsView is the view model of the running item's open questions.
 type QuestionsView struct {
-	// Enabled means that the meeting accepts questions. CanToggle means that the user can toggle this.
+	// Enabled is true if the meeting accepts questions. CanToggle is true if the user may turn questions on or off.
 	Enabled, CanToggle bool
 	CanAsk             bool
 	// Rows lists the unanswered questions, oldest first. The chair sees all of them; other users see only their own.
@@ -60,7 +60,8 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 	return out
 }
 
-// QuestionAddressees lists the people who can be asked about the running item, starting with its reporter.
+// QuestionAddressees lists the people who can be asked a question about the agenda item in progress. The person who
+// presents the item comes first.
 func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
 	v := svc.device.SessionView()
 	s := v.Meetings[meetingID]

@@ -14,7 +14,7 @@ type Service struct {
 	device device.Host
 
 	mu sync.Mutex
-	// speechLimitByMeeting holds the speech time limit chosen on this device, by meeting.
+	// speechLimitByMeeting maps a meeting ID to the speech time limit that was chosen on this device.
 	speechLimitByMeeting map[string]time.Duration
 }
 

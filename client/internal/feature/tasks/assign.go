@@ -21,8 +21,8 @@ const maxRecentAssignees = 4
 // AssignOptions holds the choices available when assigning a task.
 type AssignOptions struct {
 	CanAssign bool
-	// CanAssignInOwnName means that the user may assign in their own name. OnBehalfOf lists the chairs of the loaded
-	// meetings in which the user is a secretary.
+	// CanAssignInOwnName is true if the user may assign tasks as the assigner. OnBehalfOf lists the people for whom the
+	// user may assign tasks: the chairs of the loaded meetings in which the user is a secretary.
 	CanAssignInOwnName bool
 	OnBehalfOf         []device.PersonRow
 	// People lists everyone on the roster, by rank. RecentAssignees lists the people to whom the user recently assigned
@@ -57,7 +57,8 @@ func (svc *Service) TaskAssignOptions() AssignOptions {
 	return options
 }
 
-// canAssignInOwnName mirrors the server's rule: the user chairs a meeting of the room or is a room secretary.
+// canAssignInOwnName reports whether the user may assign tasks as the assigner. As on the server, the user must chair
+// one of the room's meetings or be a secretary of the room.
 func canAssignInOwnName(v session.View) bool {
 	return v.Me.Admin || slices.ContainsFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Chair)) })
 }
@@ -97,15 +98,16 @@ func (svc *Service) TaskMonthCalendar(month time.Time) MonthCalendar {
 	return d
 }
 
-// assigneeCandidates returns the people who may be suggested as assignees: the whole roster, or only the audience of a
-// restricted item. Assigning to anyone else must be a deliberate choice.
+// assigneeCandidates returns the people who may be suggested as assignees. Normally this is the whole roster. For a
+// task from a restricted agenda item, it is only the people who may see that item; the user must pick anyone else by
+// hand.
 func assigneeCandidates(v session.View, source task.Source) []roster.Person {
 	item := v.Meetings[source.Meeting].Items[source.Item]
 	return slices.DeleteFunc(v.Roster.SortedPeople(), func(p roster.Person) bool { return item.Restricted && !slices.Contains(item.Audience, p.ID) })
 }
 
-// ParseTaskSentence extracts the assignee, helpers and deadline from a sentence being typed about the given source.
-// Values that are not found are empty.
+// ParseTaskSentence extracts the assignee, helpers and deadline from a sentence that the user is typing. The source
+// argument says where the task comes from. Values that are not found are empty.
 func (svc *Service) ParseTaskSentence(sentence string, source task.Source) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string) {
 	v, today := svc.device.SessionView(), svc.today()
 	if all := task.ProposeFromConclusion(sentence, assigneeCandidates(v, source), today); len(all) > 0 {
@@ -114,7 +116,8 @@ func (svc *Service) ParseTaskSentence(sentence string, source task.Source) (assi
 	return "", nil, task.ParseDueDate(sentence, today)
 }
 
-// NewConclusionTask returns an empty draft for an item's conclusion, in the name of the presiding chair.
+// NewConclusionTask returns an empty draft of a task that comes from the conclusion of an agenda item. The draft's
+// assigner is the presiding chair.
 func (svc *Service) NewConclusionTask(meetingID string, item meeting.ItemID) Draft {
 	v := svc.device.SessionView()
 	m := v.Meetings[meetingID]

@@ -36,7 +36,8 @@ type Query struct {
 	Search string
 }
 
-// Group is a group of tasks. Name is the unit or meeting, or "" for tasks that have none.
+// Group is a group of tasks. Name is the name of the organisational unit or meeting that the tasks share, or "" for
+// tasks without one.
 type Group struct {
 	Name         string
 	Rows         []Row

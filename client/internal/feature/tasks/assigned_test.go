@@ -13,7 +13,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Changes by others stay unread until viewed, even across restarts. On a new device, old changes count as read.
+// A task that another person changed stays unread until the user views it, even after the app restarts. On a new
+// device, earlier changes are treated as already read.
 func TestUnreadTasks(t *testing.T) {
 	v := sampleView()
 	d := devicetest.New(t, v, now)

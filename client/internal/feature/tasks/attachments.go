@@ -46,8 +46,8 @@ func (svc *Service) onLoginStart(*device.Login) {
 	svc.attachments = map[string]*stepAttachments{}
 }
 
-// AttachToStep starts uploading a file for a step that is being composed. stepKey is a local key chosen by the caller.
-// Files beyond task.MaxFiles are ignored.
+// AttachToStep starts uploading a file for a task step, such as a progress report, that the user is still writing. The
+// caller chooses stepKey to identify the step locally. Files beyond task.MaxFiles are ignored.
 func (svc *Service) AttachToStep(stepKey string, f admin.File) {
 	id := uuid.NewString()
 	svc.mu.Lock()
@@ -158,7 +158,7 @@ func (svc *Service) onUploaded(stepKey, uploadID string, response protocol.Uploa
 	svc.sendIfReady(stepKey)
 }
 
-// sendIfReady sends a waiting step once all its files are uploaded.
+// sendIfReady sends a task step that was waiting for its attachments, if all of them are now uploaded.
 func (svc *Service) sendIfReady(stepKey string) {
 	svc.mu.Lock()
 	p := svc.attachments[stepKey]

@@ -25,7 +25,8 @@ func (s *fakeUploader) UploadFile(uploadID, _ string, f admin.File, onDone func(
 func (s *fakeUploader) UploadsFor(string) []admin.Upload { return s.uploads }
 func (s *fakeUploader) CancelUpload(string)              {}
 
-// A step is sent once, when its last file is uploaded. A rejected step can be sent again.
+// A task step, such as a progress report, is sent exactly once, after its last attachment is uploaded. If the step is
+// rejected, the user can send it again.
 func TestStepIsSentAfterItsUploads(t *testing.T) {
 	d, files := devicetest.New(t, sampleView(), now), &fakeUploader{}
 	a := New(d, files)

@@ -15,7 +15,7 @@ type HistoryEntry struct {
 	AuthorName, OnBehalfOfName string
 }
 
-// Origin is the source of a task, as far as the user may see it.
+// Origin describes the meeting or document from which a task came. It contains only what the user may see.
 type Origin struct {
 	// Title is the meeting's title, or "" if the user did not take part. Document is the source document's reference.
 	Title, Document string
@@ -37,7 +37,8 @@ func (svc *Service) TaskHistory(id task.ID) []HistoryEntry {
 	return out
 }
 
-// personName returns a person's name from the roster, or from the task if they have left the room.
+// personName returns a person's name from the room's roster. If the person was removed from the roster, it returns the
+// name stored in the task.
 func personName(v session.View, t task.Task, person meeting.PersonID) string {
 	if p, exists := v.Roster.People[person]; exists {
 		return p.Name

@@ -30,8 +30,8 @@ func (m *readState) changeCount() int {
 	return m.changeCounter
 }
 
-// savedReadState is the stored form of readState. Tasks without an entry count as seen at Since, when the user first
-// used this device.
+// savedReadState is the stored form of readState. Since is the time when the user first used this device. A task
+// without an entry is treated as last seen at that time.
 type savedReadState struct {
 	Since          time.Time             `json:"since"`
 	AnnouncedUntil time.Time             `json:"told,omitzero"` // time of the last change that triggered an alert

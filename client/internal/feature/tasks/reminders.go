@@ -20,8 +20,8 @@ type Reminder struct {
 	WorkingDaysFromDeadline int
 }
 
-// Reminders returns the reminders that became due since the last MarkRemindersShown on this device, most urgent first.
-// On a new device they start the next morning.
+// Reminders returns the reminders that became due since the last call of MarkRemindersShown on this device, most urgent
+// first. A new device returns no reminders until the next morning.
 func (svc *Service) Reminders() []Reminder {
 	v, login := svc.device.SessionView(), svc.device.CurrentLogin()
 	if login == nil || !v.TasksLoaded {

@@ -8,8 +8,8 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// TaskReport fetches a list of the user's tasks and of those from meetings that they prepare or may chair. format is
-// "xlsx", "pdf" or "docx". done is called once, on any goroutine.
+// TaskReport fetches a report that lists the user's tasks and the tasks from meetings that the user prepares or may
+// chair. format is "xlsx", "pdf" or "docx". done is called once, on any goroutine.
 func (svc *Service) TaskReport(format string, filter session.TaskFilter, done func(data []byte, err error)) {
 	device.Fetch(svc.device, done, func(ctx context.Context, s *session.Server) ([]byte, error) { return s.TaskList(ctx, format, filter) })
 }

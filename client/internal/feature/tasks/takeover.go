@@ -5,8 +5,8 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// canTakeOver reports whether a person may replace a task's assigner. The assignee may not, so nobody approves their
-// own work.
+// canTakeOver reports whether a person may become the new assigner of a task. The assigner approves the result, so the
+// assignee may not take this role: nobody may approve their own work.
 func canTakeOver(t task.Task, who roster.Person) bool {
 	return who.Admin && !t.Assigner.RemovedAt.IsZero() && t.Assignee.Person != who.ID
 }

@@ -32,7 +32,8 @@ type Row struct {
 	// assigner.
 	CanTakeOver bool
 	Subtasks    []task.ID
-	// HasUnsentCommand means that a command for this task is still pending.
+	// HasUnsentCommand is true if the user issued a command for this task and the server has not confirmed the command
+	// yet.
 	HasUnsentCommand bool
 	// HasUnseenChange means that someone else changed the task since the user last viewed it on this device.
 	HasUnseenChange bool
@@ -43,7 +44,8 @@ type Row struct {
 type Board struct {
 	Loaded                         bool // whether the tasks have been loaded
 	AssignedToUser, AssignedByUser []Row
-	// NeedsActionCount and OverdueCount count open tasks in both lists. UnseenCount counts the rows with unseen changes.
+	// NeedsActionCount is the number of open tasks on the board that wait for the user. OverdueCount is the number of
+	// open tasks past their deadline. UnseenCount is the number of rows with changes that the user has not seen.
 	NeedsActionCount, OverdueCount, UnseenCount int
 }
 
@@ -81,7 +83,7 @@ func (svc *Service) Board() Board {
 	return b
 }
 
-// cachedBoard memoises the board, because screens request it often.
+// cachedBoard stores the most recently computed Board for reuse, because screens request the board often.
 type cachedBoard struct {
 	key   boardCacheKey
 	board Board
@@ -310,12 +312,14 @@ func (svc *Service) AnswerTaskQuestion(id task.ID, text string) error {
 	return svc.device.SubmitTask(task.Answer{Ref: task.Ref{Task: id}, Message: newStepMessage(text, nil)})
 }
 
-// SetTaskDeadline sets the deadline. If the user is the assignee, it requests the change and text gives the reason.
+// SetTaskDeadline sets a task's deadline. If the user is the assignee, the call only asks the assigner to change the
+// deadline, and text gives the reason.
 func (svc *Service) SetTaskDeadline(id task.ID, dueDate, text string) error {
 	return svc.device.SubmitTask(task.SetDue{Ref: task.Ref{Task: id}, Step: newStepID(), Due: dueDate, Text: text, IssuedAt: svc.now()})
 }
 
-// ReassignTask changes the assignee, or requests the change with a reason.
+// ReassignTask gives a task to a new assignee. If the user is the current assignee, the call only asks for this change,
+// with a reason.
 func (svc *Service) ReassignTask(id task.ID, assignee meeting.PersonID, text string) error {
 	return svc.device.SubmitTask(task.Reassign{Ref: task.Ref{Task: id}, Step: newStepID(), To: task.Party{Person: assignee}, Text: text})
 }

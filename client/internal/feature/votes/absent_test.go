@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// To decide who is absent, a manual override counts first, then the attendance list, and then whether the person's
-// device is connected.
+// Three sources decide whether a voter is absent. A manual override has the highest priority, then the attendance list,
+// and last whether the voter's device is connected.
 func TestAbsenteesWhenVoteOpens(t *testing.T) {
 	m := agendatest.New(t)
 	for _, id := range []meeting.PersonID{"dead", "left", "came", "never", "silent", "hand"} {
@@ -31,8 +31,8 @@ func TestAbsenteesWhenVoteOpens(t *testing.T) {
 	if want := []meeting.PersonID{"hand", "left", "never", "silent"}; !slices.Equal(got, want) {
 		t.Errorf("absent are %v, want %v", got, want)
 	}
-	// If it is unknown which devices are connected, a person without an attendance entry is absent, provided that
-	// someone else has an entry.
+	// Here it is unknown which devices are connected. A person without an attendance entry is then treated as absent,
+	// but only if attendance was recorded for someone else.
 	got = mc.currentAbsentees(v, mc.State.CurrentVoterRoll("1", v.Plan), voteStatus{}, nil)
 	if want := []meeting.PersonID{"came", "left", "never", "ngan", "silent"}; !slices.Equal(got, want) {
 		t.Errorf("without a vote status: absent %v, want %v", got, want)

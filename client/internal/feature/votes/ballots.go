@@ -34,8 +34,9 @@ const (
 	ballotStageDone      ballotStage = "done"    // verified in the published list; the choice is erased
 )
 
-// ballotRecord is the device's saved state of one ballot. For a secret ballot it is the only link anywhere between a
-// person and a choice, so the choice is erased once the ballot is found in the published list.
+// ballotRecord is the state of one ballot that the device saves. For a secret ballot, this record is the only data that
+// links the voter to the choice. The choice is therefore erased as soon as the ballot appears in the server's published
+// ballot list.
 type ballotRecord struct {
 	agenda.VoteRef
 	IsSecret  bool        `json:"secret,omitempty"`
@@ -43,7 +44,8 @@ type ballotRecord struct {
 	Seed      []byte      `json:"seed,omitempty"`
 	Signature []byte      `json:"signature,omitempty"`
 	Ballot    poll.Ballot `json:"ballot"`
-	// Previous is the counted ballot that this non-secret one replaces.
+	// Previous is the voter's earlier ballot, which the server has already counted and which the new ballot replaces.
+	// Only non-secret ballots can be replaced.
 	Previous  *poll.Ballot    `json:"before,omitempty"`
 	Stage     ballotStage     `json:"stage"`
 	ErrorCode string          `json:"code,omitempty"`
@@ -187,8 +189,8 @@ func (login *loginState) wakeSender() {
 	}
 }
 
-// ballotSendLoop casts secret ballots and verifies them against the published lists until the user leaves. It retries
-// network failures with backoff.
+// ballotSendLoop casts secret ballots and checks that they appear in the server's published ballot lists. It runs until
+// the user's login ends, and retries network failures with backoff.
 func (svc *Service) ballotSendLoop(login *loginState) {
 	wait := minSendRetryDelay
 	for {
@@ -283,8 +285,8 @@ func (svc *Service) fetchCredential(login *loginState, r ballotRecord) ([]byte, 
 	return req.UnblindSignature(answer)
 }
 
-// castSecretBallot casts a ballot after a random delay, so that the order of ballots does not reveal the order of
-// credential requests.
+// castSecretBallot casts a ballot after a random delay. Without the delay, ballots would arrive in the order in which
+// the voters requested their credentials, and the server could match ballots to voters.
 func (svc *Service) castSecretBallot(login *loginState, r ballotRecord) error {
 	req, err := r.blindingRequest()
 	if err != nil {
@@ -333,8 +335,8 @@ func (svc *Service) confirmNonSecretBallot(login *loginState, r ballotRecord) bo
 	return false
 }
 
-// onBallotRefused records that the server rejected a non-secret ballot. If it was a change, the previously counted
-// ballot stays valid.
+// onBallotRefused records that the server rejected a non-secret ballot. If the rejected ballot was meant to replace an
+// earlier ballot, the earlier ballot stays valid.
 func (svc *Service) onBallotRefused(meetingID string, cast meeting.CastVote, code string) {
 	svc.mu.Lock()
 	login := svc.currentState()

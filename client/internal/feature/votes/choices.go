@@ -11,7 +11,7 @@ import (
 type VoteSettings struct {
 	// AnswerSet is one of AnswerSets, or "" if the template has a list of options or its own answers.
 	AnswerSet string `json:"Answers"`
-	// Electors selects who may vote. NamedVoters applies only if it is meeting.Named.
+	// Electors selects who may vote. NamedVoters lists individual voters and is used only if Electors is meeting.Named.
 	Electors    meeting.Electors
 	NamedVoters []meeting.PersonID `json:"Named"`
 	// AllowChanges lets voters change their ballot until the vote closes. AllowRemarks lets ballots carry a comment.
@@ -68,7 +68,8 @@ func answerSetOf(p poll.Poll) string {
 	return ""
 }
 
-// applyToPlan writes the settings into a plan whose mode is already set, ignoring those that do not apply.
+// applyToPlan copies the settings into a vote plan. The plan's voting mode must already be set. Settings that do not
+// apply to the plan are ignored.
 func (s VoteSettings) applyToPlan(p *meeting.VotePlan) {
 	open := p.Poll.Mode != poll.Secret
 	if answers := poll.StandardAnswers(s.AnswerSet, open); p.Poll.Method == poll.Approve && answers != nil {

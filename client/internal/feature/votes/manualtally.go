@@ -18,13 +18,14 @@ type ManualTallyView struct {
 	Mode     poll.Mode
 	Choices  []Choice
 	Grades   []Choice // for the Grade method
-	// PresentCount is the number of voters present, which limits the number of votes.
+	// PresentCount is the number of voters who are present. The count entered in the form may not exceed this number.
 	PresentCount int
 	// MaxSelectedOptions is how many options one ballot may mark.
 	MaxSelectedOptions int
 	// NeedsChairmanVote means that the Chairman's vote can break a tie, so the form asks for it.
 	NeedsChairmanVote bool
-	// IsCorrection means that the result was announced, so a new count needs a reason.
+	// IsCorrection is true if the vote's result has already been announced. A new count then corrects that result, and
+	// the user must give a reason.
 	IsCorrection bool
 	// CurrentTally is the existing count, or nil if there is none or the user may not see it yet.
 	CurrentTally *poll.ManualTally
@@ -50,8 +51,8 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 		form.CurrentTally = tallyFromResult(p, *status.view.Result)
 	}
 	if form.CurrentTally != nil {
-		// If the current result does not show the Chairman's vote, look for it in the results from before each
-		// correction.
+		// The form needs the Chairman's vote, which can break a tie. If the current result does not show that vote,
+		// look for it in the earlier results that were corrected, newest first.
 		for i := len(v.Corrections) - 1; i >= 0 && form.CurrentTally.Chairman < 0; i-- {
 			form.CurrentTally.Chairman = chairmanOption(p, v.Corrections[i].Result)
 		}
@@ -62,8 +63,8 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 	return form, true
 }
 
-// tallyFromResult converts a result back to a manual tally. It includes the Chairman's vote if that was recorded for a
-// tie, so it need not be entered again.
+// tallyFromResult converts a vote result back to a manual tally. If the Chairman's vote was recorded to break a tie,
+// the tally includes that vote, and the user need not enter it again.
 func tallyFromResult(p poll.Poll, r poll.Result) *poll.ManualTally {
 	f := poll.ManualTally{Cast: r.Cast, Chairman: -1}
 	for _, o := range r.Options {
@@ -128,7 +129,8 @@ func emptyTally(v meeting.Voting) poll.ManualTally {
 	return f
 }
 
-// EnterManualTally submits the count of a show of hands or paper ballots. The absentees are those shown by ListVotes.
+// EnterManualTally submits the count of a show of hands or of paper ballots. The people whom ListVotes shows as absent
+// are recorded as absent from the vote.
 func (svc *Service) EnterManualTally(ref agenda.VoteRef, tally poll.ManualTally) error {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
 	v, ok := mc.findVote(ref)

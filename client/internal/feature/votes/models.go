@@ -23,7 +23,8 @@ const (
 	BallotOnOtherDevice BallotState = "away"    // issued to another of the user's devices
 )
 
-// BallotListCheck is the result of looking for the user's secret ballot in the published list.
+// BallotListCheck says whether the user's secret ballot was found in the list of counted ballots that the server
+// publishes.
 type BallotListCheck string
 
 // List check results.
@@ -52,7 +53,7 @@ type BallotView struct {
 	// SubjectPage is the page that the vote is about. Its Item is "" if there is none.
 	SubjectPage  agenda.Position
 	SubjectTitle string
-	// SubjectOutdated means that the subject's document has a newer version.
+	// SubjectOutdated is true if the document that the vote is about now has a newer version.
 	SubjectOutdated    bool
 	Method             poll.Method
 	Mode               poll.Mode
@@ -96,8 +97,8 @@ type OptionResult struct {
 	CountByGrade []int
 	Won          bool
 	Tied         bool
-	// ConsequenceKey is the translation key of the most serious consequence that the voting rule attaches to this
-	// result.
+	// ConsequenceKey is the translation key of a consequence of this result. A voting rule can define several
+	// consequences; this is the most serious one that applies.
 	ConsequenceKey string
 }
 
@@ -118,10 +119,10 @@ type VoteResult struct {
 	Headline      poll.Phrase
 	Sentence      poll.Phrase
 	RuleCitation  poll.Phrase
-	// MemberCount and PresentCount count committee members. NotVotedCount counts those present who cast no ballot.
-	// AbsentCount counts the voters who were not present.
+	// MemberCount is the number of committee members, and PresentCount is the number of members present. NotVotedCount
+	// is the number of voters who were present but cast no ballot. AbsentCount is the number of absent voters.
 	MemberCount, PresentCount, VoterCount, BallotCount, NotVotedCount, AbsentCount int
-	// NamedBallots lists the named ballots of a non-secret vote.
+	// NamedBallots lists each voter of a non-secret vote together with the voter's choice.
 	NamedBallots []Voter
 	// BallotListDigest is the hash of a secret vote's ballot list.
 	BallotListDigest string
@@ -144,7 +145,7 @@ type VoterRow struct {
 	JoinedLate                 bool
 }
 
-// VoteRow is one vote as seen by those who prepare or run it.
+// VoteRow describes one vote for the users who prepare or run votes, such as the chair and the secretaries.
 type VoteRow struct {
 	agenda.VoteRef
 	ItemNumber       string
@@ -165,7 +166,8 @@ type VoteRow struct {
 	StandIns []StandIn
 	// CannotPassReason explains why the vote could not pass if it opened now.
 	CannotPassReason poll.Phrase
-	// VotedCount is how many of the voters have voted. NotYetVoted lists those present who have not.
+	// VotedCount is the number of voters who have voted. NotYetVoted lists the voters who are present but have not
+	// voted yet.
 	VotedCount, VoterCount int
 	NotYetVoted            []VoterRow
 	BallotsReceived        int
@@ -181,8 +183,8 @@ type VoteRow struct {
 	// IsWrittenOpinion is true if the vote collects written opinions. In such a vote nobody counts as absent.
 	IsWrittenOpinion bool
 	Deadline         time.Time // planned or actual deadline; zero if closed manually
-	// DeadlineUncertain means that a written opinion's deadline, or its next extension, falls in a year whose days off
-	// are unknown.
+	// DeadlineUncertain is true if the deadline for written opinions, or its next extension, falls in a year whose
+	// holidays are not known yet. Deadlines depend on working days, so the date may be wrong.
 	DeadlineUncertain bool
 	CorrectionCount   int
 	// HasPendingCommand means that a command that changes the vote's state is waiting for the server.
@@ -202,7 +204,7 @@ type ListView struct {
 	Votes          []VoteRow
 	CanPrepareVote bool
 	Now            time.Time
-	// DaysOff is the room's calendar, for computing deadlines.
+	// DaysOff is the room's calendar of non-working days. It is used to compute deadlines in working days.
 	DaysOff workday.Calendar
 }
 

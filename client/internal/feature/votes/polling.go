@@ -71,8 +71,8 @@ func (svc *Service) reconcile(_ *device.Login, v session.View) {
 	svc.pruneBallots(login)
 }
 
-// userManagesVote reports whether the user manages the vote. The chair manages votes, and a secretary also manages
-// written opinions.
+// userManagesVote reports whether the user manages the vote. The chair manages all votes. A secretary manages only
+// votes that collect written opinions.
 func (c meetingContext) userManagesVote(v meeting.Voting) bool {
 	return c.State.MayChair(c.Me) || v.Plan.InAdvance && c.State.People[c.Me].HasRole(meeting.Secretary)
 }
@@ -137,7 +137,7 @@ func (svc *Service) fetchVoteStatus(login *loginState, ref agenda.VoteRef) {
 	}
 }
 
-// ListVotes returns a meeting's votes for those who prepare or run them.
+// ListVotes returns a meeting's votes as they are shown to the users who prepare or run votes.
 func (svc *Service) ListVotes(meetingID string) ListView {
 	mc := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := ListView{Status: agenda.StatusOf(mc.View), CurrentItem: mc.State.Current, Now: mc.Now, DaysOff: mc.View.Roster.DaysOff}
@@ -207,7 +207,8 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status vo
 	return out
 }
 
-// voteDeadline returns a vote's actual deadline, or the planned one.
+// voteDeadline returns the time at which a vote ends. If no actual deadline has been set yet, it returns the deadline
+// from the vote's plan.
 func voteDeadline(v meeting.Voting) time.Time {
 	if v.Deadline.IsZero() {
 		return v.Plan.Until
@@ -215,8 +216,8 @@ func voteDeadline(v meeting.Voting) time.Time {
 	return v.Deadline
 }
 
-// isDeadlineUncertain reports whether a written opinion's deadline, or its next extension, falls in a year whose days
-// off are unknown.
+// isDeadlineUncertain reports whether the deadline for written opinions, or its next extension, falls in a year whose
+// holidays are not known yet.
 func (c meetingContext) isDeadlineUncertain(v meeting.Voting) bool {
 	off, end := c.View.Roster.DaysOff, voteDeadline(v)
 	if !v.Plan.InAdvance || end.IsZero() || v.State == meeting.Announced || v.State == meeting.Cancelled {
@@ -225,9 +226,9 @@ func (c meetingContext) isDeadlineUncertain(v meeting.Voting) bool {
 	return !off.HasSchedule(end) || v.State == meeting.Polling && !off.HasSchedule(off.NextWorkday(end.AddDate(0, 0, 1)))
 }
 
-// currentAbsentees returns who would count as absent if the vote opened now. A manual override has priority, then the
-// attendance list, then device connectivity if known. Nobody is absent from a written opinion, which stays open for
-// days.
+// currentAbsentees returns the voters who would be recorded as absent if the vote opened now. A manual override decides
+// first, then the attendance list, and then whether the voter's device is connected. A vote that collects written
+// opinions stays open for days, so it has no absentees.
 func (c meetingContext) currentAbsentees(v meeting.Voting, roll poll.Roll, status voteStatus, overrides map[meeting.PersonID]bool) (out []meeting.PersonID) {
 	if v.Plan.InAdvance {
 		return nil
@@ -297,7 +298,7 @@ func (svc *Service) ShowVoteQuestion(ref agenda.VoteRef) error {
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.PoseVote{Item: ref.Item, Vote: ref.Vote})
 }
 
-// OpenVote starts accepting ballots. The absentees are those shown by ListVotes.
+// OpenVote starts accepting ballots. The people whom ListVotes shows as absent are recorded as absent from the vote.
 func (svc *Service) OpenVote(ref agenda.VoteRef) error {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
 	v, ok := mc.findVote(ref)
@@ -309,13 +310,13 @@ func (svc *Service) OpenVote(ref agenda.VoteRef) error {
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.OpenVote{Item: ref.Item, Vote: ref.Vote, Absent: absent})
 }
 
-// RemindVoters reminds those who have not voted.
+// RemindVoters sends a reminder to the voters who have not voted yet.
 func (svc *Service) RemindVoters(ref agenda.VoteRef) error {
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.RemindVoters{Item: ref.Item, Vote: ref.Vote})
 }
 
-// ExtendVote extends the deadline, counting from now if it has passed. A written opinion's deadline moves to a working
-// day.
+// ExtendVote gives a vote extra time. If the deadline has already passed, the extra time starts now. For a vote that
+// collects written opinions, the new deadline is moved to a working day.
 func (svc *Service) ExtendVote(ref agenda.VoteRef, extra time.Duration) error {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
 	v, ok := mc.findVote(ref)
@@ -343,8 +344,9 @@ func (svc *Service) CancelVote(ref agenda.VoteRef, reason string) error {
 	return svc.device.Submit(ref.Meeting, ref.Item, meeting.CancelVote{Item: ref.Item, Vote: ref.Vote, Reason: reason})
 }
 
-// RepeatVote prepares a repetition of a vote and returns its reference. If nonSecret is set, the new vote is not
-// secret. Until the new vote is opened, further calls from any device return the same vote.
+// RepeatVote prepares a new vote that repeats an earlier vote, and returns the new vote's reference. If nonSecret is
+// true, the new vote is not secret. Until the new vote opens, further calls from any device return that vote and do not
+// create another.
 func (svc *Service) RepeatVote(ref agenda.VoteRef, nonSecret bool) (repeat agenda.VoteRef, err error) {
 	repeat = ref
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())

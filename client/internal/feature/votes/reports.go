@@ -29,7 +29,7 @@ func (svc *Service) OpinionForms(ref agenda.VoteRef, done func(data []byte, err 
 	})
 }
 
-// OpinionForm fetches one person's opinion form; the user's own if person is "".
+// OpinionForm fetches the form with one person's written opinion. If person is "", it fetches the current user's form.
 func (svc *Service) OpinionForm(ref agenda.VoteRef, person meeting.PersonID, done func(data []byte, err error)) {
 	if person == "" {
 		person = svc.device.SessionView().Me.ID

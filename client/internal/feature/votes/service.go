@@ -34,7 +34,8 @@ type loginState struct {
 	senderWakeup  chan struct{}
 	senderStarted bool
 	statuses      map[agenda.VoteRef]voteStatus
-	// absentOverrides holds the people marked absent or present manually before a vote opens.
+	// absentOverrides records, for each vote that has not opened yet, the people whom the user marked by hand as absent
+	// (true) or present (false).
 	absentOverrides map[agenda.VoteRef]map[meeting.PersonID]bool
 	connState       session.ConnState // last observed
 }
@@ -65,7 +66,8 @@ func (svc *Service) currentState() *loginState {
 	return svc.state
 }
 
-// onCommandRefused records a rejected ballot. It returns false, so the user also gets the usual notice.
+// onCommandRefused is called when the server rejects a command. If the command was a ballot, it records the rejection.
+// It returns false (not handled), so that the user still sees the standard error notice.
 func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
 	name, _ := protocol.ParseStream(r.Stream)
 	if cast, ok := r.Command.(meeting.CastVote); ok {

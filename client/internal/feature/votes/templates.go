@@ -23,7 +23,8 @@ func Templates() []Template {
 		meeting.TemplateConfidence, meeting.TemplateElection, meeting.TemplateChoice, meeting.TemplateStraw, meeting.TemplateOpinion}
 }
 
-// IsAboutPeople reports whether the options are people.
+// IsAboutPeople reports whether the options on this template's ballot are people, such as the candidates in an
+// election.
 func (t Template) IsAboutPeople() bool {
 	return t == meeting.TemplateConfidence || t == meeting.TemplateElection
 }
@@ -63,19 +64,21 @@ type VoteForm struct {
 	TimeLimitSeconds int `json:"Seconds"`
 	// Deadline is the deadline of a written opinion.
 	Deadline time.Time `json:"Until"`
-	// Document and Page are the vote's subject. Document is "" if there is none.
+	// Document and Page identify the document page that the vote is about. Document is "" if the vote is not about a
+	// document.
 	Document meeting.DocumentID
 	Page     int
 	// Rule is the committee rule to apply, or "" for the template's rule.
 	Rule roster.RuleID
-	// SavedRule is the prepared vote's copy of its rule. It is used if the room has deleted that rule.
+	// SavedRule is the copy of the voting rule that was stored when the vote was prepared. The copy is used if the rule
+	// has since been deleted from the room.
 	SavedRule poll.Rule `json:"Frozen"`
 	// Settings holds the advanced settings; nil means the template's defaults.
 	Settings *VoteSettings `json:"Choices"`
 }
 
-// PrepareVote adds a vote to an item if vote is "". Otherwise it edits that vote, whose question must not have been
-// shown yet.
+// PrepareVote creates or edits a vote on an agenda item. If the vote ID is "", it creates a new vote. An existing vote
+// can be edited only before its question is shown to the participants.
 func (svc *Service) PrepareVote(meetingID string, item meeting.ItemID, vote meeting.VoteID, f VoteForm) error {
 	plan, ok := f.buildPlan()
 	if ok && f.Rule != "" && f.Template.AllowsCustomRule() {
@@ -137,7 +140,8 @@ func (f VoteForm) buildPlan() (meeting.VotePlan, bool) {
 		p.Poll.MaxChoices, p.Poll.Rule.Seats = max(1, f.Seats), max(1, f.Seats)
 	}
 	if f.Template.IsWrittenOpinion() {
-		// Only the deadline ends a written opinion, regardless of who is connected.
+		// A vote that collects written opinions ends at its deadline. It has no time limit in seconds, and it does not
+		// matter which voters are connected.
 		p.Seconds, p.Until = 0, f.Deadline
 	} else {
 		p.Poll.Mode = f.Mode
@@ -163,7 +167,8 @@ func (t Template) AllowsCustomRule() bool {
 	return t != meeting.TemplateStraw && t != meeting.TemplateConfidence
 }
 
-// RuleCitation cites the template's rule, or is empty if the vote is not binding.
+// RuleCitation returns the citation of the voting rule that the template uses. The citation is empty if the vote is not
+// binding.
 func (t Template) RuleCitation() poll.Phrase {
 	p, _ := meeting.VoteTemplate(string(t))
 	if !p.Poll.Rule.IsBinding() {
@@ -172,8 +177,8 @@ func (t Template) RuleCitation() poll.Phrase {
 	return p.Poll.Rule.SourceWithStatus()
 }
 
-// withRule applies a committee rule to a plan, falling back to savedRule if the room has deleted the rule. ok is false
-// if neither matches id.
+// withRule applies the committee's voting rule with the given ID to a vote plan. If that rule was deleted from the
+// room, it uses savedRule instead. ok is false if neither the room's rules nor savedRule has the ID.
 func withRule(p meeting.VotePlan, id roster.RuleID, rules map[roster.RuleID]roster.Rule, savedRule poll.Rule) (out meeting.VotePlan, ok bool) {
 	rule, known := rules[id]
 	own := poll.RuleFromRoster(rule)

@@ -4,7 +4,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// UnsentCounts counts data that exists only on this device and would stay here after a sign-out.
+// UnsentCounts holds the numbers of ballots and commands that have not reached the server. They would remain only on
+// this device if the user signed out now.
 type UnsentCounts struct {
 	Ballots  int // confirmed by the user but not yet on the server
 	Commands int // all other commands: strokes, notes, requests

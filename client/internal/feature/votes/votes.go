@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// ActiveBallots lists the votes in which the user may vote now, and those whose ballot is still pending on this
-// device.
+// ActiveBallots lists the votes in which the user may vote now. It also lists the votes for which this device still has
+// a pending ballot.
 func (svc *Service) ActiveBallots() []BallotView {
 	v, known := svc.device.SessionView(), svc.ballotRecords()
 	var out []BallotView
@@ -46,7 +46,8 @@ func (svc *Service) Ballot(ref agenda.VoteRef) (b BallotView, ok bool) {
 	return b, true
 }
 
-// resolveSubject maps the vote's subject page to the version that was the latest when the vote opened.
+// resolveSubject finds the document page that a vote is about. It uses the document version that was the newest when
+// the vote opened.
 func (svc *Service) resolveSubject(b *BallotView, openedAt time.Time) {
 	b.SubjectPage = svc.agenda.PositionInVersionAt(b.Meeting, b.SubjectPage, openedAt)
 	d, ok := svc.device.SessionView().Meetings[b.Meeting].Contents[b.SubjectPage.Item].Document(b.SubjectPage.Place.Document)
@@ -168,7 +169,7 @@ func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest 
 	return out
 }
 
-// namedBallots lists the non-secret ballots by precedence.
+// namedBallots lists the ballots of a non-secret vote with the voters' names, most senior voter first.
 func (c meetingContext) namedBallots(v meeting.Voting) []Voter {
 	var who []meeting.PersonID
 	for id := range v.Choices.All() {

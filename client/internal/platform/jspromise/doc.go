@@ -1,2 +1,3 @@
-// Package jspromise waits for JavaScript promises. It is empty on other platforms.
+// Package jspromise lets Go code in the browser wait for JavaScript promises. The package is empty in non-browser
+// builds.
 package jspromise

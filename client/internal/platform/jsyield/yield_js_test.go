@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// Pending browser work must be done when Yield returns, even while other goroutines are busy. A short sleep would not
-// return to the event loop in that case.
+// When Yield returns, the browser must have run its pending work, even if other goroutines are busy. A short sleep
+// would not achieve this, because Go would run the busy goroutines and not return control to the browser.
 func TestYieldRunsEventLoop(t *testing.T) {
 	global := js.Global()
 	global.Set("came", 0)

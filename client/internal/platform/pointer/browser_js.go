@@ -27,8 +27,9 @@ type Browser struct {
 	handlers                []domEventListener
 }
 
-// pointerContact is a pointer that is down or was just lifted. Its events are buffered until a widget calls AttachReceiver.
-// Fyne notices a pointer only on the next frame, and a quick tap has ended by then.
+// pointerContact is a finger, pen or mouse that is down or was just lifted. Its events are buffered until a widget
+// calls AttachReceiver. The buffer is needed because Fyne notices a pointer only on the next frame, when a quick tap
+// has already ended.
 type pointerContact struct {
 	emit           func(Event)
 	bufferedEvents []Event
@@ -90,8 +91,9 @@ const (
 	attachReceiverTimeout      = time.Second // applies to lifted pointers
 )
 
-// ListenToBrowser starts listening on the document until Close. stopFling is called on each finger or pen down; it must
-// stop any fling at that point and report whether there was one. It runs in a browser callback and must not block.
+// ListenToBrowser listens for pointer events on the HTML document until Close is called. stopFling is called whenever a
+// finger or pen goes down. It must stop any inertial scrolling at that position and report whether it stopped any. It
+// runs in a browser callback and must not block.
 func ListenToBrowser(stopFling func(x, y float32) bool) *Browser {
 	b := &Browser{activeContacts: map[int]*pointerContact{}, stopFling: stopFling, target: js.Global().Get("document")}
 	b.disableNativeGestures()
@@ -99,8 +101,8 @@ func ListenToBrowser(stopFling func(x, y float32) bool) *Browser {
 	b.listen("pointermove", b.pointerMove)
 	b.listen("pointerup", b.pointerUp)
 	b.listen("pointercancel", b.pointerUp)
-	// Suppress the browser's emulated mouse events. Preventing pointerdown instead would make Firefox drop a second
-	// finger.
+	// Prevent the default action of touchstart, so that the browser does not emulate mouse events for a touch. Doing
+	// this on pointerdown instead would make Firefox ignore a second finger.
 	b.listen("touchstart", func(event js.Value) { event.Call("preventDefault") })
 	b.onLeaveTimeout = js.FuncOf(func(js.Value, []js.Value) any {
 		b.clearHover()

@@ -107,7 +107,8 @@ func (r *Recognizer) NextDeadline() (at time.Duration, ok bool) {
 	}
 }
 
-// Tick advances the time and returns the gestures that complete by timeout.
+// Tick advances the recognizer's time to now. It returns the gestures that are recognised by waiting, such as a long
+// press or a delayed single tap.
 func (r *Recognizer) Tick(now time.Duration) []Gesture {
 	if r.mode == statePressed && len(r.touches) == 1 && now >= r.touches[0].start+longPressTime {
 		t := r.touches[0]
@@ -269,7 +270,7 @@ func (r *Recognizer) handleUp(e Event) []Gesture {
 	case panning:
 		return []Gesture{r.endPan(t, e)}
 	case pinching:
-		// The remaining finger continues as a pan.
+		// One finger of the pinch has lifted. The finger that is still down now starts a pan gesture.
 		rest := &r.touches[0]
 		rest.startX, rest.startY, rest.start = rest.x, rest.y, e.Time
 		end := Gesture{Kind: PinchEnd, PointerKind: t.kind, X: r.midpoint.x, Y: r.midpoint.y, Scale: 1}

@@ -34,7 +34,8 @@ type fingerState struct {
 
 // Thresholds for two-finger gestures and palm rejection.
 const (
-	// maxTwoFingerDelay is the longest gap between two fingers that count as one gesture.
+	// maxTwoFingerDelay is the longest time between the touches of two fingers for which they are still treated as one
+	// two-finger gesture.
 	maxTwoFingerDelay = 250 * time.Millisecond
 	// A second finger cancels the stroke in progress, unless the stroke is both older than strokeCancelWindow and
 	// longer than strokeCancelDistance.
@@ -81,7 +82,7 @@ func (r *InkRouter) Feed(e Event) (inkEvents, pageEvents []Event) {
 	}
 }
 
-// feedPenOrMouse handles mouse and pen events, which always write.
+// feedPenOrMouse handles mouse and pen events. Unlike a finger, a mouse or pen draws ink and does not move the page.
 func (r *InkRouter) feedPenOrMouse(e Event) (inkEvents, pageEvents []Event) {
 	switch e.Phase {
 	case Down:
@@ -161,7 +162,7 @@ func (r *InkRouter) feedFinger(e Event) (inkEvents, pageEvents []Event) {
 	}
 }
 
-// isPalm reports whether a new touch is the hand that holds the pen.
+// isPalm reports whether a new touch comes from the user's hand resting on the screen while writing with a pen.
 func (r *InkRouter) isPalm(at time.Duration) bool {
 	return r.strokeInProgress && r.firstStrokeEvent.Kind != KindFinger || r.hasLastPenTime && at-r.lastPenTime < palmRejectionPeriod
 }

@@ -86,7 +86,8 @@ func TestDisabledRouterSendsAllToPage(t *testing.T) {
 	}
 }
 
-// For any input, every stroke that starts also ends and uses one pointer. No finger writes after a pen is detected.
+// For any sequence of events, every ink stroke that starts also ends, and all events of a stroke come from one pointer.
+// After a pen has been detected, a finger never draws ink.
 func TestInkRouterInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := &InkRouter{Enabled: true}

@@ -2,8 +2,8 @@ package pointer
 
 import "time"
 
-// Mouse converts desktop mouse events to the stream. On desktops, touch and pen input also arrives as mouse events,
-// without pressure.
+// Mouse converts desktop mouse events to this package's Event values. On desktops, touch and pen input also arrives as
+// mouse events, without pressure.
 type Mouse struct {
 	buttonDown bool
 	x, y       float32
@@ -38,7 +38,8 @@ func (m *Mouse) Release(x, y float32, at time.Duration) []Event {
 	return []Event{m.newEvent(Up, at)}
 }
 
-// ReleaseAtLastPosition is Release at the last known position, for drag-end events that have none.
+// ReleaseAtLastPosition calls Release with the last known mouse position. Use it for drag-end events, which carry no
+// position.
 func (m *Mouse) ReleaseAtLastPosition(at time.Duration) []Event { return m.Release(m.x, m.y, at) }
 
 func (m *Mouse) newEvent(p Phase, at time.Duration) Event {

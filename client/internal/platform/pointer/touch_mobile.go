@@ -58,8 +58,8 @@ func (t *Touches) Drag(x, y, dx, dy float32, at time.Duration) []Event {
 	return nil
 }
 
-// DragEnd handles the end of a drag for which Drag did not detect a lifted finger. It ends the touch of the finger that
-// has not moved for the longest time.
+// DragEnd handles the driver's drag-end event when Drag has not already detected which finger lifted. The event does
+// not identify the finger, so DragEnd picks the finger that has been still for the longest time.
 func (t *Touches) DragEnd(at time.Duration) []Event {
 	if len(t.fingers) == 0 {
 		return nil

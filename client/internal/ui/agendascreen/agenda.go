@@ -126,7 +126,8 @@ func (v *Page) Draw() fyne.CanvasObject {
 			}
 		}
 		if v.Shell.IsTinyWidth() {
-			// Scroll the buttons with the list, because a fixed footer would leave no space for the list.
+			// On a tiny screen, put the buttons inside the scrolling list. A fixed footer with the buttons would leave
+			// no space for the list.
 			return pane.ScrollBody(v.scroll, 1200, append(append(foot, v.buildBanners()...), list...)...)
 		}
 		return widget.Frame(nil, widget.WithNotices(pane.ScrollBody(v.scroll, 1200, list...), pane.BannerStack(v.buildBanners())), pane.ButtonFooter(foot))
@@ -243,8 +244,8 @@ func (v *Page) buildAgendaList(indent float32) []fyne.CanvasObject {
 	return out
 }
 
-// buildBanners returns the banners for the connection, the user's speaking turn, announcements, and a running item
-// that the user may not see.
+// buildBanners returns the banners that show the connection state, the user's turn to speak, and announcements. Another
+// banner says when the agenda item in progress is hidden from the user.
 func (v *Page) buildBanners() []fyne.CanvasObject {
 	out := v.Shell.StatusBanners(v.view.Status)
 	if mine := v.floorControls.Banner(); mine != nil {
@@ -273,7 +274,8 @@ func (v *Page) openItem(i agenda.ItemRow) {
 
 func (v *Page) openDocument(d agenda.DocumentRow) { v.OpenDocument(v.MeetingID, d) }
 
-// buildPresenterPanels returns the panel that shows who is presenting what, if any.
+// buildPresenterPanels returns a panel that shows who is presenting and what is being presented. It returns no panel if
+// there is no presentation.
 func (v *Page) buildPresenterPanels() []fyne.CanvasObject {
 	p := v.view.Presenting
 	var objects []fyne.CanvasObject

@@ -1,5 +1,6 @@
-// Package agendascreen implements a participant's start screen in a meeting: the agenda, its items, the check-in, the
-// reply to the invitation, and the prompt for a meeting that nobody is running.
+// Package agendascreen implements a participant's start screen in a meeting. It covers the agenda and its items,
+// check-in, and the reply to the invitation. It also prompts the user to take over a meeting when the person who runs
+// it is offline.
 package agendascreen
 
 import (

@@ -27,7 +27,8 @@ func (v *Page) itemCard(i agenda.ItemRow) fyne.CanvasObject {
 		Chips: buildItemStatusChips(i), Selected: i.IsCurrent, ShowChevron: tap != nil}, tap)
 }
 
-// itemSubtitle returns the unit, reporter, duration and document count of an item on one line.
+// itemSubtitle returns one line of text about an agenda item: the responsible organisational unit, the person who
+// presents the item, its duration and its number of documents.
 func itemSubtitle(i agenda.ItemRow) string {
 	var docs, timeText string
 	if i.Readable && len(i.Documents) > 0 {
@@ -132,8 +133,8 @@ func (v *Page) attendanceCard() fyne.CanvasObject {
 		func() { v.OpenAttendance(v.MeetingID) })
 }
 
-// buildServiceCallAndMinutesCards returns the cards beside the agenda for service calls and, for a secretary, the
-// minutes.
+// buildServiceCallAndMinutesCards returns the cards shown beside the agenda. One card lets the user request assistance.
+// For a secretary, another card opens the minutes.
 func (v *Page) buildServiceCallAndMinutesCards() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	if card := v.ServiceCallCard(v.MeetingID); card != nil {
@@ -157,8 +158,8 @@ func readingProgressText(d agenda.DocumentRow) string {
 	return ""
 }
 
-// reportsCard returns the card that opens the generated documents. The chair and secretaries see it while the meeting
-// is paused, adjourned or closed.
+// reportsCard returns the card that opens the meeting's generated documents, such as the minutes. Only the chair and
+// secretaries see the card, and only while the meeting is paused, adjourned or closed.
 func (v *Page) reportsCard() fyne.CanvasObject {
 	held := v.view.Phase == meeting.Paused || v.view.Phase == meeting.Adjourned || v.view.Phase == meeting.Closed
 	if !held || !v.view.IsSecretary && !v.view.IsChair || v.Shell.Options.SaveFile == nil {

@@ -115,8 +115,8 @@ func (v *invitationReplyForm) Title() string {
 	return word
 }
 
-// buildFieldsIfNeeded builds the fields once per language. Typed text is saved as a draft and restored into the new
-// fields.
+// buildFieldsIfNeeded builds the form's input fields on first use and again when the UI language changes. Text that the
+// user typed is saved as a draft and restored into the new fields.
 func (v *invitationReplyForm) buildFieldsIfNeeded() {
 	if v.reasonField != nil && v.language == i18n.CurrentLanguage() {
 		return
@@ -151,7 +151,7 @@ func (v *invitationReplyForm) Draw() fyne.CanvasObject {
 	return widget.Frame(top, pane.ScrollBody(v.scroll, 640, objects...), nil)
 }
 
-// reasonButtons returns buttons that fill in the common reasons.
+// reasonButtons returns one button for each common reason for absence. Tapping a button enters that reason in the form.
 func (v *invitationReplyForm) reasonButtons() fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, key := range []string{"answer.away", "answer.other_meeting", "answer.ill", "answer.private"} {

@@ -62,7 +62,8 @@ func TestAnswerFormRequiresReasonOrStandIn(t *testing.T) {
 	s.ExpectCommands("answer n stand_in||Nguyễn Thị Ưỡn|Phó Chánh Văn phòng")
 }
 
-// The agenda shows the reply and lets the user change it, unless no reply is requested or the sitting has started.
+// The agenda screen shows the user's reply to the invitation and lets the user change the reply. This does not apply if
+// no reply was asked for or if the sitting has started.
 func TestAgendaShowsInvitationReply(t *testing.T) {
 	f := fakeWithInvitation(agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}})
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)

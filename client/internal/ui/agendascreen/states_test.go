@@ -11,14 +11,14 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// areaUnderTest returns the Area that the harness runs.
+// areaUnderTest returns this package's Area from the application that the test harness runs.
 func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
 
 func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screenCases()) }
 
-// screenCases returns the states that have golden files.
+// screenCases returns the screen states that the tests render and compare with golden files.
 func screenCases() []screentest.Case {
 	toMeeting := func(s *screentest.Harness) { s.Pop(); s.OpenAgenda("m") }
 	unsaid, gone := agenda.Invitation{CanAnswer: true, Reminded: true}, agenda.Invitation{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.StandsIn, Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Reason: "Đi công tác"}}

@@ -30,7 +30,7 @@ func (a *Area) buildUnattendedMeetingPanel(absence chair.ChairAbsence, postpone 
 		))).WithColors(theme.Surface, theme.NoticeColor)
 }
 
-// continueMeeting lets the user run the unattended meeting and opens the chair's console.
+// continueMeeting lets the user take over a meeting whose chair is offline, and then opens the chair's control screen.
 func (a *Area) continueMeeting(absence chair.ChairAbsence) {
 	if err := a.Chair.ContinueWithoutChair(absence); err != nil {
 		a.Shell.ShowCommandResult(err)

@@ -38,7 +38,7 @@ func fakeWithVotes() *screentest.Fake {
 	return f
 }
 
-// tapCards taps all cards whose title has the given prefix and returns their number.
+// tapCards taps every card whose title starts with the given text. It returns the number of cards tapped.
 func tapCards(s *screentest.Harness, title string) (n int) {
 	for _, c := range screentest.FindAll[*widget.Card](s) {
 		if strings.HasPrefix(c.Data().Title, title) && c.OnTapped != nil {

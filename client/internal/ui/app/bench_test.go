@@ -39,8 +39,8 @@ func fakeWithHugeData() *screentest.Fake {
 	return f
 }
 
-// BenchmarkScreensWithHugeData measures how long a delegate's screens block with unrealistically large data, in 60 Hz
-// frames and against the 50 ms limit. Painting is not included.
+// BenchmarkScreensWithHugeData measures how long a participant's screens block the UI when the data is unrealistically
+// large. It reports the time in 60 Hz frames and compares it with the 50 ms limit. Painting is not included.
 func BenchmarkScreensWithHugeData(b *testing.B) {
 	b.Cleanup(test.NewApp().Quit)
 	b.Cleanup(mainthread.ReplaceRunner(func(f func()) { f() }))

@@ -56,8 +56,9 @@ func (a *App) openDocumentPageOfVote(v votes.BallotView) {
 	a.Shell.Update()
 }
 
-// openDocumentFromConsole implements Navigation.OpenDocument. If doc is "", it opens the item's document list, or the
-// presented page if that page belongs to the item's only document.
+// openDocumentFromConsole implements Navigation.OpenDocument. If doc is "", it normally opens the agenda item's list of
+// documents. If the item has only one document and that document is being presented, it opens the presented page
+// instead.
 func (a *App) openDocumentFromConsole(meetingID string, item meeting.ItemID, doc meeting.DocumentID) {
 	a.device.OpenMeeting(meetingID)
 	at := a.agenda.Meeting(meetingID).Presenting.Position
@@ -78,7 +79,8 @@ func (a *App) openDocumentFromConsole(meetingID string, item meeting.ItemID, doc
 // chairTitleKey is the translation key of the title of the chair's console.
 const chairTitleKey = "role.chair"
 
-// consoleView adapts a Console to the view stack. The console redraws itself, so the model of this view never changes.
+// consoleView wraps a Console (a control screen) so that the shell can show it as a view. The console redraws itself.
+// The view therefore returns a constant model, and the shell does not redraw it for data changes.
 type consoleView struct {
 	shell.BaseView
 	console  shell.Console

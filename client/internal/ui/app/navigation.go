@@ -13,7 +13,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// autoOpenMeeting opens the current meeting automatically, but only once, so that the user can return to the list.
+// autoOpenMeeting opens the current meeting automatically. It does so only once; otherwise the user could never go back
+// to the meeting list.
 func (a *App) autoOpenMeeting() {
 	if _, list := a.Shell.Top().(*homescreen.Page); !list {
 		return
@@ -77,8 +78,8 @@ func (a *App) openSearchHit(meetingID string, hit protocol.MeetingHit, phrase st
 	a.openPendingSearchHit()
 }
 
-// openPendingSearchHit opens the pending search hit once its data has loaded. It gives up on timeout or if the user
-// navigates elsewhere.
+// openPendingSearchHit opens the search result that the user selected, as soon as the result's data has loaded. It
+// gives up after a timeout or if the user navigates elsewhere.
 func (a *App) openPendingSearchHit() {
 	t := a.pendingSearchHit
 	if t == nil {

@@ -65,7 +65,8 @@ func TestSearchHitOpensPage(t *testing.T) {
 	}
 	s.Pop()
 	s.Pop()
-	// Navigating elsewhere cancels the pending hit.
+	// If the user navigates elsewhere while the selected search result is still loading, the app must not open that
+	// result later.
 	f.Err = device.NewError("not_found")
 	screentest.FindAll[*widget.Excerpt](s)[1].Tapped(nil)
 	s.Pop()

@@ -8,7 +8,8 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
-// saveRoute saves the current route if it has changed.
+// saveRoute saves the user's current location in the app (the route), if it has changed. The next run of the app
+// restores that location.
 func (a *App) saveRoute() {
 	if a.Shell.Options.Routes == nil || a.routeToRestore != nil {
 		return
@@ -20,7 +21,8 @@ func (a *App) saveRoute() {
 	}
 }
 
-// currentRoute returns the user's location. It records only the agenda and the reader, not other screens.
+// currentRoute returns the user's current location in the app. A route describes only the agenda screen and the
+// document reader; other screens are not recorded.
 func (a *App) currentRoute() (route shell.Route) {
 	route.Person = a.agenda.Meetings().Me.ID
 	for _, v := range a.Shell.Views() {
@@ -49,8 +51,8 @@ func (a *App) loadRoute() {
 	}
 }
 
-// restoreRoute navigates to the saved route as far as the data loaded so far allows. It gives up if the user navigates
-// elsewhere.
+// restoreRoute reopens the screens that were open in the previous run of the app, as far as their data has loaded. It
+// gives up if the user navigates elsewhere.
 func (a *App) restoreRoute() {
 	a.loadRoute()
 	at := a.routeToRestore

@@ -23,7 +23,8 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// Services holds the feature services of the shell, of each area, and of the navigation between areas.
+// Services holds the feature services that the user interface needs. They are used by the shell, by each screen
+// package, and by the navigation between screen packages.
 type Services struct {
 	Shell      shell.Services
 	SignIn     signinscreen.Services
@@ -94,7 +95,8 @@ func ServicesFromController(c *controller.Controller) Services {
 	}
 }
 
-// toDisplayDocument returns a nil interface, not a typed nil pointer, while the document is not available.
+// toDisplayDocument converts a *reader.Document to the display.Document interface. While the document is unavailable,
+// it returns a nil interface and not an interface that holds a nil pointer.
 func toDisplayDocument(d *reader.Document, err error) (display.Document, error) {
 	if d == nil {
 		return nil, err

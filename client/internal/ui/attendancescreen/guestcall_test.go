@@ -10,7 +10,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// A waiting guest is prompted on every screen, and can confirm or postpone.
+// A guest who is called into the meeting room sees a prompt on every screen. The guest can confirm or postpone
+// entering.
 func TestGuestCallPrompt(t *testing.T) {
 	f := screentest.SignedInFake()
 	to := rollcall.GuestCall{Meeting: "m", Item: "i3", ItemNumber: "3", FormOfAddress: meeting.SirMadam, Since: time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local)}

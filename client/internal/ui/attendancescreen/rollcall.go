@@ -70,7 +70,8 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 	return widget.Frame(top, pane.ScrollBody(v.scroll, pane.ListWidth, objects...), foot)
 }
 
-// quorumPanel shows how many members are present, how many are required and by which rule, and who else is present.
+// quorumPanel shows how many members are present, how many the quorum requires, and which rule sets the quorum. It also
+// shows the non-members who are present.
 func (v *rollCallPage) quorumPanel() fyne.CanvasObject {
 	q := v.attendanceView.Quorum
 	if q.Members == 0 {

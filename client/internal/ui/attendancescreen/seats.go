@@ -62,7 +62,8 @@ func (v *seatingPage) Model() any {
 
 func (v *seatingPage) Title() string { return i18n.T("seats.title") }
 
-// Back clears the selection, closes the layout choices or zooms out, in that order. It returns false if none applies.
+// Back undoes one step. It clears the selected person if there is one, or else closes the layout choices, or else zooms
+// out. It returns false if there is nothing to undo.
 func (v *seatingPage) Back() bool {
 	switch {
 	case v.selectedPerson.ID != "":
@@ -114,8 +115,8 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 // layoutLabelKeys maps each seating layout to its translation key.
 var layoutLabelKeys = map[seating.Shape]string{seating.UShape: "seats.u", seating.Round: "seats.round", seating.Rows: "seats.rows", seating.Hall: "seats.hall"}
 
-// buildLayoutChoices offers the standard seating layouts. When a layout is first chosen, everybody is seated by rank.
-// A later change of layout keeps the seat numbers.
+// buildLayoutChoices offers the standard seating layouts. When a layout is chosen for the first time, everybody is
+// seated by rank. When the layout is changed later, each person keeps their seat number.
 func (v *seatingPage) buildLayoutChoices() []fyne.CanvasObject {
 	first := v.seatsView.Shape == seating.None
 	help := "seats.choose_again"
@@ -133,8 +134,8 @@ func (v *seatingPage) buildLayoutChoices() []fyne.CanvasObject {
 	return append(objects, widget.Flow(theme.Gap, v.qrCardsButton()...)) // the door has a QR code even without a seating plan
 }
 
-// buildLegend explains the seat symbols. Its counts match the roll call, so they include the speaker and people
-// without a seat.
+// buildLegend explains the seat symbols and shows how many people are in each attendance state. The numbers must match
+// the attendance list, so they include the current speaker and people without a seat.
 func (v *seatingPage) buildLegend() fyne.CanvasObject {
 	count, speaker := map[chart.SeatState]int{}, ""
 	for _, s := range slices.Concat(v.seatsView.Seats, v.seatsView.PeopleWithoutSeat) {
@@ -256,7 +257,8 @@ func (v *seatingPage) qrCardsButton() []fyne.CanvasObject {
 	}).WithIcon(icons.QRCode)}
 }
 
-// buildFooter shows who is being reseated and the zoom-out button. It returns nil if neither applies.
+// buildFooter shows the name of the person who is being moved to another seat, and a zoom-out button if the plan is
+// zoomed in. It returns nil if there is nothing to show.
 func (v *seatingPage) buildFooter() fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	add := func(key string, icon icons.Name, do func()) {

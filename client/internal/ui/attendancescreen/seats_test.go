@@ -27,7 +27,8 @@ import (
 var sampleAttendeeNames = []string{"Nguyễn Văn Minh", "Trần Thị Phương An", "Lê Quốc Bình", "Phạm Thị Chi", "Hoàng Tiến Dũng", "Đặng Thị Hòa", "Vũ Đức Giang",
 	"Bùi Thị Thu Hà", "Đỗ Minh Khôi", "Ngô Thanh Lâm", "Hồ Xuân Nam", "Dương Thị Oanh", "Lý Hồng Phúc", "Phan Nhật Quang", "Trịnh Thị Sen", "Mai Văn Tú", "Cao Thị Uyên"}
 
-// fakeWithSeating returns a constructor of a fake with the given number of seats, all but the last two occupied.
+// fakeWithSeating returns a function that creates a Fake with a seating plan. The plan has the given number of seats,
+// and only the last two are free.
 func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *screentest.Fake {
 	return func() *screentest.Fake {
 		f := screentest.FakeWithAttendance(canSeat)
@@ -153,7 +154,8 @@ func testAssignSeats(t *testing.T) {
 	s.ExpectCommands("seats of m hall 0 false")
 }
 
-// In a large hall the seats are too small to tap, so the first tap zooms in. A read-only user sees who sits there.
+// In a large hall the seats are too small to tap, so the first tap zooms in. A user who may not edit the plan can tap a
+// seat to see who sits in it.
 func TestLargeHallZoomsOnTap(t *testing.T) {
 	f := fakeWithSeating(seating.Hall, 2000, false)()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)

@@ -7,14 +7,14 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-// areaUnderTest returns the Area that the harness runs.
+// areaUnderTest returns this package's Area from the application that the test harness runs.
 func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 func TestScreenshots(t *testing.T) { screentest.AssertScreenshots(t, screenCases()) }
 
 func TestNoScreenIsClipped(t *testing.T) { screentest.AssertNotClipped(t, screenCases()) }
 
-// screenCases returns the states that have golden files.
+// screenCases returns the screen states that the tests render and compare with golden files.
 func screenCases() []screentest.Case {
 	return append(seatingCases(), []screentest.Case{
 		{"attendance-vi", func() *screentest.Fake { return screentest.FakeWithAttendance(true) }, screentest.VietnameseOptions(1), screentest.TabletSize, func(s *screentest.Harness) { areaUnderTest(s).Open("m") }},

@@ -84,7 +84,7 @@ func (s *Screen) buildAgenda() fyne.CanvasObject {
 	return widget.Column(6, objects...)
 }
 
-// scrollToCurrentItem scrolls the agenda to the running item, once per item.
+// scrollToCurrentItem scrolls the agenda list to the item in progress. It scrolls only once for each item.
 func (s *Screen) scrollToCurrentItem() {
 	if s.lastAutoScrolledItem == s.view.CurrentItem || s.currentItemCard == nil || s.content.Size().IsZero() {
 		return

@@ -212,7 +212,8 @@ func TestReasonIsKeptWhenRefused(t *testing.T) {
 	})
 }
 
-// A tap meant for the old label must not trigger the new action.
+// The primary button changes its label and action as the meeting proceeds. A tap just after such a change was meant for
+// the old action, so the button must ignore it.
 func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.next_item", 3))
@@ -276,7 +277,8 @@ func TestBannersUpdateWithView(t *testing.T) {
 	})
 }
 
-// A page closes on Back, or when its item is removed.
+// A page that is open in the chair's console closes when the user presses Back, or when the page's agenda item is
+// removed.
 func TestPageClosesOnBackOrItemRemoval(t *testing.T) {
 	runWithConsole(t, viewOfMeetingInProgress(), func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		openCard(t, c, longTitle)

@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Limits that keep the closing confirmation short.
+// These limits shorten the lists of agenda items in the dialog that asks whether to close the meeting.
 const (
 	maxTitledItems = 3 // a longer list shows only the item numbers
 	maxTitleWords  = 7

@@ -20,7 +20,8 @@ func (s *Screen) currentConclusion() agenda.Conclusion {
 // maxConclusionPreviewRunes limits the conclusion text on the console. The conclusion screen shows the full text.
 const maxConclusionPreviewRunes = 420
 
-// buildConclusion shows the conclusion of the running item, with buttons to project and approve it.
+// buildConclusion shows the conclusion of the agenda item in progress. It has buttons to show the conclusion on the
+// projector and to approve it.
 func (s *Screen) buildConclusion() fyne.CanvasObject {
 	is := s.currentConclusion()
 	if is.Revision == 0 {

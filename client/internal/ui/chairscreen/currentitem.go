@@ -143,7 +143,8 @@ func (s *Screen) presentationModel() any {
 	return []any{v.CurrentItem, v.Phase, v.CurrentItemHidden, v.Presenting, v.Followers, v.CanReturnAllToPresenter, v.ReadingAheadForbidden, v.CanForbidReadingAhead, v.Presenters, v.Me.Person, v.HiddenFromProjector, v.ProjectorMode, v.HasPresented, s.isVoteOnProjector(), s.projectorScrollOffset(), v.Presenting.UserIsPresenter && s.services.Reader.IsPresentedPagePortrait(s.meetingID)}
 }
 
-// buildPresentation shows what is on the projector, who is presenting and how many people follow.
+// buildPresentation shows what is on the projector, who is presenting, and how many participants are following the
+// presenter's pages on their devices.
 func (s *Screen) buildPresentation() fyne.CanvasObject {
 	v := s.view
 	if v.CurrentItem == "" {
@@ -171,7 +172,8 @@ func (s *Screen) buildPresentation() fyne.CanvasObject {
 	return widget.NewPanel(widget.Column(theme.Gap, append(objects, s.presentationButtons())...))
 }
 
-// projectorText describes what the projector shows. For a restricted item, the text reveals nothing about the item.
+// projectorText describes what the projector shows. If only some participants may see the current agenda item, the text
+// reveals nothing about that item.
 func (s *Screen) projectorText() string {
 	p := s.view.Presenting
 	switch {
@@ -232,8 +234,8 @@ func (s *Screen) buildPageTurnButtons() fyne.CanvasObject {
 	return widget.Flow(10, objects...)
 }
 
-// projectorScroll is the projector's scroll position on the presented page. The console stores it because the console
-// shows no page whose scrolling the projector could follow.
+// projectorScroll is the projector's scroll position on the presented page. Normally the projector follows the
+// presenter's scrolling. The console shows no document page to scroll, so it stores this position itself.
 type projectorScroll struct {
 	position             agenda.Position
 	offsetAsPageFraction float64

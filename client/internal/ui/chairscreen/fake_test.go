@@ -20,7 +20,8 @@ type fakeConsoleServices struct {
 	view             chair.ConsoleView
 	recordedCommands []string
 	err              error
-	// pageIsPortrait is true if the projector shows only a part of the page.
+	// pageIsPortrait is true if the presented page is in portrait orientation. The projector then shows only a part of
+	// the page at a time.
 	pageIsPortrait bool
 }
 
@@ -209,7 +210,8 @@ func viewAfterOpeningMeeting() chair.ConsoleView {
 	return v
 }
 
-// actingSecretaryView returns the view of a secretary who acts and presents for the chair.
+// actingSecretaryView returns the console view of a secretary who runs the meeting on behalf of the chair and is also
+// the presenter.
 func actingSecretaryView() chair.ConsoleView {
 	v := viewOfMeetingInProgress()
 	v.ActingForName, v.IsChair = "Nguyễn Văn Minh", true

@@ -37,8 +37,8 @@ func newFooter(s *Screen) *footer {
 	return f
 }
 
-// update shows the given console state in the footer. It reuses the primary button, which ignores taps briefly after
-// its label changes.
+// update shows the given console state in the footer. It keeps the existing primary button, because that button must
+// notice when its label changes: it then ignores taps for a moment.
 func (f *footer) update(v chair.ConsoleView) {
 	f.nextStep = v.NextStep
 	f.nextStepButton.Hidden = v.NextStep.Kind == ""
@@ -111,8 +111,8 @@ func (f *footer) runNextStep() {
 	s.confirm(stepConfirmation(st, s.view.Items), do)
 }
 
-// noQuorumConfirmation asks for confirmation before a sitting is opened without a quorum. The members may be present
-// but not yet recorded.
+// noQuorumConfirmation returns the question shown before a sitting is opened without a quorum. Opening is still
+// allowed, because members may be present whose attendance is not recorded yet.
 func noQuorumConfirmation(q rollcall.Quorum) widget.Confirmation {
 	rule := i18n.T("attendance.no_rule")
 	if q.RuleCitation != "" {

@@ -19,7 +19,8 @@ import (
 // maxGuestNamesPerGroup limits the names shown per guest group. The guest list page shows all of them.
 const maxGuestNamesPerGroup = 8
 
-// guestGroupAction describes the next action for a group of guests.
+// guestGroupAction describes the action that the chair can take next for a group of guests with the same attendance
+// state, such as calling them into the room.
 type guestGroupAction struct {
 	namesTranslationKey  string // translation key of the text before the names
 	buttonTranslationKey string // translation key of the button label
@@ -42,7 +43,8 @@ func presenceGroupOfGuest(g rollcall.GuestRow) attendance.Presence {
 	return g.Presence
 }
 
-// buildGuests lists the guests of the running item as outside, called or inside, with one button per group.
+// buildGuests lists the guests of the agenda item in progress in three groups: outside the room, called in, and inside
+// the room. Each group has one action button.
 func (s *Screen) buildGuests() fyne.CanvasObject {
 	v := s.view.Guests
 	if len(v.Rows) == 0 {
@@ -66,7 +68,8 @@ func (s *Screen) buildGuests() fyne.CanvasObject {
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
 
-// guestButton returns the button that advances the given guests to the next state.
+// guestButton returns the button that moves the given guests to their next attendance state, for example from outside
+// the room to called in.
 func (s *Screen) guestButton(step guestGroupAction, guests ...rollcall.GuestRow) fyne.CanvasObject {
 	who := make([]meeting.PersonID, len(guests))
 	for i, g := range guests {

@@ -105,7 +105,8 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	return out
 }
 
-// askReason asks for the reason required to postpone or withdraw an item. The text is kept if the command is refused.
+// askReason asks the user why an agenda item is postponed or withdrawn; a reason is required. If the command is
+// refused, the form keeps the typed reason.
 func (s *Screen) askReason(i agenda.ItemRow, labelKey string, sendCommand func(string, meeting.ItemID, string) error) {
 	field := input.NewTextField(i18n.T("chair.reason"), i18n.T("chair.reason_hint"))
 	typed := pane.NewDraft(s.services.Drafts, "reason/"+s.meetingID+"/"+string(i.ID), field)
@@ -221,7 +222,8 @@ func (s *Screen) pickNewChair() {
 	})
 }
 
-// pickPerson opens a page for choosing a person. reporter is highlighted as the item's reporter; it may be "".
+// pickPerson opens a page for choosing a person. The reporter argument is the person who presents the agenda item; that
+// person is highlighted in the list. reporter may be "".
 func (s *Screen) pickPerson(title string, reporter meeting.PersonID, people func() []device.PersonRow, onPicked func(meeting.PersonID)) {
 	s.pushPage(func() (any, bool) { return people(), len(people()) > 0 }, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject

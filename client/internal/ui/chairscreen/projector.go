@@ -26,7 +26,8 @@ var projectorChoices = []struct {
 	{meeting.ProjectorTitle, "chair.wall_title", icons.EyeOff},
 }
 
-// projectorModeLabel returns the label of the chair's projector mode, or "" for the automatic and the page mode.
+// projectorModeLabel returns the label of the projector mode that the chair selected. It returns "" for the automatic
+// mode and for the mode that shows the document page.
 func projectorModeLabel(mode meeting.ProjectorView) string {
 	for _, c := range projectorChoices {
 		if c.show == mode && mode != meeting.ProjectorAuto && mode != meeting.ProjectorPage {
@@ -59,7 +60,8 @@ func (s *Screen) pickProjectorMode() {
 // breakLengthsInMinutes lists the break lengths offered.
 var breakLengthsInMinutes = []int{10, 15, 30, 60}
 
-// pickBreakLength opens a page for choosing the length of a break. During a break it changes the end time.
+// pickBreakLength opens a page for choosing the length of a break. If a break is already in progress, the choice
+// changes the end time of that break.
 func (s *Screen) pickBreakLength() {
 	prolong := s.view.CanExtendBreak
 	title := i18n.T("chair.pause_ask")

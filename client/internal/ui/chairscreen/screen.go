@@ -19,8 +19,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// VoteConfirmer is optionally implemented by the votes Section. It supplies the confirmation, with the current counts,
-// for the next step of a vote.
+// VoteConfirmer is an optional interface for the Section that shows votes. It provides the confirmation dialog for the
+// next step of a vote. The dialog includes the vote's current counts.
 type VoteConfirmer interface {
 	StepConfirmation(vote meeting.VoteID) (confirmation widget.Confirmation, ok bool)
 }
@@ -132,8 +132,8 @@ func (s *Screen) Close() {
 // back key.
 func (s *Screen) Back() bool { return s.stack.HandleEscape() }
 
-// Refresh updates the console from the controller and rebuilds only what has changed. Call it after every change of
-// the models, language or theme, and every few seconds to advance the times.
+// Refresh updates the console from the controller and rebuilds only what has changed. Call it whenever the data,
+// language or theme changes. Also call it every few seconds to update the displayed times.
 func (s *Screen) Refresh() {
 	s.view = s.services.Chair.ConsoleView(s.meetingID)
 	v := s.view
@@ -170,7 +170,8 @@ func (s *Screen) confirm(confirmation widget.Confirmation, onConfirm func()) {
 	}
 }
 
-// headerModel returns the data of the header. Times are in minutes, so that it is not rebuilt every second.
+// headerModel returns the data that the header displays. Times are given in whole minutes, so that the header is not
+// rebuilt every second.
 func (s *Screen) headerModel() any {
 	v := s.view
 	return []any{v.Title, v.Exists, v.UnavailableCode, v.Phase, wholeMinutes(timeSinceOpened(v)), v.ActingForName, v.ActsWithoutConsent, v.CoveringSecretary, v.CanTakeChair, v.PresidingName}
@@ -201,7 +202,8 @@ func (s *Screen) buildHeader() fyne.CanvasObject {
 	return widget.Column(0, objects...)
 }
 
-// buildNotices builds the transient banners. They appear above the primary button, so that no control moves.
+// buildNotices builds the temporary banners. They are placed above the primary button, so that no button moves when a
+// banner appears or disappears.
 func (s *Screen) buildNotices() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	if s.view.Status.ConnState == session.Offline {

@@ -49,8 +49,8 @@ type ChairService interface {
 // ReaderService controls the presented page.
 type ReaderService interface {
 	PresentPosition(meetingID string, position agenda.Position) error
-	// IsPresentedPagePortrait reports whether the projector shows only a part of the presented page. ScrollProjector
-	// sets where that part starts.
+	// IsPresentedPagePortrait reports whether the presented page is in portrait orientation. The projector shows only a
+	// part of such a page, and ScrollProjector sets where that part starts.
 	IsPresentedPagePortrait(meetingID string) bool
 	ScrollProjector(meetingID string, offsetFraction float64)
 }

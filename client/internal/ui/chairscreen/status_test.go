@@ -15,7 +15,8 @@ func containsText(c fyne.Canvas, text string) bool {
 	return slices.ContainsFunc(findAll[*widget.Text](c), func(x *widget.Text) bool { return strings.Contains(x.Text(), text) })
 }
 
-// For a restricted item, the panel shows both the projector's placeholder text and what the people with access see.
+// The projector hides a restricted agenda item. The console's panel then shows the projector's placeholder text, and
+// also says what the people with access to the item see on their devices.
 func TestPanelExplainsHiddenProjectorContent(t *testing.T) {
 	v := viewOfMeetingInProgress()
 	v.Items[1].Restricted, v.HiddenFromProjector = true, true

@@ -16,7 +16,8 @@ type Area struct {
 	Services
 }
 
-// Open compares the version at the given position with its predecessor, starting at that page.
+// Open compares two versions of a document: the version that position refers to and the previous version. The
+// comparison starts at the page given in position.
 func (a *Area) Open(meetingID string, position agenda.Position) {
 	a.Shell.Push(newComparePage(a, meetingID, position))
 }

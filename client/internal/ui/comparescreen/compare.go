@@ -21,9 +21,10 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// comparePage shows two versions of a document with synchronized paging: side by side, or one at a time on a narrow
-// screen. Pages with the same text are paired. Until that mapping is known, or after a manual shift, pages are paired
-// by number plus the shift.
+// comparePage shows two versions of a document and turns their pages together. They appear side by side, or one at a
+// time on a narrow screen. Normally an old page is paired with the new page that has the same text. Until the text
+// mapping is loaded, or after the user shifts the pages by hand, pages are paired by page number plus the user's
+// offset.
 type comparePage struct {
 	*Area
 	meetingID string
@@ -41,7 +42,8 @@ type comparePage struct {
 	showOlderVersion  bool // narrow screens: show the older version
 	showAlignControls bool // tiny screens: show the alignment controls instead of the page
 	scroll            *widget.Scroll
-	// alignControlsScroll holds the alignment controls on tiny screens.
+	// alignControlsScroll is the scroll container for the controls that change which pages are paired. It is used only
+	// on tiny screens.
 	alignControlsScroll *widget.Scroll
 }
 
@@ -62,7 +64,8 @@ func newComparedVersion(a *Area) *comparedVersion {
 	return c
 }
 
-// newComparePage compares the version at the given position with its predecessor, starting at that page.
+// newComparePage creates a page that compares two versions of a document: the version that position refers to and the
+// previous version. The comparison starts at the page given in position.
 func newComparePage(a *Area, meetingID string, position agenda.Position) *comparePage {
 	c := &comparePage{Area: a, meetingID: meetingID, item: position.Item, doc: position.Place.Document, pagePairs: []pagePair{{0, max(position.Place.Page, 1)}}, older: newComparedVersion(a), newer: newComparedVersion(a), scroll: pane.NewScroll(), alignControlsScroll: pane.NewScroll()}
 	_, all := a.Reader.Versions(meetingID, c.item, c.doc)
@@ -255,7 +258,8 @@ type alignmentAction struct {
 	run      func()
 }
 
-// alignmentActions returns the actions that shift the page pairing and, where possible, select another older version.
+// alignmentActions returns the actions that change which pages of the two versions are shown together. If possible, it
+// adds actions that choose a different version as the older side of the comparison.
 func (c *comparePage) alignmentActions() []alignmentAction {
 	old := c.currentPairWithNearestPages().olderPage
 	out := []alignmentAction{

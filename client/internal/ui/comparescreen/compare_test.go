@@ -13,7 +13,7 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// areaUnderTest returns the Area that the harness runs.
+// areaUnderTest returns this package's Area from the application that the test harness runs.
 func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
 func newCompareHarness(t *testing.T, o shell.Options, size fyne.Size) (*screentest.Harness, *comparePage) {
@@ -73,7 +73,8 @@ func TestPageTurnMovesBothVersions(t *testing.T) {
 	}
 }
 
-// Pages stay paired by text when a cover page is inserted.
+// The newer version has an extra cover page, which changes all page numbers. The comparison still shows pages with
+// matching text side by side.
 func TestComparePairsPagesByText(t *testing.T) {
 	s, c := newCompareHarness(t, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if c.currentPair() != (pagePair{6, 6}) {
@@ -107,7 +108,8 @@ func TestComparePairsPagesByText(t *testing.T) {
 	want("with another version", pagePair{4, 5})
 }
 
-// Every page of both versions appears in the comparison, whatever the mapping.
+// Every page of both document versions appears in the comparison, no matter how the old pages are mapped to the new
+// pages.
 func TestEveryPageCanBeCompared(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		now := rapid.IntRange(1, 9).Draw(t, "now")

@@ -36,7 +36,8 @@ func pairByContent(pageMapping []int, newerPageCount int) []pagePair {
 	return pairRemovedWithAddedPages(rows)
 }
 
-// pairRemovedWithAddedPages pairs removed pages with the added pages that follow them.
+// pairRemovedWithAddedPages shows replaced pages side by side. Where pages removed from the older version are followed
+// by pages added in the newer version, it combines them into pairs.
 func pairRemovedWithAddedPages(rows []pagePair) (out []pagePair) {
 	free := 0 // index of the first row that still lacks a newer page
 	for _, p := range rows {
@@ -68,7 +69,8 @@ func pairByOffset(olderPageCount, newerPageCount, shift int) []pagePair {
 	return out
 }
 
-// alignPages recomputes the page pairs and stays on the current pages. A manual shift overrides pairing by text.
+// alignPages recomputes which pages of the two versions are shown together, and keeps the current pages on screen.
+// Pages are paired by matching text, unless the user has set a page offset by hand.
 func (c *comparePage) alignPages() {
 	was := c.currentPair()
 	rows := pairByOffset(c.older.version.PageCount, c.newer.version.PageCount, c.pageOffset)
@@ -83,7 +85,8 @@ func (c *comparePage) alignPages() {
 	}
 }
 
-// indexOfPair returns the row that has p's newer page or, failing that, its older page. It defaults to row 0.
+// indexOfPair returns the index of the page pair that contains p.newerPage. If there is none, it returns the index of
+// the pair that contains p.olderPage, or else 0.
 func (c *comparePage) indexOfPair(p pagePair) int {
 	at := slices.IndexFunc(c.pagePairs, func(r pagePair) bool { return r.newerPage == p.newerPage && p.newerPage > 0 })
 	if at < 0 {
@@ -99,8 +102,8 @@ func (c *comparePage) currentPair() pagePair {
 	return c.pagePairs[c.currentPairIndex]
 }
 
-// currentPairWithNearestPages returns the current pair, with a missing page replaced by the closest preceding page of
-// that version.
+// currentPairWithNearestPages returns the pair of pages that is on screen. If one version has no page in this pair, the
+// result uses that version's last page before the pair.
 func (c *comparePage) currentPairWithNearestPages() pagePair {
 	p := c.currentPair()
 	for i := c.currentPairIndex; i >= 0 && i < len(c.pagePairs) && (p.olderPage == 0 || p.newerPage == 0); i-- {
@@ -125,7 +128,8 @@ func (c *comparePage) showPairAtIndex(rowIndex int) {
 	}
 }
 
-// shiftOlderVersionPages shifts all pages of the older version against the newer one and switches to manual pairing.
+// shiftOlderVersionPages offsets the pages of the older version by delta, relative to the newer version. From then on,
+// pages are paired by this offset and not by matching text.
 func (c *comparePage) shiftOlderVersionPages(delta int) {
 	p := c.currentPairWithNearestPages()
 	if to := p.olderPage + delta; to >= 1 && to <= c.older.version.PageCount {

@@ -10,8 +10,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// drawForTinyScreen draws the screen for tiny displays: one version at a time, with buttons to turn pages and switch
-// versions. The alignment controls replace the page when opened.
+// drawForTinyScreen draws the comparison for tiny displays. It shows one version at a time, with buttons to turn pages
+// and switch versions. When the user opens the page-pairing controls, they are shown instead of the document page.
 func (c *comparePage) drawForTinyScreen() fyne.CanvasObject {
 	if c.showAlignControls {
 		return c.drawAlignControls()
@@ -48,7 +48,8 @@ func (c *comparePage) drawForTinyScreen() fyne.CanvasObject {
 	return widget.Frame(widget.Column(0, top, widget.Inset(16, 2, head)), middle, widget.Column(0, widget.Divider(), foot))
 }
 
-// shortVersionLabel names a version and its page; page 0 is omitted.
+// shortVersionLabel returns a short label with the version number and the page number. If page is 0, the label has no
+// page number.
 func shortVersionLabel(s *comparedVersion, page int) string {
 	if page == 0 {
 		return i18n.T("compare.version_short", s.version.Number, i18n.FormatShortDate(s.version.UploadedAt.Local()))

@@ -66,7 +66,8 @@ type Screen struct {
 	meetingForms   *meetingform.Forms
 	roomAdminPages *roomadmin.Pages
 	rulesPages     *rules.Pages
-	// The bottom page is either home or rootEditor. The other field is nil.
+	// The bottom page of the page stack is either the meeting list (home) or a meeting editor (rootEditor). Only one of
+	// these two fields is set.
 	home       *homePage
 	rootEditor *editor.Editor
 	// topEditor is the topmost editor, or nil.
@@ -102,7 +103,8 @@ func New(services Services, meetingID string, files filepicker.Files, callbacks 
 // Object returns the root object to put in the window.
 func (s *Screen) Object() fyne.CanvasObject { return s.host.Stack.Object() }
 
-// Close saves the valid input of an open autosaving form and discards later responses. Uploads continue.
+// Close saves the valid input of any open autosaving form. Server responses that arrive after Close are ignored. File
+// uploads continue in the background.
 func (s *Screen) Close() {
 	s.host.Close()
 	if s.callbacks.Votes != nil {
@@ -133,7 +135,8 @@ func (s *Screen) DropFiles(uris []fyne.URI) {
 	}
 }
 
-// Undo reverts the last change to the meeting or, on a room page, to the room. It is meant for the keyboard shortcut.
+// Undo handles the keyboard shortcut for undo. On a room administration page, it reverts the last change to the room.
+// Otherwise it reverts the last change to the meeting.
 func (s *Screen) Undo() {
 	if undo := s.host.Stack.Top().Undo; undo != nil {
 		undo()

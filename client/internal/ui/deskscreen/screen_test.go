@@ -18,7 +18,8 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// The form has the earlier meeting's details with the date advanced. Documents are copied only on request.
+// The copy form is prefilled with the original meeting's details and a later date. Documents are copied only if the
+// user asks for them.
 func TestCopyMeetingFromList(t *testing.T) {
 	homeSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.PressButton(i18n.T("desk.from_earlier"))
@@ -36,7 +37,8 @@ func TestCopyMeetingFromList(t *testing.T) {
 	})
 }
 
-// The source editor stays open below the new one. Nothing can be copied until the source has loaded.
+// The editor of the original meeting stays open below the editor of the copy. The meeting cannot be copied until its
+// data has loaded.
 func TestCopyThisMeeting(t *testing.T) {
 	meetingSuite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
 		b.TapCard(i18n.T("desk.copy_this"))
@@ -55,8 +57,8 @@ func TestCopyThisMeeting(t *testing.T) {
 	})
 }
 
-// The editor of a copied meeting opens on top of the meeting list or the original's editor. It must not mistake those
-// lower pages for pages that hide it.
+// The editor of a copied meeting opens on top of the meeting list or the original meeting's editor. The new editor must
+// behave as the top page, although the page stack contains other pages below it.
 func TestEditorOverAnotherEditor(t *testing.T) {
 	run := func(name string, check func(*testing.T, harness)) {
 		t.Run(name, func(t *testing.T) {
@@ -226,7 +228,8 @@ func TestHomeOpensRoomPages(t *testing.T) {
 	})
 }
 
-// The shortcuts and dropped files reach the editor. The shortcuts are ignored while a form covers it.
+// The screen passes keyboard shortcuts and dropped files on to the meeting editor. The shortcuts are ignored while a
+// form covers the editor.
 func TestShortcutsAndDroppedFilesReachEditor(t *testing.T) {
 	meetingSuite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapIconButton(i18n.T("desk.down"))

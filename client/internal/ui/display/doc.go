@@ -1,6 +1,6 @@
-// Package display holds what several screen packages show in the same way: formatted names and dates, chips, upload
-// rows and seat states. It also defines the types through which package app passes one area's content to another
-// (Section, FloorControls) and the Document that page views show.
+// Package display holds formatting and small widgets that several screen packages share: names, dates, chips, upload
+// rows and seat states. It also defines Section and FloorControls, which let one screen package show content from
+// another, and Document, which page views display.
 package display
 
 import (
@@ -18,15 +18,17 @@ import (
 
 // Section is content that one screen package supplies for a screen of another package.
 type Section struct {
-	// Model is the data that the section shows. The enclosing screen includes it in its own model.
+	// Model is the data that the section shows. The screen that contains the section includes Model in the screen's
+	// model, so that a change causes a redraw.
 	Model any
-	// Draw builds the objects, which may be none.
+	// Draw builds the section's canvas objects. It may return an empty list.
 	Draw func() []fyne.CanvasObject
 }
 
 // FloorControls are the controls with which the user asks to speak in one meeting.
 type FloorControls interface {
-	// Model loads and returns the visible state. The other methods use what it last loaded.
+	// Model loads and returns the state that the controls display. The other methods use the state from the last call
+	// of Model.
 	Model() any
 	// HasRequestToSpeakButton reports whether the user is in the speaker queue or may ask to speak.
 	HasRequestToSpeakButton() bool
@@ -38,14 +40,14 @@ type FloorControls interface {
 	Banner() fyne.CanvasObject
 }
 
-// DocumentLoader returns the pages of a document version. The result is nil while loading, or nil with an error on
-// failure.
+// DocumentLoader returns a version of a document. While the document is loading, it returns nil and no error. If
+// loading fails, it returns nil and the error.
 type DocumentLoader func(meetingID string, item meeting.ItemID, hash string) (d Document, err error)
 
 // SearchDebounce is how long typing must pause before a search runs.
 const SearchDebounce = 450 * time.Millisecond
 
-// Document is the source of a page view, extended with the outline, signatures and text of the document.
+// Document provides the pages that a page view displays. It also provides the document's outline, signatures and text.
 type Document interface {
 	pageview.Source
 	Hash() string

@@ -14,8 +14,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// RoundDownloadProgress rounds download progress to quarters, because redrawing for every page would cost more than
-// loading the page.
+// RoundDownloadProgress rounds the download progress of documents to steps of 25 %. Without rounding, every downloaded
+// page would cause a redraw, which costs more than loading the page.
 func RoundDownloadProgress(docs []agenda.DocumentRow) []agenda.DocumentRow {
 	out := make([]agenda.DocumentRow, len(docs))
 	copy(out, docs)
@@ -46,8 +46,8 @@ func ConnectionChip(status agenda.Status) fyne.CanvasObject {
 	return nil
 }
 
-// ReadingStatusChips returns a chip if the document has a newer version than the one read or, with markUnopened set,
-// if it was never opened.
+// ReadingStatusChips returns a status chip if the document has a version newer than the version that the user read. If
+// markUnopened is true, it also returns a chip for a document that the user has never opened.
 func ReadingStatusChips(d agenda.DocumentRow, markUnopened bool) []*widget.Chip {
 	switch {
 	case d.HasUnreadVersion():

@@ -6,8 +6,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// PassageText returns a passage of a generated document with the label that the printed document adds to it, or "" if
-// the passage is empty. The labels are not translated, because the documents are always in Vietnamese.
+// PassageText returns the text of one passage of a generated document, including the label that the printed document
+// shows with that passage. It returns "" for an empty passage. The labels are not translated, because the documents are
+// always in Vietnamese.
 func PassageText(p protocol.Passage) string {
 	switch {
 	case p.Text == "":

@@ -47,7 +47,8 @@ func JoinWithDots(parts ...string) string {
 	return strings.Join(full, " · ")
 }
 
-// Initials returns the first letters of the last two words of a name, which distinguish Vietnamese names best.
+// Initials returns the first letters of the last two words of a name. Many Vietnamese people share a family name, which
+// comes first, so the last words identify a person best.
 func Initials(name string) string {
 	parts := strings.Fields(name)
 	if len(parts) > 2 {

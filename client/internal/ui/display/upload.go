@@ -27,7 +27,8 @@ func completedUploadSteps(u admin.Upload) int {
 	return int(min(u.SentBytes, u.TotalBytes) * uploadProgressSteps / u.TotalBytes)
 }
 
-// UploadRow shows the progress of an upload. cancel and retry receive its ID; s is updated after each.
+// UploadRow returns a row that shows the progress of an upload. Its buttons call the cancel or retry function with the
+// upload's ID, and then update the shell.
 func UploadRow(s *shell.Shell, u admin.Upload, cancel, retry func(uploadID string)) fyne.CanvasObject {
 	row := widget.NewProgressRow(icons.FileText, u.Name)
 	row.OnCancel = func() { cancel(u.ID); s.Update() }

@@ -33,8 +33,8 @@ const (
 	maxListedScannedDocuments = 6
 )
 
-// Finder searches the documents of a meeting and lists the hits. The reader shows it as a panel and the agenda
-// as a screen; both share the same search.
+// Finder searches the documents of a meeting and lists the hits. The document reader shows a Finder as a panel, and the
+// agenda shows one as a full screen. Both display one shared query and its results.
 type Finder struct {
 	QueryField         *input.TextField
 	SearchAllDocuments bool              // search all documents even if there is a current one
@@ -50,8 +50,9 @@ type Finder struct {
 	debounceTimer       *time.Timer
 }
 
-// New returns a Finder for a meeting, continuing its last search. hash returns the hash of the current document,
-// or "" if there is none. open shows a hit and receives its index among all hits.
+// New returns a Finder for a meeting and restores the last search in that meeting. The hash function returns the hash
+// of the open document, or "" if there is none. The open function displays a hit; it also receives the hit's index
+// among all hits.
 func New(s *shell.Shell, service Service, meetingID string, hash func() string, open func(int, reader.SearchHit)) *Finder {
 	f := &Finder{shell: s, service: service, meetingID: meetingID, currentDocumentHash: hash, openHit: open, MaxListedHits: hitsPageSize, CurrentHitIndex: -1}
 	f.QueryField = input.NewTextField("", i18n.T("search.hint"))
@@ -76,7 +77,7 @@ func (f *Finder) Model() reader.SearchView {
 	return f.View
 }
 
-// Close cancels a search that is waiting for typing to pause.
+// Close cancels any scheduled search. A search is scheduled when the user types, and runs only after typing pauses.
 func (f *Finder) Close() {
 	if f.debounceTimer != nil {
 		f.debounceTimer.Stop()
@@ -96,7 +97,8 @@ func (f *Finder) scope() reader.SearchScope {
 	return reader.SearchScope{Hash: f.currentDocumentHash()}
 }
 
-// Search runs the search unless the query and scope are unchanged and the last search succeeded.
+// Search runs the search. It does nothing if the previous search succeeded and neither the query nor the scope has
+// changed since then.
 func (f *Finder) Search() {
 	f.Close()
 	in := f.scope()

@@ -75,7 +75,8 @@ func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
 	x.openFolder(folder)
 }
 
-// openFolder lists a folder in the background. Taps on the old listing are ignored until it is done.
+// openFolder reads a folder's contents in the background. Until the read finishes, the previous folder stays on screen
+// and taps on its entries are ignored.
 func (x *fileBrowserPage) openFolder(folder string) {
 	x.loading, x.loadFailed = true, false
 	x.folderRequestSeq++

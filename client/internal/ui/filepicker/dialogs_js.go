@@ -48,8 +48,8 @@ func (d Dialogs) Pick(onChosen func([]admin.File)) {
 	input.Call("click")
 }
 
-// acceptedFileTypes returns the file types for the dialog's accept attribute. HEIC is omitted on iPhone and iPad,
-// which then convert such photos to JPEG themselves.
+// acceptedFileTypes returns the file types for the accept attribute of the browser's file input. On iPhone and iPad the
+// list omits HEIC, because the system then converts HEIC photos to JPEG automatically.
 func acceptedFileTypes() []string {
 	all := append([]string{"application/pdf", ".pdf", ".zip"}, admin.ConvertibleExtensions...)
 	navigator := js.Global().Get("navigator")
@@ -75,7 +75,8 @@ type blobReader struct {
 
 var errBlobRead = errors.New("browser cannot read the file")
 
-// ReadAt implements io.ReaderAt, which archives need. It blocks like Read.
+// ReadAt implements io.ReaderAt, which is needed to unpack ZIP archives. Like Read, it blocks while it waits for the
+// browser.
 func (r *blobReader) ReadAt(p []byte, offset int64) (n int, err error) {
 	for n < len(p) {
 		if from := offset + int64(n) - r.offset + int64(len(r.chunk)); from < 0 || from >= int64(len(r.chunk)) {
@@ -92,7 +93,8 @@ func (r *blobReader) ReadAt(p []byte, offset int64) (n int, err error) {
 	return n, nil
 }
 
-// Read implements io.Reader. It blocks on the browser, so it must not be called on the event goroutine.
+// Read implements io.Reader. It blocks until the browser delivers the data, so it must not be called on the goroutine
+// that handles events.
 func (r *blobReader) Read(p []byte) (int, error) {
 	if r.closed {
 		return 0, io.ErrClosedPipe

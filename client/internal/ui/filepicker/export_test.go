@@ -6,7 +6,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// ShowFolder shows the built-in chooser with the given files of a folder selected, without listing it in the background.
+// ShowFolder opens the built-in file chooser on a folder, with the given files already selected. Unlike the real
+// chooser, it does not read the folder in the background.
 func (fp *Picker) ShowFolder(folder string, selected map[int]bool) {
 	x := &fileBrowserPage{picker: fp, source: fp.Files.Browser(), multiSelect: true, selectedFileIndexes: selected}
 	x.list = sortable.NewList(fp.host.Lifecycle, nil)

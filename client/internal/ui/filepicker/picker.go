@@ -30,8 +30,8 @@ func SupportsFileDrop() bool {
 	return !fyne.CurrentDevice().IsMobile() && !fyne.CurrentDevice().IsBrowser()
 }
 
-// PickFiles lets the user choose files. onChosen is called with the selection, which may be empty, unless the user
-// leaves the page.
+// PickFiles lets the user choose files, and calls onChosen with the selection, which may be empty. If the user leaves
+// the page first, onChosen is not called.
 func (fp *Picker) PickFiles(multiple bool, onChosen func([]admin.File)) {
 	if b := fp.Files.Browser(); b != nil {
 		fp.openFileBrowser(&fileBrowserPage{source: b, multiSelect: multiple, onChosen: onChosen})
@@ -49,8 +49,8 @@ func (fp *Picker) PickFolder(onChosen func([]admin.File)) {
 	fp.Files.PickFolder(onChosen)
 }
 
-// MaxFiles limits the number of files accepted at once. File choosers do not apply it, so that the caller can report
-// how many files were left out.
+// MaxFiles is the maximum number of files accepted at once. The file choosers return all selected files and do not
+// apply this limit. The caller applies it, and can therefore tell the user how many files were left out.
 const MaxFiles = 1000
 
 // IsSupportedFileType reports whether name is a PDF, a file that the server can convert to PDF, or a ZIP archive.
@@ -58,8 +58,9 @@ func IsSupportedFileType(name string) bool {
 	return admin.IsZip(name) || strings.EqualFold(filepath.Ext(name), ".pdf") || admin.IsConvertible(name)
 }
 
-// UnpackArchives replaces archives by their contents and calls done with the files and the rejected names, unless the
-// screen was closed meanwhile. errorText names an archive that cannot be opened and the reason.
+// UnpackArchives replaces each ZIP archive in files with the files inside it. It then calls done with the resulting
+// files and the names of the rejected files, unless the screen has been closed. If an archive cannot be opened,
+// errorText gives its name and the reason.
 func (fp *Picker) UnpackArchives(files []admin.File, rejected []string, done func(files []admin.File, rejected []string, errorText string)) {
 	if !slices.ContainsFunc(files, func(f admin.File) bool { return admin.IsZip(f.Name) }) {
 		done(files, rejected, "")
@@ -98,6 +99,7 @@ type Files interface {
 	PickFolder(onChosen func([]admin.File))
 	// CanPickFolder reports whether PickFolder is available.
 	CanPickFolder() bool
-	// Browser returns the source for the built-in file chooser, or nil if Pick should be used instead.
+	// Browser returns the FileBrowser that lists folders for the built-in file chooser. It returns nil if the caller
+	// should use Pick instead of that chooser.
 	Browser() FileBrowser
 }

@@ -27,7 +27,8 @@ type fileViewer struct {
 	err      error
 }
 
-// Open shows a file under the given name. load is called on every update until it returns a document or an error.
+// Open shows a file, with name as the title. The load function provides the file's pages. It is called on every UI
+// update until it returns a document or an error.
 func Open(s *shell.Shell, name string, load func() (display.Document, error)) {
 	v := &fileViewer{shell: s, fileName: name, load: load, scroll: pane.NewScroll(), pageView: pageview.NewPageView()}
 	v.pageView.SetColorMode(s.Preferences().Paper)

@@ -8,7 +8,7 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-// The submitter can page through a file before it is approved, also on a phone.
+// A person who submitted a file can read it page by page before it is approved. This also works on a phone.
 func TestSubmittedFileCanBeRead(t *testing.T) {
 	f := screentest.FakeWithSubmissions()
 	f.Doc = &screentest.FakeDocument{PageCount: 3}

@@ -1,5 +1,5 @@
-// Package floorscreen implements the chair's speaker queue: the current speaker, the people waiting, and the written
-// questions. A console embeds it as a section.
+// Package floorscreen implements the chair's view of the speaker queue: the current speaker, the people waiting, and
+// the written questions. The chair's control screen (console) shows this view as one of its sections.
 package floorscreen
 
 import (
@@ -50,8 +50,8 @@ type Section struct {
 	questionsView speakers.QuestionsView
 	lastErr       error
 	queueExpanded bool // list the whole queue
-	// speakerTimerChip is updated in place, because rebuilding the section every second would cancel a tap in
-	// progress.
+	// speakerTimerChip shows the current speaker's time. It is updated in place, because rebuilding the section every
+	// second would cancel a tap in progress.
 	speakerTimerChip *widget.Chip
 }
 

@@ -223,7 +223,7 @@ func TestOneTapLetsNextPersonSpeak(t *testing.T) {
 	})
 }
 
-// Rebuilding the section on every clock tick would cancel a tap in progress.
+// A tick of the speaker's timer must not rebuild the section, because a rebuild would cancel a tap in progress.
 func TestClockTickDoesNotRebuild(t *testing.T) {
 	r := &fakeSpeakerActions{view: discussionView()}
 	c, _ := showSection(t, r, theme.Options{}, fyne.NewSize(360, 800))

@@ -13,12 +13,12 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// paragraph is wrapping text in several styles. Fyne's RichText cannot be used in a widget.Column, because it does not
-// report its height for a given width.
+// paragraph is a widget that shows word-wrapped text in several styles. It replaces Fyne's RichText, which does not
+// report its height for a given width and therefore cannot be used in a widget.Column.
 type paragraph struct {
 	fynewidget.BaseWidget
 	words [][]textRun // a word has several runs if its style changes, as before a comma
-	// wrappedRuns caches the result of wrap for width and lineHeight.
+	// wrappedRuns caches the result of the wrap method. The cache is valid for the stored width and lineHeight.
 	wrappedRuns       []textRun
 	width, lineHeight float32
 }
@@ -52,7 +52,8 @@ func newParagraph(spans []guide.Span) *paragraph {
 	return p
 }
 
-// wrap positions the text within width. It breaks lines at spaces, and within a word only if that is wider than a line.
+// wrap splits the text into lines that fit the given width, and positions them. It breaks lines at spaces. It breaks a
+// word only if the word is wider than a whole line.
 func (p *paragraph) wrap(width float32) []textRun {
 	lineHeight := widget.StyleBody.Measure("Ặg").Height
 	if width == p.width && lineHeight == p.lineHeight {

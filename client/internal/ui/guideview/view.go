@@ -66,7 +66,8 @@ func (v *View) buildBlock(b guide.Block) fyne.CanvasObject {
 	return v.buildText(b.Text)
 }
 
-// buildText returns the text with a button for each link below it, because a word is too small to tap.
+// buildText returns a text block followed by one button for each link in the text. Links are shown as buttons because a
+// single word is too small to tap.
 func (v *View) buildText(spans []guide.Span) fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	for _, s := range spans {
@@ -90,7 +91,8 @@ func (v *View) buildText(spans []guide.Span) fyne.CanvasObject {
 	return widget.Column(8, newParagraph(spans), widget.Flow(8, buttons...))
 }
 
-// trimTrailingLinks removes the links and punctuation at the end of a text, which the buttons would only repeat.
+// trimTrailingLinks removes the links and punctuation at the end of a text. Each link is also shown as a button below
+// the text, so a trailing link would appear twice in a row.
 func trimTrailingLinks(spans []guide.Span) []guide.Span {
 	end := len(spans)
 	for i, s := range slices.Backward(spans) {
@@ -115,7 +117,8 @@ func (v *View) followLink(to guide.Link) {
 	if c := fyne.CurrentApp().Driver().CanvasForObject(v); c != nil {
 		c.Unfocus() // or the view would scroll back to the link when the window is activated again
 	}
-	// The text has a top margin of Gap, so the heading appears that far below the top edge.
+	// Scroll to the heading. The text has a top margin of Gap, so the heading ends up that distance below the top edge
+	// of the view.
 	v.scrollBy(v.headingsByAnchor[to.Anchor].Position().Y - v.scroll.Offset.Y)
 }
 

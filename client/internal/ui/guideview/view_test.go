@@ -40,7 +40,8 @@ func visibleLines(c fyne.Canvas) (lines []string) {
 	return lines
 }
 
-// Each guide is shown in a window tall enough for all of it, at the narrowest width and the largest text.
+// The test shows each guide at the narrowest width and the largest text size. The window is tall enough to show the
+// whole guide without scrolling.
 func TestEveryGuideIsShownCompletelyWithoutMarkup(t *testing.T) {
 	squeeze := func(s string) string { return strings.ToLower(strings.Join(strings.Fields(s), "")) }
 	for _, g := range guide.All() {

@@ -1,5 +1,5 @@
-// Package homescreen implements the home screen: the user's meetings, reading lists and requested submissions, the
-// search across meetings, and taking over a colleague's meeting.
+// Package homescreen implements the home screen. It lists the user's meetings, the documents to read, and the documents
+// that the user was asked to submit. It also lets the user search all meetings and take over a colleague's meeting.
 package homescreen
 
 import (

@@ -53,8 +53,8 @@ type meetingsModel struct {
 // Title implements shell.View.
 func (v *Page) Title() string { return i18n.T("meetings.title") }
 
-// Back ends the search. It always returns true, so the back key cannot leave the home screen; only the on-screen button
-// can.
+// Back ends any search in progress. It always returns true (handled), so the back key never leaves the home screen. The
+// user must use the on-screen button to leave.
 func (v *Page) Back() bool {
 	if v.meetingSearch.resultsView.IsActive() {
 		v.meetingSearch.reset()
@@ -70,14 +70,14 @@ func (v *Page) hasManyMeetings() bool {
 	return len(v.meetingsView.Running)+len(v.meetingsView.Upcoming)+len(v.meetingsView.Past) > maxMeetingsWithoutSearch
 }
 
-// StartSearch implements shell.Searcher. Only a long list has a search field.
+// StartSearch implements shell.Searcher. The search field exists only when the meeting list is long.
 func (v *Page) StartSearch() {
 	if v.hasManyMeetings() {
 		v.Shell.Window.Canvas().Focus(v.meetingSearch.queryField.Focusable())
 	}
 }
 
-// TypedRune starts a search.
+// TypedRune starts a search of the meetings when the user types a character on the home screen.
 func (v *Page) TypedRune(r rune) {
 	if v.hasManyMeetings() {
 		v.StartSearch()
@@ -252,8 +252,8 @@ func (v *Page) openMeeting(m agenda.MeetingRow) {
 	v.openInOtherRoom(m)
 }
 
-// buildMeetingLoadingChips returns a "connecting" chip as feedback for a tap, because another room may be slow to
-// respond.
+// buildMeetingLoadingChips returns a "connecting" chip for a meeting that the user has just tapped. A meeting in
+// another room may be slow to open, and the chip shows that the tap was received.
 func (v *Page) buildMeetingLoadingChips(m agenda.MeetingRow) []*widget.Chip {
 	if v.openingMeetingID != m.ID {
 		return nil

@@ -9,7 +9,8 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-// A user who can create meetings is told how to start, not to wait for an invitation.
+// If the meeting list is empty and the user may create meetings, the screen explains how to create one. It does not
+// tell that user to wait for an invitation.
 func TestEmptyListExplainsHowToCreateMeeting(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingsView = agenda.MeetingsView{Status: agenda.Status{ConnState: session.Live}, Me: screentest.SampleUser, Loaded: true, CanCreate: true}

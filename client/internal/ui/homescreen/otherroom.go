@@ -6,7 +6,8 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
-// openInOtherRoom opens a meeting of another room as if its QR code had been scanned there.
+// openInOtherRoom switches to the room that a meeting belongs to and opens the meeting. The effect is that of scanning
+// the meeting's QR code.
 func (a *Area) openInOtherRoom(m agenda.MeetingRow) {
 	if a.openingMeetingID != "" {
 		return

@@ -48,14 +48,14 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	s.Tap("Họp giao ban tuần 48")
 	s.ExpectCommands()
 
-	// The other room is unreachable.
+	// Simulate a network error when the app tries to switch to the second room.
 	f.OnSwitchResult(device.NewError(session.CodeNetwork))
 	s.RunQueuedWork()
 	if !s.ShowsText(i18n.Refusal(session.CodeNetwork)) || s.ShowsText(i18n.T("join.connecting")) {
 		t.Error("the unreachable room is not reported")
 	}
 
-	// The other room now responds. Its meeting opens, and the first room's meetings stay in the list.
+	// The second room is reachable now. The tapped meeting opens, and the meetings of the first room stay in the list.
 	s.Tap("Họp giao ban tuần 48")
 	f.MeetingsView.Upcoming[0].OtherRoom, f.MeetingsView.Upcoming[1].OtherRoom = protocol.OtherRoom{Name: "Tỉnh", Port: 9101}, protocol.OtherRoom{}
 	f.OnSwitchResult(nil)

@@ -97,8 +97,8 @@ func (v *readingListPage) Model() any {
 	return readingListModel{v.rows, i18n.CurrentLanguage()}
 }
 
-// roundReadingListProgress rounds the download progress of the entries, so that each loaded page does not cause a
-// redraw.
+// roundReadingListProgress rounds the download progress of the entries to coarse steps. Without rounding, every
+// downloaded document page would cause a redraw.
 func roundReadingListProgress(entries []agenda.ReadingListEntry) []agenda.ReadingListEntry {
 	out := make([]agenda.ReadingListEntry, len(entries))
 	copy(out, entries)

@@ -10,8 +10,8 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-// A tap on an entry opens its document or item on top of the agenda. Leaving the agenda marks the recent changes as
-// seen.
+// Tapping a reading list entry opens the agenda screen and then the entry's document or agenda item. When the user
+// leaves the agenda screen, the meeting's recent changes are marked as seen.
 func TestReadingListEntriesOpenTheirTargets(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReadingListView = screentest.SampleReadingList()

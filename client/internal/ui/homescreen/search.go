@@ -24,11 +24,12 @@ import (
 )
 
 const (
-	// maxMeetingsWithoutSearch is the longest meeting list that has no search field.
+	// maxMeetingsWithoutSearch is the largest number of meetings that the home screen lists without showing a search
+	// field.
 	maxMeetingsWithoutSearch = 8
 	// pastMeetingsPageSize is how many past meetings are listed initially, and how many the "show more" button adds.
 	pastMeetingsPageSize = 30
-	// maxFilterChoices limits the years and the meeting kinds offered as filters.
+	// maxFilterChoices is the maximum number of years, and also of meeting kinds, that the search offers as filters.
 	maxFilterChoices = 4
 )
 
@@ -83,7 +84,8 @@ func (f *meetingSearch) stopDebounceTimer() {
 	}
 }
 
-// search runs the search unless the query and filter are unchanged and the last search succeeded.
+// search runs the search. It does nothing if the previous search succeeded and neither the query nor the filter has
+// changed since then.
 func (f *meetingSearch) search() {
 	f.stopDebounceTimer()
 	if f.snapshot(); f.queryField.Text() == f.resultsView.Phrase && f.filter == f.resultsView.Filter && f.resultsView.ErrorCode == "" {
@@ -154,7 +156,8 @@ func (f *meetingSearch) filterControls(past []agenda.MeetingRow) (out []fyne.Can
 	return out
 }
 
-// results returns the matching meetings, each with its first hits.
+// results returns the meetings that match the search. For each meeting, it shows the first few places where the search
+// text was found.
 func (f *meetingSearch) results() []fyne.CanvasObject {
 	v := f.resultsView
 	out := f.statusMessages()
@@ -190,7 +193,7 @@ func (f *meetingSearch) results() []fyne.CanvasObject {
 	return out
 }
 
-// searchHitLabel returns the label that locates a search hit in its meeting.
+// searchHitLabel returns a label that says where in a meeting the search text was found.
 func searchHitLabel(p protocol.MeetingHit) string {
 	at := i18n.T("agenda.item", p.Number)
 	switch p.In {

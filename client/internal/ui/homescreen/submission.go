@@ -15,7 +15,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// requestedSubmissions returns the items for which the user submits documents, with upload progress rounded to steps.
+// requestedSubmissions returns the agenda items for which the user has been asked to submit documents. The progress of
+// each upload is rounded to fixed steps.
 func (a *Area) requestedSubmissions() []admin.SubmissionDueRow {
 	all := a.Admin.SubmissionsDue()
 	for n := range all {
@@ -26,7 +27,7 @@ func (a *Area) requestedSubmissions() []admin.SubmissionDueRow {
 	return all
 }
 
-// submissionPanels returns one panel, with an upload button, per requested submission.
+// submissionPanels returns one panel for each request to submit documents. Each panel has an upload button.
 func (a *Area) submissionPanels(submissions []admin.SubmissionDueRow) []fyne.CanvasObject {
 	if len(submissions) == 0 || a.Shell.Options.PickFiles == nil {
 		return nil

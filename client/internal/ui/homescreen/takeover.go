@@ -17,7 +17,8 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
-// takeoverPage lists the meetings of other secretaries, so that the user can take over one whose secretary is absent.
+// takeoverPage lists the meetings that other secretaries manage. If the secretary of a meeting is absent, the user can
+// take over the meeting from this page.
 type takeoverPage struct {
 	shell.BaseView
 	*Area

@@ -17,7 +17,8 @@ import (
 // frameDuration is one frame at 60 Hz.
 const frameDuration = time.Second / 60
 
-// threadCPUTime returns the CPU time of the current thread. The caller must be locked to it.
+// threadCPUTime returns the CPU time that the current OS thread has used. The caller must have called
+// runtime.LockOSThread.
 func threadCPUTime(t testing.TB) time.Duration {
 	var ts unix.Timespec
 	if err := unix.ClockGettime(unix.CLOCK_THREAD_CPUTIME_ID, &ts); err != nil {
@@ -26,7 +27,8 @@ func threadCPUTime(t testing.TB) time.Duration {
 	return time.Duration(ts.Nano())
 }
 
-// reportTimePerPoint reports the CPU time per point: the median, p99, and p99 as a share of a frame.
+// reportTimePerPoint reports the CPU time needed to draw one point of a stroke. It reports the median, the 99th
+// percentile, and the 99th percentile as a share of frameDuration.
 func reportTimePerPoint(b *testing.B, durations []time.Duration) {
 	slices.Sort(durations)
 	p50, p99 := durations[len(durations)/2], durations[(len(durations)-1)*99/100]
@@ -71,8 +73,8 @@ func BenchmarkPointOnPageWith5000Strokes(b *testing.B) {
 	reportTimePerPoint(b, all)
 }
 
-// BenchmarkPointAfterTwoHours reports the CPU time per point in the last minute of two hours of drawing by ten people,
-// and its ratio to the first minute.
+// BenchmarkPointAfterTwoHours simulates ten people who draw for two hours. It reports the CPU time per drawn point in
+// the last minute, and the ratio of this time to the time in the first minute.
 func BenchmarkPointAfterTwoHours(b *testing.B) {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()

@@ -50,8 +50,8 @@ type eraseGesture struct {
 	partialErase bool
 	lastPoint    ink.Point
 	index        *ink.Index
-	// remainingStrokesByID holds the strokes and stroke fragments that are not erased yet. originalIDByFragmentID maps
-	// the ID of each to the ID of its original stroke.
+	// remainingStrokesByID contains the strokes and stroke fragments that are not erased yet. originalIDByFragmentID
+	// maps the ID of a remaining stroke or fragment to the ID of the stroke that it came from.
 	remainingStrokesByID   map[string]ink.Stroke
 	originalIDByFragmentID map[string]string
 	originalStrokesByID    map[string]ink.Stroke // strokes that were touched
@@ -121,7 +121,8 @@ func (g *eraseGesture) showPreview() {
 	v.scheduleTiles()
 }
 
-// results returns each touched stroke with its remaining fragments.
+// results returns one entry for each stroke that the eraser touched. The entry includes the fragments that remain of
+// the stroke.
 func (g *eraseGesture) results() []annotations.EraseResult {
 	left := map[string][]ink.Stroke{}
 	for id, root := range g.originalIDByFragmentID {
@@ -151,7 +152,8 @@ func (g *eraseGesture) cancel() {
 	g.restoreErasedStrokes()
 }
 
-// restoreErasedStrokes ends the preview and shows the layers again.
+// restoreErasedStrokes ends the eraser's preview. The page then shows the strokes that the annotation layers really
+// contain.
 func (g *eraseGesture) restoreErasedStrokes() {
 	v := g.view
 	v.erasedIDs, v.erasedStrokeFragments = map[string]bool{}, nil

@@ -12,7 +12,8 @@ import (
 	"phonghop/shared/domain/ink"
 )
 
-// gesture is one pointer interaction from Down to Up, bound to the tool and page it started with.
+// gesture is one pointer interaction, from the Down event to the Up event. It uses the tool and the page that were
+// current at the Down event.
 type gesture interface {
 	move(p ink.Point)
 	end(p ink.Point)
@@ -67,7 +68,8 @@ func (v *View) cancelGesture() {
 // maxDistanceOutsidePage is how far a stroke may extend beyond the page's edge, in points.
 const maxDistanceOutsidePage = ink.EdgeMargin / 2
 
-// toPageCoordinates converts an event to page coordinates, clamped to just outside the page in case the hand slips.
+// toPageCoordinates converts the position of an event to page coordinates. If the user's hand slips far off the page,
+// the position is clamped to just outside the page's edge.
 func (v *View) toPageCoordinates(e pointer.Event) ink.Point {
 	x, y := v.placement.ToPage(fyne.NewPos(e.X, e.Y))
 	p := ink.Point{X: clampToPage(x, float64(v.placement.W)), Y: clampToPage(y, float64(v.placement.H)), Millis: int(e.Time / time.Millisecond)}
@@ -265,7 +267,8 @@ func (s *shapeGesture) points(p ink.Point) []ink.Point {
 	return straightHighlightPoints(s.startPoint, p)
 }
 
-// straightHighlightPoints returns a highlight rectangle for a page without text to snap to, such as a scan.
+// straightHighlightPoints returns a highlight rectangle from a to b. It is used on pages that have no word positions to
+// align the highlight with, such as scanned pages.
 func straightHighlightPoints(a, b ink.Point) []ink.Point {
 	const half = 6.5 // in points
 	y := (a.Y + b.Y) / 2

@@ -13,8 +13,9 @@ import (
 	"phonghop/shared/domain/ink"
 )
 
-// liveStroke is a stroke in progress, local or remote. Pen strokes use canvas lines, which avoids a texture upload for
-// every point. The older part of a long stroke is periodically flattened into an image.
+// liveStroke displays a stroke that this user or another participant is still drawing. A pen stroke is shown as canvas
+// lines, because an image would have to be uploaded to the GPU after every point. The older lines of a long stroke are
+// periodically merged into one image.
 type liveStroke struct {
 	stroke            ink.Stroke // every field except Ink is set
 	points            []ink.Point
@@ -34,7 +35,7 @@ func newLiveStroke(s ink.Stroke, placement pageview.Placement, repaint func()) *
 // maxLiveStrokeCanvasObjects is how many canvas objects a live stroke may have before it is flattened into an image.
 const maxLiveStrokeCanvasObjects = 400
 
-// setPlacement redraws the stroke for a new page placement.
+// setPlacement redraws the stroke after the position or zoom of the page has changed.
 func (w *liveStroke) setPlacement(placement pageview.Placement) {
 	w.placement, w.stablePointCount, w.stableObjectCount = placement, 0, 0
 	w.brush.colorMode = placement.ColorMode
@@ -173,7 +174,7 @@ func (w *liveStroke) rasterizeToImage() {
 	w.stablePointCount, w.stableObjectCount = n-1, len(w.container.Objects)
 }
 
-// addImage draws the visible part of the points into an image and adds it.
+// addImage draws the visible part of the given points into an image and adds the image to the stroke's canvas objects.
 func (w *liveStroke) addImage(points []ink.Point) {
 	s := w.stroke
 	var err error

@@ -28,8 +28,8 @@ const (
 	strokesPerMinute          = 7.5
 )
 
-// simulateDrawing simulates ten people drawing for a range of minutes: one locally, through onPoint, and the others
-// remotely.
+// simulateDrawing simulates ten people who draw from startMinute to endMinute. One person draws on this device, through
+// the onPoint callback. The other nine are remote participants.
 func (f *fixture) simulateDrawing(startMinute, endMinute int, onPoint func(minute int, feed func())) {
 	f.model.Target.IsShared = true
 	f.Show(f.model)
@@ -80,7 +80,8 @@ func p99[T cmp.Ordered](all []T) T {
 	return all[(len(all)-1)*99/100]
 }
 
-// assertMemoryIsBounded checks that nothing but the strokes themselves grows over time.
+// assertMemoryIsBounded checks that the view's data does not grow as the meeting goes on. Only the list of strokes may
+// grow.
 func (f *fixture) assertMemoryIsBounded(stage string) {
 	f.t.Helper()
 	inView := len(tilesOverlapping(f.View.placement.VisiblePixels().Intersect(pageBoundsInPixels(f.View.placement))))
@@ -166,7 +167,8 @@ func TestTilesOfNewPageAreShownProgressively(t *testing.T) {
 	}
 }
 
-// At high zoom only the tiles near the view are cached, and evicted ones are redrawn when needed.
+// At high zoom, the cache keeps only the image tiles near the visible area. A tile that was removed from the cache is
+// drawn again when it is needed.
 func TestTilesAreBoundedOnAnEnlargedPage(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	for _, s := range randomStrokes(t, 300) {

@@ -17,8 +17,8 @@ import (
 	"phonghop/shared/domain/ink"
 )
 
-// brush draws strokes onto images. Image bounds are in whole-page pixels, so a tile matches the same area of a full
-// rendering. It is not safe for concurrent use.
+// brush draws strokes onto images. Pixel coordinates are relative to the whole page, so an image tile has the same
+// pixels as that area in an image of the whole page. A brush is not safe for concurrent use.
 type brush struct {
 	raster          vector.Rasterizer
 	mask            image.Alpha
@@ -61,8 +61,8 @@ func (b *brush) colour(s ink.Stroke) ink.RGB {
 	return c
 }
 
-// coverageMask returns the coverage of the polygons, limited to clip, or nil if nothing is covered. The mask is valid
-// until the next call.
+// coverageMask returns an alpha mask of the pixels inside clip that the polygons cover, or nil if they cover none. The
+// mask is valid only until the next call.
 func (b *brush) coverageMask(polygons []ink.Polygon, scale float64, clip image.Rectangle) *image.Alpha {
 	minX, minY, maxX, maxY := math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)
 	for _, e := range polygons {
@@ -102,7 +102,8 @@ func (b *brush) coverageMask(polygons []ink.Polygon, scale float64, clip image.R
 	return &b.mask
 }
 
-// toPixel rounds v down, clamping far-off coordinates to a range that an image can have.
+// toPixel rounds v down to a pixel coordinate. It limits the result to ±1e7, so that an extreme value still gives valid
+// image bounds.
 func toPixel(v float64) int { return int(math.Floor(min(max(v, -1e7), 1e7))) }
 
 // blendOver composites a colour over dst through mask.
@@ -123,7 +124,7 @@ func blendChannel(base uint8, overlay, alpha uint32) uint8 {
 	return uint8((uint32(base)*(255-alpha) + overlay*alpha + 127) / 255)
 }
 
-// highlighterAlpha is a highlighter's opacity where the page image is unknown.
+// highlighterAlpha is the opacity of a highlighter stroke when no page image is available to blend the stroke with.
 const highlighterAlpha = 0.45
 
 // blendMultiply darkens dst like a highlighter: each pixel is first composited over the page and then multiplied by
@@ -161,7 +162,7 @@ func multiplyChannel(base, c uint8, alpha uint32) uint8 {
 	return blendChannel(base, (uint32(base)*uint32(c)+127)/255, alpha)
 }
 
-// noteFont is the font of notes, the same as in exported files.
+// noteFont returns the font of text notes. Exported files use this font for notes too.
 var noteFont = sync.OnceValues(func() (*opentype.Font, error) { return opentype.Parse(fonts.NotoSansRegular) })
 
 func (b *brush) fontFace(size float64) font.Face {

@@ -157,7 +157,8 @@ func TestInvalidStrokesAreNotDrawn(t *testing.T) {
 	}
 }
 
-// BenchmarkOpenPageWith10000Strokes draws a page with 10,000 strokes; first-ms is the time to the first tile.
+// BenchmarkOpenPageWith10000Strokes draws a page with 10,000 strokes. The metric "first-ms" is the time in milliseconds
+// until the first image tile is ready.
 func BenchmarkOpenPageWith10000Strokes(b *testing.B) {
 	var first time.Duration
 	strokes := randomStrokes(b, 10_000)

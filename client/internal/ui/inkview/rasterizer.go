@@ -64,7 +64,7 @@ func (r *rasterizer) submit(job rasterJob) {
 	}
 }
 
-// strokeBounds returns a stroke's bounding box. Strokes are immutable, so it is cached.
+// strokeBounds returns the bounding box of a stroke. The box is cached, which is safe because a stroke never changes.
 func (r *rasterizer) strokeBounds(s ink.Stroke) ink.Box {
 	r.mu.Lock()
 	box, ok := r.boundsCache[s.ID]
@@ -145,7 +145,8 @@ func tileArea(tileCoord image.Point) image.Rectangle {
 	return image.Rect(tileCoord.X*tileSize, tileCoord.Y*tileSize, (tileCoord.X+1)*tileSize, (tileCoord.Y+1)*tileSize)
 }
 
-// tilesOverlapping returns the tiles that overlap area, nearest to its centre first.
+// tilesOverlapping returns the tiles that overlap area. The tiles are sorted by their distance from the centre of area,
+// closest first.
 func tilesOverlapping(area image.Rectangle) []image.Point {
 	if area.Empty() {
 		return nil

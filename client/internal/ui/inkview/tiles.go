@@ -70,7 +70,7 @@ func (t *tileCache) clear() {
 	t.runPendingRemovals(t.generation)
 }
 
-// runPendingRemovals removes the live strokes that the tiles now contain.
+// runPendingRemovals removes the temporary drawing of each finished stroke that the image tiles now contain.
 func (t *tileCache) runPendingRemovals(generation int) {
 	left := t.pendingRemovals[:0]
 	for _, d := range t.pendingRemovals {
@@ -111,8 +111,8 @@ func (t *tileCache) applyChanges(added, changed []ink.Stroke, onDrawn func()) {
 	t.pendingRemovals = append(t.pendingRemovals, pendingLiveStrokeRemoval{t.generation + 1, onDrawn})
 }
 
-// diffStrokes compares two stroke lists. If current only appends to old, it returns the new strokes as added. Otherwise
-// it returns all added and removed strokes as changed.
+// diffStrokes compares two stroke lists. If current is old with more strokes at the end, the result added contains the
+// extra strokes. Otherwise the result changed contains every stroke that is in only one of the lists.
 func diffStrokes(old, current []ink.Stroke) (added, changed []ink.Stroke) {
 	same := 0
 	for same < len(old) && same < len(current) && old[same].ID == current[same].ID {
@@ -157,7 +157,8 @@ func (t *tileCache) drawStrokeOnTiles(s ink.Stroke) {
 	}
 }
 
-// invalidate marks the tiles under an added or removed stroke for redrawing.
+// invalidate marks the tiles that stroke s overlaps, so that they are drawn again. It is called when s was added or
+// removed.
 func (t *tileCache) invalidate(s ink.Stroke) {
 	box := t.rasterizer.strokeBounds(s)
 	for at, tl := range t.tiles {

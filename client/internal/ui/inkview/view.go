@@ -55,7 +55,8 @@ type View struct {
 	layers [2]ink.Layer
 	page   int
 	target annotations.InkTarget // the target that page belongs to
-	// erasedIDs holds strokes that the eraser removed but the layers still contain; fragments is what remains of them.
+	// erasedIDs contains the IDs of the strokes that the eraser has hidden but that are still in the annotation layers.
+	// fragments contains the parts of these strokes that were not erased.
 	erasedIDs             map[string]bool
 	erasedStrokeFragments []ink.Stroke
 
@@ -119,7 +120,8 @@ func (v *View) IsDrawingEnabled() bool { return v.inkRouter.Enabled }
 // StartsStroke reports whether a pointer-down event would start a stroke.
 func (v *View) StartsStroke(e pointer.Event) bool { return !v.closed && v.inkRouter.StartsStroke(e) }
 
-// HasDetectedStylus reports whether a stylus has been used, after which fingers do not draw.
+// HasDetectedStylus reports whether the user has used a stylus. Once a stylus is detected, finger touches no longer
+// draw.
 func (v *View) HasDetectedStylus() bool { return v.inkRouter.PenDetected() }
 
 // Object implements pageview.Overlay.
@@ -179,7 +181,8 @@ func (v *View) interruptGesture() {
 	v.cancelGesture()
 }
 
-// mergeLayers passes the page's strokes to the tile cache, shared ones below private ones.
+// mergeLayers passes the strokes of the page's shared and private layers to the tile cache. The private strokes are
+// drawn on top of the shared strokes.
 func (v *View) mergeLayers(onDrawn func()) {
 	if v.page == 0 {
 		onDrawn()
@@ -198,8 +201,8 @@ func (v *View) mergeLayers(onDrawn func()) {
 	v.tiles.setStrokes(strokes, onDrawn)
 }
 
-// appendNewStrokes draws newly added strokes on top, at a cost independent of the page's stroke count. If anything
-// else changed, it does nothing and returns false.
+// appendNewStrokes draws newly added strokes on top of the existing ones. Its cost does not depend on how many strokes
+// the page has. If the layers changed in any other way, it draws nothing and returns false.
 func (v *View) appendNewStrokes(previous [2]ink.Layer, onDrawn func()) bool {
 	if v.page == 0 || len(v.erasedIDs)+len(v.erasedStrokeFragments) > 0 {
 		return false
@@ -216,8 +219,8 @@ func (v *View) appendNewStrokes(previous [2]ink.Layer, onDrawn func()) bool {
 	return true
 }
 
-// newLiveStrokeCleanup returns a function that removes the live strokes that are now in the layers. Call it once the
-// tiles contain them.
+// newLiveStrokeCleanup returns a function that removes the temporary drawings of the strokes that are now saved in the
+// layers. Call the function after the image tiles contain these strokes.
 func (v *View) newLiveStrokeCleanup() func() {
 	done := map[string]*liveStroke{}
 	for id, w := range v.liveStrokes {

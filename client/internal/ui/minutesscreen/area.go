@@ -17,7 +17,7 @@ type Area struct {
 	Shell *shell.Shell
 	Services
 
-	// These callbacks lead to the screens of other packages. Package app sets them.
+	// These callbacks open or embed screens that other packages implement. Package app sets the callbacks.
 	ServiceCallCard func(meetingID string) fyne.CanvasObject
 	TaskSection     func(meetingID string, item meeting.ItemID, revision int) display.Section
 }
@@ -31,8 +31,9 @@ type Services struct {
 
 // MinutesService is the part of minutes.Service that this package uses.
 type MinutesService interface {
-	// NotesView returns the newest notes. Here and in the other methods, item is the selected item; "" means the
-	// running item for writing and all notes for reading.
+	// NotesView returns the newest notes, at most limit. In all methods of this interface, item is the agenda item that
+	// the user selected. If item is "", reading returns the notes of all items, and writing uses the item under
+	// discussion.
 	NotesView(meetingID string, item meeting.ItemID, limit int) minutes.View
 	NoteTargets(meetingID string) []minutes.NoteTarget
 	UpdateNoteDraft(meetingID string, item meeting.ItemID, text string)

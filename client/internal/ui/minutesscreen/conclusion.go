@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// ConclusionCard returns the card for an item's conclusion, or nil. While the item runs, users who may write a
-// conclusion get the card even if none exists yet.
+// ConclusionCard returns the card for the conclusion of an agenda item, or nil. While the item is under discussion, a
+// user who may write the conclusion gets the card even if no conclusion exists yet.
 func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow) fyne.CanvasObject {
 	conclusion := i.Conclusion
 	if conclusion.Revision == 0 && !(i.IsCurrent && a.Conclusions.Conclusion(meetingID, i.ID).CanWrite) {
@@ -87,7 +87,7 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 	} else {
 		objects = append(objects, conclusionPanel(conclusion, widget.StyleBody.Scaled(1.15), true))
 	}
-	// On a phone the buttons scroll with the text, because a fixed footer would leave it too little space.
+	// On a phone, the buttons scroll together with the text. A fixed footer would leave too little space for the text.
 	buttons, foot := v.buttons(), fyne.CanvasObject(nil)
 	if buttons != nil && v.Shell.IsPhoneWidth() {
 		objects = append(objects, buttons)
@@ -124,7 +124,8 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 	return widget.NewPanel(widget.Column(10, append(objects, pane.Paragraphs(conclusion.Text, style), widget.NewText(about, widget.StyleSecondary))...))
 }
 
-// buttons returns the buttons for the user's next steps; the first is filled.
+// buttons returns the buttons for the actions that the user can take next. The first button is highlighted as the
+// primary action.
 func (v *conclusionPage) buttons() fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	add := func(key string, icon icons.Name, do func()) {

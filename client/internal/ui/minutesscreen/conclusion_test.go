@@ -18,7 +18,8 @@ import (
 // areaUnderTest returns the Area that the harness runs.
 func areaUnderTest(s *screentest.Harness) *Area { return screentest.AreaOf[*Area](s) }
 
-// A tap inserts a vote result at the cursor. The draft survives a restart and another user's edit.
+// Tapping a vote result inserts its text at the cursor of the conclusion editor. The user's draft is kept after a
+// restart of the app, and also when another user edits the conclusion.
 func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	f := screentest.FakeWithConclusion("")
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)

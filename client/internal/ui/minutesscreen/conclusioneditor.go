@@ -16,8 +16,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// conclusionEditor is the screen for writing a conclusion during the discussion. Vote results, speakers and notes are
-// listed below the field, and a tap inserts them. That list is redrawn separately, so the field keeps its cursor.
+// conclusionEditor is the screen for writing a conclusion during the discussion. It lists vote results, speakers and
+// notes below the text field, and tapping an entry inserts its text. The list is redrawn without the field, so the
+// cursor stays in place.
 type conclusionEditor struct {
 	shell.BaseView
 	shell.DraftField
@@ -39,7 +40,8 @@ const maxInsertableNotes = 12
 
 func (v *conclusionEditor) Title() string { return i18n.T("conclusion.write") }
 
-// Model omits the data that changes during typing. The components that show that data update themselves.
+// Model implements shell.View. It leaves out the data that changes while the user types, so that the screen is not
+// rebuilt. The components that show this data are updated separately.
 func (v *conclusionEditor) Model() any {
 	v.conclusionView = v.Conclusions.Conclusion(v.page.meetingID, v.page.item)
 	if v.insertableTexts != nil && v.Language == i18n.CurrentLanguage() {

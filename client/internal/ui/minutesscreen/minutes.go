@@ -29,8 +29,9 @@ func (a *Area) OpenMinutes(meetingID string) {
 	v.focusNoteField()
 }
 
-// minutesPage is the screen on which a secretary takes notes during the discussion, one line per Enter. The notes
-// below the field, newest first, are redrawn separately, so the field keeps its text.
+// minutesPage is the screen on which a secretary takes notes during the discussion. Pressing Enter saves the typed line
+// as a note. The notes are listed below the text field, newest first. The list is redrawn without the field, so the
+// typed text is not lost.
 type minutesPage struct {
 	shell.BaseView
 	*Area
@@ -49,7 +50,8 @@ type minutesPage struct {
 
 func (v *minutesPage) Title() string { return i18n.T("noting.title") }
 
-// Model omits the data that changes during typing. The components that show that data update themselves.
+// Model implements shell.View. It leaves out the data that changes while the user types, so that the screen is not
+// rebuilt. The components that show this data are updated separately.
 func (v *minutesPage) Model() any {
 	v.notesView = v.Minutes.NotesView(v.meetingID, v.selectedItem, v.maxListedNotes)
 	if v.header != nil && v.language == i18n.CurrentLanguage() {

@@ -141,7 +141,8 @@ func (p *Page) startTimeAndVenueText() string {
 	return display.JoinWithDots(i18n.FormatTimeOfDay(p.projectorView.Starts.Local()), p.projectorView.Place)
 }
 
-// expectedAttendees lists the expected attendees. A long list is split into parts that are shown in turn.
+// expectedAttendees lists the people who are expected at the meeting. A list with more than limit names is split into
+// parts, and slide selects the part to show.
 func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObject {
 	if len(v.ExpectedAttendees) == 0 && v.GuestCount == 0 {
 		return nil
@@ -208,8 +209,8 @@ func stripItemDetails(items []agenda.ItemRow) []agenda.ItemRow {
 	return out
 }
 
-// seatingPlan draws the seating plan for the projector. Guests are not named, because their agenda item may be
-// restricted.
+// seatingPlan draws the seating plan for the projector. It does not show the names of guests, because a guest may be
+// invited for a restricted agenda item.
 func (p *Page) seatingPlan() fyne.CanvasObject {
 	v := p.projectorView.Seats
 	seats := make([]chart.Seat, len(v.Seats))

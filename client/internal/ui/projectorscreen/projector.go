@@ -22,8 +22,9 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// projectorBaseSize is the length of the window's shorter side at which the projector view has 100 % scale; larger
-// windows scale up. A line of body text is then 1/30 of the screen height, readable from eight metres.
+// projectorBaseSize is the window size, measured on the shorter side, at which the projector view has 100 % scale. In a
+// larger window, the view is enlarged in proportion. A line of body text is therefore always 1/30 of the screen height,
+// which is readable from eight metres.
 const projectorBaseSize = 560
 
 // Page is the view for the room's shared screen. It has no controls and shows only what the whole room may
@@ -40,8 +41,9 @@ type Page struct {
 	joinURL           string
 	qrImage           image.Image
 	viewport          session.Viewport
-	// lastShownResultVote is the vote whose result was shown last. positionWhenResultShown is the position presented
-	// at that time; presenting another page hides the result.
+	// lastShownResultVote is the most recent vote whose result the projector showed. positionWhenResultShown is the
+	// document page that was being presented at that time. The result is hidden when the presenter moves to another
+	// page.
 	lastShownResultVote     agenda.VoteRef
 	positionWhenResultShown agenda.Position
 }
@@ -62,7 +64,8 @@ type projectorModel struct {
 	SlideIndex   int
 }
 
-// slideInterval is how long each part is shown when the content does not fit on the projector.
+// slideInterval applies to content that does not fit on the projector and is split into parts. It is how long each part
+// is shown before the next.
 const slideInterval = 8 * time.Second
 
 // slideIndex returns a counter that advances every slideInterval, or 0 while a document page is shown.
@@ -129,8 +132,8 @@ func (p *Page) loadDocument() {
 	}
 }
 
-// followPresenterViewport fits the page to its text width and scrolls to the presenter's position, or fits the whole
-// page if the presenter shows all of it.
+// followPresenterViewport zooms the page so that its text fills the projector's width, and scrolls to the part that the
+// presenter is reading. If the presenter shows the whole page, the projector shows the whole page too.
 func (p *Page) followPresenterViewport() {
 	part := session.Viewport{}
 	if p.projectorView.Viewport != nil {
@@ -297,7 +300,8 @@ func (p *Page) header() fyne.CanvasObject {
 	return widget.Inset(24, 4, widget.Row(16, stretch, append(objects, p.buildClock())...))
 }
 
-// speakerLabel names the current speaker, or else the presenter.
+// speakerLabel returns a label with the name of the person who is speaking. If nobody is speaking, the label shows the
+// presenter's name.
 func (p *Page) speakerLabel() []fyne.CanvasObject {
 	v := p.projectorView
 	if v.Speaker != "" {
@@ -306,7 +310,8 @@ func (p *Page) speakerLabel() []fyne.CanvasObject {
 	if v.Presenter == "" {
 		return nil
 	}
-	// Label this person only as the one who turns the pages. The person who reports on the item may be someone else.
+	// The label says only that this person turns the pages. It does not call the person the speaker, because someone
+	// else may be giving the report on the agenda item.
 	who := "projector.turns"
 	if v.PresenterIsReporter {
 		who = "presenter.is"

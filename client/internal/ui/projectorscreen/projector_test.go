@@ -184,7 +184,8 @@ func TestProjectorTextIsLargeEnough(t *testing.T) {
 	}
 }
 
-// The chair's selection overrides the automatic content; a restricted item overrides both.
+// The projector normally chooses its content automatically. If the chair selects what to show, the selection takes
+// priority. The content of a restricted agenda item is not shown in either case.
 func TestProjectorShowsChairSelection(t *testing.T) {
 	f := screentest.SignedInFake()
 	for _, w := range projectorStates() {
@@ -224,8 +225,8 @@ func TestProjectorShowsChairSelection(t *testing.T) {
 	}
 }
 
-// The projector fits a portrait page to its text width at the presenter's position, also after a page turn. It shows
-// the whole page if the presenter asks for that.
+// The projector zooms a portrait page so that the text fills the width, and scrolls to where the presenter is reading.
+// It does so again after a page turn. It shows the whole page if the presenter chooses the whole-page view.
 func TestProjectorFollowsPresenterViewport(t *testing.T) {
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, shell.Options{Projector: true}, fyne.NewSize(1280, 720))

@@ -228,8 +228,8 @@ func (p *annotator) layerChip() fyne.CanvasObject {
 	return widget.NewChip(i18n.T("ink.private_note"), widget.ChipNeutral)
 }
 
-// exportPDF saves the current document as a PDF. The file name of an annotated PDF says that it is a copy, because
-// digital signatures are valid only for the original.
+// exportPDF saves the current document as a PDF. If the PDF includes annotations, its file name marks it as a copy.
+// Digital signatures are valid only in the unchanged original file.
 func (p *annotator) exportPDF(variant session.DownloadVariant) {
 	r := p.reader
 	if fyne.CurrentDevice().IsBrowser() {
@@ -268,8 +268,8 @@ func exportFileName(title string, variant session.DownloadVariant) string {
 	return name + ".pdf"
 }
 
-// positionOfOldVersionNotes returns the matching page of an earlier version that has annotations which could not be
-// moved to this version, or the zero value.
+// positionOfOldVersionNotes returns a page of an earlier document version whose annotations could not be transferred to
+// the current version. It returns the zero value if there is no such page.
 func (p *annotator) positionOfOldVersionNotes() agenda.Position {
 	if len(p.inkState.UnmatchedPages) == 0 {
 		return agenda.Position{}

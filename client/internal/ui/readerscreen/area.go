@@ -24,7 +24,7 @@ type Area struct {
 	Shell *shell.Shell
 	Services
 
-	// These callbacks lead to the screens of other packages. Package app sets them.
+	// These callbacks open or embed screens that other packages implement. Package app sets the callbacks.
 	OpenVersionComparison func(meetingID string, position agenda.Position)
 	OpenServiceCalls      func(meetingID string)
 	OpenHelp              func()

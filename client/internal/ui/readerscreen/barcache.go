@@ -9,9 +9,9 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// toolbarCache caches the top and bottom bars with the model they were built from. A page turn changes only the page
-// number. Rebuilding the bars would take longer than drawing the page, and Fyne retains discarded objects for a
-// minute.
+// toolbarCache stores the reader's top and bottom bars and the model they were built from. It lets a page turn reuse
+// the bars and update only the page number. Rebuilding the bars would take longer than drawing the page, and Fyne would
+// keep the old bars in memory for a minute.
 type toolbarCache struct {
 	model            readerModel
 	pageNumberLength int // length of the page number text, which affects the row width
@@ -19,7 +19,8 @@ type toolbarCache struct {
 	pageTurnControls []pageTurnButtons
 }
 
-// pageTurnButtons holds the page buttons of one toolbar variant. number is nil if it does not fit.
+// pageTurnButtons contains the previous-page and next-page buttons of one toolbar variant. number is the page number
+// label, or nil if the variant has no space for the label.
 type pageTurnButtons struct {
 	previous, next   *widget.IconButton
 	pageNumberButton *widget.Button
@@ -56,7 +57,8 @@ func (r *Page) drawBars() (top, bottom fyne.CanvasObject) {
 	return r.bars.top, r.bars.bottom
 }
 
-// barModel reduces m to the state that the bars show, excluding the page number and arrows.
+// barModel returns a copy of m with only the state that requires the toolbars to be rebuilt. The page number and the
+// state of the page-turn buttons are left out.
 func barModel(m readerModel) readerModel {
 	v := &m.View
 	v.Page, v.Position.Place.Page = 0, min(v.Position.Place.Page, 1)

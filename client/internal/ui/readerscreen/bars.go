@@ -56,8 +56,8 @@ func (r *Page) panelCoversPage() bool {
 	return r.panel != noPanel && r.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWideWidth)
 }
 
-// shortPanelHeight is the height at 100 % scale below which a panel that replaces the page also hides the
-// back-to-presenter button.
+// shortPanelHeight is a height limit at 100 % scale. If less height is available and an open panel replaces the page,
+// the back-to-presenter button is hidden to make room for the panel.
 const shortPanelHeight = 600
 
 // maxBarTitleRunes limits the title in the bar above a panel and on the back-to-presenter button.
@@ -111,7 +111,8 @@ func (r *Page) statusChips() []fyne.CanvasObject {
 	return out
 }
 
-// presentingChip shows that the user is presenting, or that the page turn has not been sent yet.
+// presentingChip returns the status chip for a user who is presenting. If the user's latest page turn has not been sent
+// to the server yet, the chip says that instead.
 func (r *Page) presentingChip() *widget.Chip {
 	if r.readerView.Presenting.PageTurnUnsent {
 		return widget.NewChip(i18n.T("presenter.unsent_short"), widget.ChipOffline)
@@ -127,8 +128,8 @@ func (r *Page) newVersionBanner() fyne.CanvasObject {
 	return widget.NewBanner(widget.BannerNotice, i18n.T("reader.replaced"), i18n.T("reader.open_new"), r.openNewestVersion)
 }
 
-// footer builds the toolbar and at most one line above it, to leave space for the page. That line stays visible when
-// the bars are hidden.
+// footer builds the bottom toolbar and a message line above it. There is at most one message line, to leave space for
+// the page. The message stays visible when the user hides the toolbars.
 func (r *Page) footer() fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	if line := r.buildFooterMessage(); line != nil {
@@ -249,8 +250,9 @@ func withNarrowMargins(row fyne.CanvasObject) fyne.CanvasObject { return widget.
 // fullToolbarVariantCount is the number of toolbar variants, counted from the widest, that contain all tools.
 const fullToolbarVariantCount = 2
 
-// toolbarVariants returns the toolbar variants from widest to narrowest. They drop, in order: the arrow labels, the
-// tools that are also in the panel, the icon labels, the page number.
+// toolbarVariants returns the toolbar variants from widest to narrowest. Each variant omits one more thing: first the
+// labels of the page-turn buttons, then the tools that the tools panel also offers, then the icon labels, and last the
+// page number.
 func (r *Page) toolbarVariants() []fyne.CanvasObject {
 	whole := func() fyne.CanvasObject {
 		return widget.Row(8, -1, append(r.buildWideScreenTools(), r.buildMoreToolsButton())...)

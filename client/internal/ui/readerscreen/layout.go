@@ -133,7 +133,7 @@ func (r *Page) rotateButton() fyne.CanvasObject {
 	return b
 }
 
-// isPresenterViewportVisible reports whether enough of the presenter's viewport is in view.
+// isPresenterViewportVisible reports whether this user can see enough of the page area that the presenter is viewing.
 func (r *Page) isPresenterViewportVisible() bool {
 	p := r.readerView.Viewport
 	if p == nil || r.doc == nil {
@@ -196,8 +196,9 @@ func (r *Page) shareViewportButton() fyne.CanvasObject {
 	}).WithIcon(icons.Eye)
 }
 
-// followPresenterViewport scrolls to the presenter's viewport in fit-width mode. If the user has scrolled or zoomed,
-// it shows a button that jumps there instead.
+// followPresenterViewport scrolls to the page area that the presenter is viewing, when the page is fitted to the
+// window's width. If the user has scrolled or zoomed by hand, it does not scroll and instead shows a button that jumps
+// to that area.
 func (r *Page) followPresenterViewport() {
 	p := r.readerView.Viewport
 	if p == nil || *p == r.viewport || r.doc == nil || r.readerView.Presenting.UserIsPresenter {

@@ -121,8 +121,8 @@ func modifiedCopy(p agenda.PresentationView, change func(*agenda.PresentationVie
 	return p
 }
 
-// When the presenter views a whole page, a marker shows which part is on the projector. A tap elsewhere on the page
-// moves that part.
+// When the presenter views a whole page, a marker shows which part of the page is on the projector. Tapping another
+// part of the page makes the projector show the tapped part.
 func TestPresenterTapMovesProjectorViewport(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView = presenterView()

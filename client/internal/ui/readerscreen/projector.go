@@ -22,13 +22,15 @@ func (r *Page) sendViewport() {
 	}
 }
 
-// controlsProjector reports whether the user's viewport is shared with the room.
+// controlsProjector reports whether the page area that this user views is shared with the projector and the other
+// participants.
 func (r *Page) controlsProjector() bool {
 	return r.readerView.CanTurnPageForAll && r.doc != nil && !r.reflow.isShowing() && !r.isViewportPrivate
 }
 
-// projectorViewport returns the region to project, as fractions of the page height. On a portrait page it starts at
-// the presenter's reading position and stays within the presenter's own view.
+// projectorViewport returns the part of the page that the projector should show, as fractions of the page height. On a
+// portrait page, this part starts where the presenter is reading. It never extends beyond the area that is visible on
+// the presenter's screen.
 func (r *Page) projectorViewport() (top, height float64) {
 	w, h := r.doc.PageSize(r.readerView.Page)
 	part := r.pageView.VisibleRect()

@@ -85,9 +85,9 @@ type Page struct {
 	finder          *docsearch.Finder
 	isFitModeChosen bool // the initial fit mode has been chosen
 	adjacentInk     adjacentInkViews
-	// scrolledByUser is true if the user has scrolled the page. offersJumpToPresenter is true if a button offers a
-	// jump to the presenter's viewport. isViewportPrivate is true if the user presents but does not share their
-	// viewport.
+	// scrolledByUser is true if the user has scrolled the page by hand. offersJumpToPresenter is true while the reader
+	// shows the button that jumps to the area the presenter is viewing. isViewportPrivate is true if the user is the
+	// presenter but does not share the scroll position with the room.
 	scrolledByUser, offersJumpToPresenter, isViewportPrivate bool
 	readingOffset                                            float64 // presenter's position as a fraction of the page height; the projector starts there
 	projectorHintShown                                       bool    // the hint on moving the projector view has been shown
@@ -254,8 +254,8 @@ func (r *Page) TypedRune(k rune) {
 	}
 }
 
-// Back undoes one of these, in order: text selection, open panel, hidden bars, annotation mode, reflow mode. It
-// returns false if none applies.
+// Back performs the first of these steps that applies: clear the text selection, close the panel, show the hidden bars,
+// leave annotation mode, leave the reflowed text view. It returns false if no step applies.
 func (r *Page) Back() bool {
 	switch _, _, chosen := r.pageView.Selection(); {
 	case chosen:
@@ -404,7 +404,8 @@ func (cornerLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	}
 }
 
-// sendViewportIfMoved sends the viewport when the user starts presenting or presents another page or version.
+// sendViewportIfMoved sends the page area that the user is viewing to the other participants. It does so when the user
+// starts presenting, or presents a different page or document version.
 func (r *Page) sendViewportIfMoved() {
 	at := agenda.Position{}
 	if r.readerView.CanTurnPageForAll {

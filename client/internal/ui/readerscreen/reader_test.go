@@ -112,8 +112,8 @@ func TestFollowersScrollWithPresenter(t *testing.T) {
 	}
 }
 
-// After a manual scroll the reader stops following the presenter's viewport and offers a button instead. A page turn
-// resumes following.
+// After the user scrolls by hand, the reader no longer scrolls together with the presenter. It shows a button that
+// jumps to the presenter's position instead. After the next page turn, the reader scrolls with the presenter again.
 func TestPresenterViewportIsOfferedAfterManualScroll(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), shell.Options{}, fyne.NewSize(1280, 800))
 	r := newPage(areaUnderTest(s), "m")

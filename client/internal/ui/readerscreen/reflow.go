@@ -331,7 +331,8 @@ func (v *reflowView) toggleButton() fyne.CanvasObject {
 	return b
 }
 
-// topBarButton returns the reflow button for the top bar of narrow screens, where it is needed most, or nil.
+// topBarButton returns the top bar button that switches to reflowed text, or nil. Only narrow screens get this button,
+// because the original page is hardest to read on them.
 func (v *reflowView) topBarButton() fyne.CanvasObject {
 	if v.enabled || v.reader.doc == nil || v.reader.panel != noPanel || v.reader.isTinyWindow || !v.reader.isNarrowReader() || v.reader.annotator.view.IsDrawingEnabled() {
 		return nil

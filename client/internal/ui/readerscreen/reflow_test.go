@@ -190,7 +190,8 @@ func TestReflowFollowsPage(t *testing.T) {
 	}
 }
 
-// A failed load shows a message and the page, and can be retried.
+// If the text of a page cannot be loaded for reflow, the reader shows an error message and the original page. The user
+// can retry the load.
 func TestReflowLoadFailure(t *testing.T) {
 	paper := sampleTextDocument()
 	paper.err = &session.Error{Code: session.CodeNetwork}

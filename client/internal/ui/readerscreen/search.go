@@ -96,7 +96,8 @@ func (r *Page) updateHighlights() {
 	}
 }
 
-// highlightsOnPage returns the search highlights and the projector marker of a page.
+// highlightsOnPage returns the highlights for a page: the search hits, and the marker that shows the presenter which
+// part of the page is on the projector.
 func (r *Page) highlightsOnPage(page int) []pageview.Highlight {
 	marks := r.projectedAreaHighlight(page)
 	for i, h := range r.finder.View.Hits() {

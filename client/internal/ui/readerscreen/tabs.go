@@ -11,11 +11,12 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// maxTabs is how many documents of a meeting can be open at once, so that their full titles fit side by side. Opening
-// another closes the least recently used.
+// maxTabs is how many documents of a meeting can be open at once. The limit lets the full titles of all tabs fit side
+// by side. Opening one more document closes the least recently used tab.
 const maxTabs = 6
 
-// openTab is an open document with its reading position and zoom. Its pages are in memory only while it is shown.
+// openTab is an open document with its reading position and zoom. The document's page images are in memory only while
+// the tab is selected.
 type openTab struct {
 	position        agenda.Position
 	viewState       pageview.ViewportState
@@ -26,7 +27,8 @@ func (t openTab) showsDocumentAt(position agenda.Position) bool {
 	return t.position.Item == position.Item && t.position.Place.Document == position.Place.Document
 }
 
-// openTabs holds the open documents of one meeting in opening order. It outlives the reader screen.
+// openTabs lists the open documents of one meeting in the order in which they were opened. The list is kept after the
+// reader screen closes.
 type openTabs struct {
 	tabs       []openTab
 	visitCount int
@@ -162,8 +164,8 @@ func (t *tabStrip) restoreViewState() {
 	}
 }
 
-// selectTab switches to an open document at its last page. Selecting the presented document resumes following the
-// presenter.
+// selectTab switches to an open document, at the page that the user last read in it. If that document is being
+// presented, the reader follows the presenter again.
 func (t *tabStrip) selectTab(tab tabState) {
 	r := t.reader
 	r.panel = noPanel

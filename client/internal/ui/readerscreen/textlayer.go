@@ -47,8 +47,8 @@ type textLayerState struct {
 	LinkSourcePage       int
 }
 
-// snapshot starts fetching the text of the current page and returns the visible state. A failed fetch is not retried
-// until the page is shown again, because the text is optional.
+// snapshot starts fetching the text of the current page and returns the state that the screen shows. The page can be
+// read without this text, so a failed fetch is retried only when the user opens the page again.
 func (w *textLayer) snapshot() textLayerState {
 	r := w.reader
 	want := pageKey{r.documentHash, r.readerView.Page}
@@ -158,8 +158,8 @@ func (w *textLayer) actionBar() fyne.CanvasObject {
 	return widget.Flow(8, take, closeButton)
 }
 
-// linkBar shows the URL of an external link. The link is never opened: the devices may have no Internet access, and an
-// accidental tap must not leave the meeting.
+// linkBar shows the URL of an external link. The app never opens such a link, because the device may have no Internet
+// access and an accidental tap must not take the user out of the app during a meeting.
 func (w *textLayer) linkBar() fyne.CanvasObject {
 	closeButton := func() {
 		w.tappedURL = ""
@@ -211,8 +211,8 @@ func (w *textLayer) backButton() fyne.CanvasObject {
 	return back
 }
 
-// withActionBar overlays the action bar on the bottom of the page. Placing it beside the page would move the page
-// during a selection.
+// withActionBar places the action bar over the bottom of the page. If the bar took its own space, the page would move
+// when the bar appears, while the user is still selecting text.
 func (w *textLayer) withActionBar(page fyne.CanvasObject) fyne.CanvasObject {
 	bar := w.actionBar()
 	if bar == nil {

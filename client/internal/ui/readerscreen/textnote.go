@@ -39,7 +39,8 @@ func (p *annotator) saveNoteDraft(n noteDraft) {
 	p.reader.Shell.Drafts.SaveDraft(p.noteDraftKey(), text)
 }
 
-// restoreNoteDraft reopens a note draft left by the previous run, once its document is shown.
+// restoreNoteDraft reopens an unfinished text note that was saved before the app last closed. It waits until the reader
+// shows the document that the note belongs to.
 func (p *annotator) restoreNoteDraft() {
 	r := p.reader
 	if r.doc == nil || r.documentHash == p.hashCheckedForNoteDraft || p.inkState.Target.Layer == (meeting.LayerID{}) {

@@ -12,7 +12,8 @@ import (
 	"phonghop/client/internal/ui/screentest"
 )
 
-// An unsaved note draft is restored once, on the same page of the same document.
+// After a restart, the draft of an unsaved text note is reopened only once. It is reopened on the document and page
+// where the user started the note.
 func TestNoteDraftSurvivesRestart(t *testing.T) {
 	s, f := openNoteDialog(t)
 	before := f.InkView.PrivateStrokeCount()

@@ -15,12 +15,12 @@ type meetingChangeTracker struct {
 	meetingWasOpen             bool // the meeting was in progress while the reader was open
 	item                       meeting.ItemID
 	returnToPresenterCallCount int
-	// lockedToPresenter is true if the chair had locked this reader to the presenter at the last update.
+	// lockedToPresenter is true if, at the last update, the chair required this user to stay on the presenter's page.
 	lockedToPresenter bool
 }
 
-// observe records the current state. It shows a toast when the chair has just moved everybody back to the presented
-// page, or locked them to it.
+// observe records the current meeting state. It shows a toast if the chair has just moved all participants back to the
+// presented page, or has just required them to stay on that page.
 func (c *meetingChangeTracker) observe(r *Page) {
 	v := r.readerView
 	item := v.Presenting.Position.Item
@@ -35,7 +35,8 @@ func (c *meetingChangeTracker) observe(r *Page) {
 	c.meetingWasOpen = c.meetingWasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
 }
 
-// canShowLockBanner reports whether the bars have space for the banner that says everybody is locked to the presenter.
+// canShowLockBanner reports whether the toolbars have space for the lock banner. This banner says that all participants
+// must stay on the presenter's page.
 func (r *Page) canShowLockBanner() bool { return !(r.barsHidden || r.isShortWindow || r.isTinyWindow) }
 
 // hasMeetingEnded reports whether the meeting ended while the reader was open.
@@ -54,8 +55,8 @@ func meetingEndedLabel(p meeting.Phase) string {
 	return ""
 }
 
-// presenterRequestsButton returns a button that counts pending requests to present and opens the chair's console, or
-// nil if the user has none to answer.
+// presenterRequestsButton returns a button that shows how many people are asking to present. The button opens the
+// chair's console. The result is nil if the user has no such requests to answer.
 func (r *Page) presenterRequestsButton() fyne.CanvasObject {
 	if r.readerView.PresenterRequestCount == 0 || r.ShowChairConsole == nil {
 		return nil

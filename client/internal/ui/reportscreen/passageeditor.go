@@ -91,8 +91,8 @@ func (v *passageEditor) Draw() fyne.CanvasObject {
 	return widget.Frame(widget.NewTopBar(i18n.T("common.back"), a.Shell.Pop, v.Title()), pane.ScrollBody(v.scroll, pane.ReadingWidth, objects...), foot)
 }
 
-// addPassageAfter opens an editor for adding text after this passage. If text was already added there, the editor
-// continues it.
+// addPassageAfter opens an editor for adding text after this passage. If text was already added there, the editor opens
+// with that text.
 func (v *passageEditor) addPassageAfter() {
 	next := protocol.Passage{ID: protocol.AppendedPassageID(v.passage.ID), Style: "text"}
 	if p, exists := v.findPassage(next.ID); exists {
@@ -119,7 +119,8 @@ func (v *passageEditor) save() {
 	})
 }
 
-// sendChange sends an edit of this passage. The draft stays on the device and on screen until the server accepts it.
+// sendChange sends an edit of this passage to the server. Until the server accepts the edit, the editor stays open and
+// the typed text stays saved as a draft on the device.
 func (v *passageEditor) sendChange(c protocol.PassageChange) {
 	if v.busy {
 		return

@@ -152,8 +152,8 @@ func (v *reportPreview) buildPassage(p protocol.Passage) fyne.CanvasObject {
 	return widget.NewPassage(text, style, note, func() { v.Shell.Push(newPassageEditor(v, p)) })
 }
 
-// orphanedPassages lists edited passages whose source no longer exists in the meeting. Their text is kept but is not
-// part of the document.
+// orphanedPassages lists the hand-edited passages that were generated from meeting data that no longer exists. The
+// edited text is kept, but it no longer appears in the document.
 func (v *reportPreview) orphanedPassages() (out []fyne.CanvasObject) {
 	if len(v.text.Orphaned) == 0 {
 		return nil

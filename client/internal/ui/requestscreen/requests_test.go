@@ -37,8 +37,8 @@ func TestServiceRequestTakesOneTap(t *testing.T) {
 	s.ExpectCommands("mark c1 seen", `tell "" "binh" Trang 14`, "mark c2 done")
 }
 
-// A secretary can send a private announcement to a person who has not asked anything. No reply can be sent to a person
-// who has left the meeting.
+// A secretary can send a private announcement to a person who has not made an assistance request. A secretary cannot
+// reply to the request of a person who has left the meeting.
 func TestPrivateAnnouncement(t *testing.T) {
 	f := screentest.FakeWithServiceCalls(true)
 	f.RequestsView.OpenRequests = f.RequestsView.OpenRequests[1:]

@@ -9,8 +9,8 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// Case describes one screen in one state, for screenshot and layout tests. It is an alias, so that vet accepts tables
-// without field names.
+// Case describes one screen in one state, for screenshot and layout tests. It is an alias of an unnamed struct type, so
+// that go vet accepts Case literals without field names in other packages.
 type Case = struct {
 	Name    string
 	Fake    func() *Fake
@@ -27,7 +27,8 @@ func startCase(t *testing.T, c Case) *Harness {
 	return s
 }
 
-// AssertScreenshots compares each case with the golden files of its name.
+// AssertScreenshots takes screenshots of each case and compares them with the golden images that are named after the
+// case.
 func AssertScreenshots(t *testing.T, cases []Case) {
 	uitest.SkipUnderRace(t)
 	for _, c := range cases {

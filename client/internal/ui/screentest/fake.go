@@ -29,7 +29,8 @@ import (
 // Fake implements every service interface of the screens. A test sets its models, and it records the commands that it
 // receives.
 type Fake struct {
-	// Documents, if set, replaces Doc as the source of documents.
+	// DocumentByHash, if set, returns the document for a content hash. The fake then uses it instead of its single
+	// default document.
 	DocumentByHash    func(hash string) display.Document
 	SearchedMeetingID string // the meeting whose search results were read last
 	PINResets         []protocol.PINReset

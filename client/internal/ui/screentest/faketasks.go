@@ -85,7 +85,8 @@ type FakeTasks struct {
 	Query           tasks.Query
 	PendingSendFunc func([]task.File) error // the step that waits for its uploads
 	Origin          tasks.Origin
-	// CalendarURL is the feed URL; calendarRenewCount counts how often it was replaced.
+	// CalendarURL is the URL at which a calendar app can subscribe to the user's tasks. calendarRenewCount is how many
+	// times the URL was replaced with a new one.
 	CalendarURL        string
 	calendarRenewCount int
 }

@@ -81,7 +81,8 @@ func AreaOf[A any](s *Harness) A {
 	panic(fmt.Sprintf("screentest: no area of type %T", *new(A)))
 }
 
-// AssertScreenshot compares the window with the golden files of that name, waiting for background work.
+// AssertScreenshot waits for background work and compares a screenshot of the window with the golden images stored
+// under the given name.
 func (s *Harness) AssertScreenshot(name string) {
 	s.T.Helper()
 	uitest.AssertSnapshot(s.T, name, s.Window.Canvas(), s.RunPending)

@@ -170,7 +170,8 @@ func FakeTakingMinutes() *Fake {
 	return f
 }
 
-// FakeWithServiceCalls returns a fake with two service calls. If asSecretary is true, the user is a secretary.
+// FakeWithServiceCalls returns a fake with two service calls (requests for assistance during a meeting). If asSecretary
+// is true, the user is a secretary.
 func FakeWithServiceCalls(asSecretary bool) *Fake {
 	f := SignedInFake()
 	f.MeetingView.IsChair, f.MeetingView.IsSecretary = false, asSecretary
@@ -205,7 +206,8 @@ func SampleSearchResults() reader.SearchView {
 	}
 }
 
-// FakeBeforeMeeting returns a constructor of a fake whose user is invited to a published meeting.
+// FakeBeforeMeeting returns a function that creates a Fake. In that Fake, the user is invited to a meeting that is
+// published but has not started.
 func FakeBeforeMeeting(i agenda.Invitation) func() *Fake {
 	return func() *Fake {
 		f := SignedInFake()
@@ -228,8 +230,8 @@ func FakeWithNewDocuments() *Fake {
 	return f
 }
 
-// FakeWithSubmissions returns a fake whose user has one overdue and one submitted document, for a draft meeting that
-// they cannot see.
+// FakeWithSubmissions returns a fake whose user was asked to submit two documents. One is overdue and the other is
+// submitted. The meeting is still a draft, so the user cannot open it.
 func FakeWithSubmissions() *Fake {
 	f := SignedInFake()
 	f.MeetingsView.Running, f.MeetingsView.Upcoming, f.MeetingsView.CanCreate = nil, f.MeetingsView.Upcoming[:1], false

@@ -16,7 +16,7 @@ type Area struct {
 	Shell *shell.Shell
 	Services
 
-	// These callbacks lead to the screens of other packages. Package app sets them.
+	// These callbacks open screens that other packages implement. Package app sets the callbacks.
 	OpenServerConsole func() // nil if that console is not available
 }
 

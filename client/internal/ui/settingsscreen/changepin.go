@@ -44,7 +44,8 @@ func (v *changePINPage) Model() any {
 
 func (v *changePINPage) Title() string { return i18n.T("signin.change_pin") }
 
-// buildFieldsIfNeeded builds the fields once per language, so that a redraw keeps the typed text.
+// buildFieldsIfNeeded builds the PIN fields on first use and after a language change. Other redraws reuse the fields,
+// so the typed text is not lost.
 func (v *changePINPage) buildFieldsIfNeeded() {
 	if v.oldPINField != nil && v.language == i18n.CurrentLanguage() {
 		return

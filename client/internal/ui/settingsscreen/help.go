@@ -43,8 +43,9 @@ var helpTextKeysByRole = map[string][]string{
 	"role.projector": {"help.projector_start", "help.projector_alone"},
 }
 
-// helpShortcuts lists the keyboard shortcuts with the translation keys of their descriptions. No space may follow an
-// arrow: Fyne draws it in the font of the arrow, and in the browser that font has no space.
+// helpShortcuts lists the keyboard shortcuts with the translation keys of their descriptions. Do not put a space after
+// an arrow character. Fyne would draw the space in the arrow's font, and in the browser that font has no space
+// character.
 var helpShortcuts = [][2]string{
 	{"←/→", "help.key_turn"}, {"PgUp PgDn", "help.key_leaf"}, {"↑/↓", "help.key_move"}, {"Home End", "help.key_ends"},
 	{"+ - 0", "help.key_zoom"}, {"W", "help.key_fit"}, {"Ctrl+F /", "help.key_search"}, {"F3", "help.key_hit"},
@@ -132,7 +133,8 @@ func (v *helpPage) shortcutSection() []fyne.CanvasObject {
 	return out
 }
 
-// guidePage shows one user guide. It keeps its view, so that Back returns to the same position.
+// guidePage shows one user guide. It reuses the guide's widgets across redraws, so that the scroll position is
+// unchanged when the user goes back to the guide.
 type guidePage struct {
 	shell.BaseView
 	*Area

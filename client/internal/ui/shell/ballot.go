@@ -12,10 +12,11 @@ import (
 
 // BallotOverlay covers all screens while a vote needs the user's input.
 type BallotOverlay interface {
-	// Object returns the content to show. It is called once. While there is nothing to show, the object is empty, not
-	// hidden.
+	// Object returns the overlay's canvas object. It is called only once. While there is no vote to show, the object
+	// must be empty instead of hidden.
 	Object() fyne.CanvasObject
-	// Open shows a vote that the user selected: a request for an opinion, or a result.
+	// Open shows a vote that the user selected. This is either a vote that asks for the user's opinion or the result of
+	// a finished vote.
 	Open(vote agenda.VoteRef)
 	// Refresh is called when the models, the language or the theme may have changed.
 	Refresh()
@@ -53,7 +54,8 @@ func (a *ballotBarLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	return pane.FillLayout{}.MinSize(objects)
 }
 
-// Layout implements fyne.Layout. It lays out the overlay first, because the bar's height is known only then.
+// Layout implements fyne.Layout. It lays out the ballot overlay before the screens. The screens' size depends on the
+// height of the ballot bar, which is known only after the overlay's layout.
 func (a *ballotBarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	screens, over := objects[0], objects[1]
 	over.Resize(size)

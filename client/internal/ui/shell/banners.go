@@ -75,8 +75,9 @@ func buildOfflineIndicator(pendingCount int) fyne.CanvasObject {
 	return widget.Row(8, 1, widget.NewIcon(icons.CloudOff, theme.Secondary, 20), widget.NewText(text, widget.StyleSecondary))
 }
 
-// buildSessionEndedBanner explains why the session has ended. After a server key change it does not offer sign-in, so
-// that the user never sends a PIN to an untrusted server; it leads to the room list instead.
+// buildSessionEndedBanner returns a banner that explains why the session has ended. If the server's key has changed,
+// the banner leads to the room list instead of the sign-in screen. This prevents the user from sending a PIN to an
+// untrusted server.
 func (s *Shell) buildSessionEndedBanner(reason string) fyne.CanvasObject {
 	if session.IsVersionMismatch(reason) { // signing in again would not help, and could lose pending commands
 		return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), i18n.T("common.retry"), s.services.Device.CheckConnection)

@@ -11,7 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// The warning follows the current language. The settings offer the browser's full-screen mode.
+// The warning about an unencrypted connection is shown in the current language. The test also checks that the settings
+// screen offers the browser's full-screen mode.
 func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
 	o, asked := screentest.VietnameseOptions(1), 0
 	o.Unencrypted, o.ToggleFullScreen = true, func() { asked++ }
@@ -57,7 +58,8 @@ func TestChangedServerKeyOffersNoSignIn(t *testing.T) {
 	}
 }
 
-// A version mismatch must not offer sign-out, which would lose pending commands.
+// When the client and server versions are incompatible, the banner must not offer to sign out. Signing out would delete
+// the commands that have not been sent yet.
 func TestVersionMismatchExplainsFix(t *testing.T) {
 	for _, why := range []string{protocol.CodeVersionMismatch, session.CodeClientTooOld, session.CodeServerTooOld} {
 		f := screentest.SignedInFake()

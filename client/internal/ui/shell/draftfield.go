@@ -14,7 +14,8 @@ type DraftField struct {
 	Draft    *pane.Draft
 }
 
-// EnsureField calls build unless a field exists for the current language. draftKey is the storage key of the draft.
+// EnsureField creates the text field by calling build. It does nothing if the field was already built for the current
+// language. draftKey is the storage key of the draft.
 func (c *DraftField) EnsureField(s *Shell, draftKey string, build func() *input.TextField) {
 	if c.Field != nil && c.Language == i18n.CurrentLanguage() {
 		return
@@ -24,8 +25,8 @@ func (c *DraftField) EnsureField(s *Shell, draftKey string, build func() *input.
 	c.Draft = pane.NewDraft(s.Drafts, draftKey, c.Field)
 }
 
-// SubmitText validates the text against a length limit in runes, passes it to submit, and reports whether it was
-// accepted. Errors appear under the field.
+// SubmitText checks that the field's text has at most maxRunes runes and then passes the text to submit. It reports
+// whether the text was accepted. Any error is shown under the field.
 func (c *DraftField) SubmitText(maxRunes int, submit func(text string) error) bool {
 	text, why := c.Field.Text(), ""
 	if text == "" {

@@ -66,7 +66,8 @@ func (s *Shell) bindKeys() {
 	})
 }
 
-// bindShortcut routes a shortcut to the top view if that implements V.
+// bindShortcut registers a keyboard shortcut. When the shortcut is pressed and the top view implements interface V, the
+// function do is called with that view.
 func bindShortcut[V any](s *Shell, shortcut fyne.Shortcut, do func(V)) {
 	s.Window.Canvas().AddShortcut(shortcut, func(fyne.Shortcut) {
 		if v, ok := s.Top().(V); ok && s.acceptsKeys() {

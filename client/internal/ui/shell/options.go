@@ -18,7 +18,8 @@ type Options struct {
 	Projector bool
 	// SingleRoom disables room selection, as in a browser.
 	SingleRoom bool
-	// Routes persists the user's location. If nil, every start begins at the meeting list.
+	// Routes saves which screen the user is on, so that the app can return there after a restart. If Routes is nil, the
+	// app always starts at the meeting list.
 	Routes RouteStore
 	// QRCodeTarget is the content of the QR code that opened the app, if any.
 	QRCodeTarget QRCodeTarget
@@ -37,13 +38,13 @@ type Options struct {
 	Consoles  Consoles
 }
 
-// QRCodeTarget is the content of a QR code on a door or a seat: the meeting and, for a seat, its occupant. It only
-// preselects them; the user must still sign in and check in.
+// QRCodeTarget is the content of a QR code on a door or a seat. It identifies a meeting and, for a seat, the person who
+// sits there. The app only preselects that meeting and person. The user must still sign in and check in.
 type QRCodeTarget struct {
 	MeetingID string
 	Person    meeting.PersonID // "" for the code on a door
-	// OpenEvenIfEnded is true if the meeting was tapped in the list of another room. It then opens even if it has
-	// ended.
+	// OpenEvenIfEnded is true if the user chose the meeting from a list while connected to a different room. In that
+	// case the meeting is opened even if it has ended.
 	OpenEvenIfEnded bool
 }
 
@@ -90,8 +91,8 @@ type Route struct {
 	Person meeting.PersonID `json:"person"`
 	// Meeting is the open meeting, or "" for the meeting list.
 	Meeting string `json:"meeting,omitempty"`
-	// ReaderOpen is true if the reader is open. ReadingAlone is true if it shows a page other than the presented one;
-	// Position is then that page.
+	// ReaderOpen is true if the document reader is open. ReadingAlone is true if the user reads independently instead
+	// of following the presenter. In that case, Position is the page that the user reads.
 	ReaderOpen   bool            `json:"reading,omitempty"`
 	ReadingAlone bool            `json:"apart,omitempty"`
 	Position     agenda.Position `json:"at,omitzero"`

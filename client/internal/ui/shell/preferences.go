@@ -18,7 +18,8 @@ type Preferences struct {
 	// alone.
 	Layout pageview.PageLayout
 	Cover  bool
-	// LeftHand mirrors palettes, side columns and page buttons. Still disables animations.
+	// LeftHand moves palettes, side columns and page buttons to the opposite side, for left-handed users. Still is the
+	// option that turns animations off.
 	LeftHand, Still bool
 	// Contrast enables the high-contrast theme, with strong lines and black or white text.
 	Contrast bool
@@ -27,13 +28,15 @@ type Preferences struct {
 // Preferences returns the current preferences.
 func (s *Shell) Preferences() Preferences { return s.prefs }
 
-// These window widths, at 100 % scale, are the limits of the phone layout and the tiny layout.
+// These are window widths at 100 % scale. A window narrower than one of them uses the phone layout or the even narrower
+// tiny layout, respectively.
 const (
 	phoneWidthThreshold = 480
 	tinyWidthThreshold  = 240
 )
 
-// ApplyTheme applies the preferred theme. A positive scale overrides the preferred one and selects projector mode.
+// ApplyTheme applies the theme from the user's preferences. If scale is positive, it replaces the text scale from the
+// preferences and the projector theme is used.
 func (s *Shell) ApplyTheme(scale float32) {
 	if s.IsClosed() {
 		return // Fyne has already released the window at shutdown

@@ -7,15 +7,16 @@ import (
 	"phonghop/client/internal/core/device"
 )
 
-// prompt is a panel that floats over the bottom edge of every screen while the user must be told something. It does
-// not shift the layout, and it disappears when its condition ends.
+// prompt is a message panel that floats over the bottom edge of every screen. It does not move the content of the
+// screen. It disappears when the message no longer applies.
 type prompt struct {
 	layer  *fyne.Container
 	update func(force bool) // force rebuilds the panel even if it is unchanged, as after a language change
 }
 
-// AddPrompt shows a panel over every screen while current returns a non-zero value. If the panel calls postpone, it
-// is hidden until the value changes. Call AddPrompt before Shell.Start.
+// AddPrompt shows a panel over every screen while the function current returns a non-zero value. The function panel
+// builds the panel from that value. Calling postpone hides the panel until the value changes. Call AddPrompt before
+// Shell.Start.
 func AddPrompt[T comparable](s *Shell, current func() T, panel func(value T, postpone func()) fyne.CanvasObject) {
 	var zero, shown, postponed T
 	p := prompt{layer: container.New(toastLayout{})}

@@ -25,7 +25,8 @@ import (
 
 // Router connects a Shell to the screens of the application.
 type Router interface {
-	// FirstView returns the bottom view of the stack for a stage. It is called whenever the stack is reset.
+	// FirstView returns the view at the bottom of the navigation stack for the given sign-in stage. It is called
+	// whenever the stack is reset.
 	FirstView(stage device.Stage) View
 	// BeforeDraw and AfterDraw are called by every Update while a user is signed in.
 	BeforeDraw()

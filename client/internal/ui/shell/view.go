@@ -11,8 +11,9 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 )
 
-// View is one screen on the Shell's stack. When its model changes, it is rebuilt; the view itself must preserve text
-// input and scroll offsets. A view may also implement Searcher, Copier, Undoer and HistoryNavigator.
+// View is one screen on the Shell's stack. The Shell redraws a view when the view's model changes. The view is
+// responsible for keeping typed text and scroll offsets across redraws. A view may also implement Searcher, Copier,
+// Undoer and HistoryNavigator.
 type View interface {
 	// Model loads and returns the data that the screen shows. The screen is redrawn only when this value changes (by
 	// reflect.DeepEqual).
@@ -56,7 +57,8 @@ func (s *Shell) Top() View {
 	return s.stack[len(s.stack)-1]
 }
 
-// Reset returns to the first view of the current stage, as after a change of room.
+// Reset closes all views and shows the first view of the current sign-in stage. It is used, for example, after the user
+// changes rooms.
 func (s *Shell) Reset() {
 	s.signInStage = ""
 	s.Update()
@@ -74,8 +76,8 @@ func (s *Shell) resetStack() {
 	s.Window.Canvas().Unfocus()
 }
 
-// IsFullRedraw reports, during View.Model, whether the view must drop its cached objects because the language, scale
-// or theme may have changed.
+// IsFullRedraw reports whether the language, scale or theme may have changed since the last draw. A view calls it from
+// its Model method and, if the result is true, discards its cached objects.
 func (s *Shell) IsFullRedraw() bool { return s.lastDrawnModel == nil }
 
 // title returns the window title, which names the screen, the user and the room.

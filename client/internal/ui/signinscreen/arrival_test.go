@@ -12,7 +12,8 @@ import (
 	"phonghop/client/internal/ui/shell"
 )
 
-// The QR code on a seat preselects its occupant and opens their meeting, even if another meeting is running.
+// The QR code on a seat preselects the person who is assigned to that seat. The app then opens the meeting in the QR
+// code, even if a different meeting is running.
 func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	f.SignInView.LastSignedInPerson = "ha"
@@ -39,7 +40,7 @@ func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 	}
 }
 
-// An unknown meeting or person in the QR code falls back to the normal navigation.
+// If the QR code refers to an unknown meeting or person, the app ignores that reference and shows its usual screens.
 func TestStaleQRCodeIsIgnored(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	o := screentest.VietnameseOptions(1)

@@ -24,7 +24,7 @@ type joinPage struct {
 	scroll         *widget.Scroll
 	address        *input.TextField
 	language       i18n.Language
-	// keyWarningDismissed is true once the user has left the key-changed warning.
+	// keyWarningDismissed is true after the user has closed the warning that the server's key has changed.
 	keyWarningDismissed bool
 }
 
@@ -76,7 +76,8 @@ func (j *joinPage) Draw() fyne.CanvasObject {
 	return widget.Frame(top, pane.ScrollBody(j.scroll, pane.ListWidth, objects...), nil)
 }
 
-// addressField reuses the field across redraws, because the user may be typing in it.
+// addressField returns the text field for the server address. The field is reused across redraws, because the user may
+// be typing in it.
 func (j *joinPage) addressField() fyne.CanvasObject {
 	if j.address == nil || j.language != i18n.CurrentLanguage() {
 		written := ""
@@ -152,8 +153,8 @@ func (j *joinPage) submitAddress(text string) {
 	j.Shell.Update()
 }
 
-// drawServerKeyWarning warns that the room's key differs from the pinned key. The only way to proceed is to forget the
-// room, after a confirmation that explains the risk.
+// drawServerKeyWarning warns that the key of the room's server differs from the key that this device saved earlier. To
+// continue, the user must remove the saved room, after confirming a dialog that explains the risk.
 func (j *joinPage) drawServerKeyWarning() fyne.CanvasObject {
 	other := widget.NewButton(i18n.T("join.other_room"), widget.Filled, func() { j.Back() }).WithHeight(widget.HeightLarge)
 	state := widget.EmptyState(icons.TriangleAlert, i18n.T("join.key_changed_title"), i18n.T("join.key_changed_help"), other)
@@ -164,7 +165,8 @@ func (j *joinPage) drawServerKeyWarning() fyne.CanvasObject {
 	return pane.ScrollBody(j.scroll, pane.ListWidth, objects...)
 }
 
-// refusedRoomKey returns the list ID of the room whose server key was rejected, or "" if that room is not listed.
+// refusedRoomKey returns the ID, in the room list, of the room whose server key this device rejected. It returns "" if
+// that room is not in the list.
 func (j *joinPage) refusedRoomKey() string {
 	if j.roomsView.MismatchedRoom != "" {
 		return j.roomsView.MismatchedRoom
@@ -187,7 +189,8 @@ func (j *joinPage) confirmForgetRoom(key string) {
 	})
 }
 
-// languageButton returns the button that switches to the other language and is labelled in that language.
+// languageButton returns the button that switches between Vietnamese and English. Its label is written in the language
+// that it switches to.
 func (a *Area) languageButton() fyne.CanvasObject {
 	return widget.NewIconButton(icons.Languages, i18n.T("language.switch"), func() {
 		p := a.Shell.Preferences()

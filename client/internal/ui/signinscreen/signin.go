@@ -20,7 +20,7 @@ import (
 // formWidth is the column width of the PIN form at 100 % scale.
 const formWidth = 420
 
-// maxNamesListed limits the names in the sign-in list. The others are found by searching.
+// maxNamesListed is the maximum number of names in the sign-in list. A user whose name is not shown must search for it.
 const maxNamesListed = 80
 
 // signInPage is the screen on which the user picks their name and enters the PIN. For a room that is new to the
@@ -102,8 +102,8 @@ func (v *signInPage) Back() bool {
 	return true
 }
 
-// selectPerson selects a person and shows the PIN pad. The device counts as shared by default, except for the last
-// user and for projector accounts, which stay signed in across restarts.
+// selectPerson selects a person and shows the PIN pad. The "shared device" option is on by default. It is off for the
+// person who last used this device and for projector accounts, so that they stay signed in after a restart.
 func (v *signInPage) selectPerson(person meeting.PersonID) {
 	v.selectedPersonID, v.pinPad = person, nil
 	if p, ok := v.selectedPerson(); ok {
@@ -113,7 +113,8 @@ func (v *signInPage) selectPerson(person meeting.PersonID) {
 	v.Shell.Redraw()
 }
 
-// TypedKey forwards keys to the PIN pad without giving it the focus, so that the back keys still work.
+// TypedKey forwards keys to the PIN pad. The pad does not get the keyboard focus, because it would then also receive
+// the keys that go back to the previous screen.
 func (v *signInPage) TypedKey(e *fyne.KeyEvent) {
 	if v.pinPad != nil {
 		v.pinPad.TypedKey(e)
@@ -273,7 +274,8 @@ func (v *signInPage) updatePINMessage() {
 	}
 }
 
-// drawSharedDeviceChoice asks whether the device is personal or shared. A shared device keeps nothing after sign-out.
+// drawSharedDeviceChoice asks whether the device is personal or shared. A shared device deletes the user's data when
+// the user signs out.
 func (v *signInPage) drawSharedDeviceChoice() fyne.CanvasObject {
 	at, help := 0, "signin.own_help"
 	if v.sharedDevice {

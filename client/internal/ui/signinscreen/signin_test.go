@@ -12,7 +12,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// A projector account stays signed in across restarts. For people the device is shared by default.
+// A projector account stays signed in after a restart. For an ordinary user, the "shared device" option is selected by
+// default.
 func TestProjectorAccountStaysSignedIn(t *testing.T) {
 	f := &screentest.Fake{CurrentStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)

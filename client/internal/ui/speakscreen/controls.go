@@ -21,8 +21,8 @@ type floorControls struct {
 	view      speakers.FloorView
 }
 
-// floorState is the visible state of the floor controls. Remaining time is in minutes, so that the speaker is not
-// rushed.
+// floorState is the state that the request-to-speak controls show. The remaining speaking time is shown in whole
+// minutes, because a countdown in seconds would make the speaker feel rushed.
 type floorState struct {
 	HasButton, IsLastSpeakingMinute bool
 	CanQueueOtherSpeakers           bool
@@ -41,8 +41,8 @@ func (s *floorControls) HasRequestToSpeakButton() bool {
 	return s.view.CanRequestToSpeak || s.view.CanRaisePointOfOrder || s.view.CanWithdrawRequest
 }
 
-// canQueueOtherSpeakers reports whether the user adds other people to the speaker queue here, because they have no
-// chair's console.
+// canQueueOtherSpeakers reports whether these controls let the user add other people to the speaker queue. They do so
+// for a user who manages the queue but has no chair's console to do it in.
 func (s *floorControls) canQueueOtherSpeakers() bool {
 	return s.view.CanAddSpeakers && !s.view.CanGiveFloor
 }
@@ -102,7 +102,8 @@ func (s *floorControls) ToolbarButton() *widget.IconButton {
 	return b
 }
 
-// onTapped asks to speak. If an ordinary request is not possible, it shows the other options.
+// onTapped sends an ordinary request to speak. If the user cannot make such a request now, onTapped shows the dialog
+// with the speaking options instead.
 func (s *floorControls) onTapped() {
 	if s.view.CanRequestToSpeak {
 		s.requestToSpeak(floor.NewPoint)

@@ -58,7 +58,8 @@ func TestFloorScreenshots(t *testing.T) {
 	}
 }
 
-// If the user is already in the queue, a tap opens a dialog, so that an accidental tap cannot withdraw the request.
+// One tap sends a request to speak. If the user is already in the speaker queue, a tap opens a dialog instead, so that
+// an accidental tap cannot withdraw the request.
 func TestRequestFloorWithOneTap(t *testing.T) {
 	f := fakeDelegate(viewThatAllowsSpeakRequest)
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)

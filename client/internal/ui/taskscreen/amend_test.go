@@ -79,7 +79,8 @@ func TestEditAssignedTask(t *testing.T) {
 	}
 }
 
-// One tap selects a reminder schedule. The task page names the schedule unless it is the default.
+// One tap selects a reminder schedule. The task page then shows the name of the selected schedule, unless the default
+// schedule is selected.
 func TestSelectReminderSchedule(t *testing.T) {
 	s := screentest.New(t, fakeWithHelper(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	areaUnderTest(s).openTask("theirs")

@@ -21,7 +21,7 @@ type Area struct {
 	Shell *shell.Shell
 	Services
 
-	// These callbacks lead to the screens of other packages. Package app sets them.
+	// These callbacks open screens that other packages implement. Package app sets the callbacks.
 	OpenTaskOrigin func(o tasks.Origin)
 }
 
@@ -78,8 +78,8 @@ type TaskService interface {
 type AssignService interface {
 	CanAssignTasks() bool
 	TaskAssignOptions() tasks.AssignOptions
-	// ParseTaskSentence parses the assignee, helpers and due date from a sentence. It considers only people who may
-	// see the source of the task.
+	// ParseTaskSentence finds the assignee, the helpers and the due date in a sentence. It matches names only against
+	// the people who may see source, the meeting content that the task comes from.
 	ParseTaskSentence(sentence string, source task.Source) (assignee meeting.PersonID, helpers []meeting.PersonID, dueDate string)
 	NewConclusionTask(meetingID string, item meeting.ItemID) tasks.Draft
 	SuggestConclusionTasks(meetingID string, item meeting.ItemID) []tasks.Draft
@@ -117,8 +117,8 @@ type StepService interface {
 type ExportService interface {
 	TaskReport(format string, filter session.TaskFilter, done func(data []byte, err error))
 	TaskStatistics(filter session.TaskFilter, done func(stats []task.Stats, err error))
-	// TaskCalendarURL fetches the URL of the user's calendar feed, or "" if there is none. If renew is true, the
-	// server creates a new URL.
+	// TaskCalendarURL fetches the URL at which a calendar app can subscribe to the user's tasks. The URL is "" if the
+	// user has none. If renew is true, the server creates a new URL.
 	TaskCalendarURL(renew bool, done func(address string, err error))
 	RevokeTaskCalendar(done func(error))
 }

@@ -40,8 +40,8 @@ func (a *Area) openAssignTaskForm(draft tasks.Draft) {
 	}
 }
 
-// assignTaskForm is the screen for assigning a task. The people and date section is redrawn separately, so the field
-// keeps its cursor.
+// assignTaskForm is the screen for assigning a task. The section with the people and the due date is redrawn without
+// the description field, so the cursor stays in place while the user types.
 type assignTaskForm struct {
 	shell.BaseView
 	shell.DraftField
@@ -155,7 +155,8 @@ func (v *assignTaskForm) pickAssignee(labelKey string, onPicked func(device.Pers
 	}, onPicked)
 }
 
-// findCandidate returns the candidate with the given ID, or a row with only the ID.
+// findCandidate returns the person with the given ID from the people that the form offers. If there is no such person,
+// it returns a row in which only the ID is set.
 func (v *assignTaskForm) findCandidate(id meeting.PersonID) device.PersonRow {
 	for _, p := range v.candidates.People {
 		if p.ID == id {

@@ -37,8 +37,8 @@ func taskFooter(buttons fyne.CanvasObject) fyne.CanvasObject {
 	return widget.Column(0, widget.Divider(), widget.MaxWidth(pane.ListWidth, widget.Inset(16, 12, buttons)))
 }
 
-// buildPendingDecisionPanels returns a panel, with its response buttons, for each matter that awaits the assigner's
-// decision.
+// buildPendingDecisionPanels returns one panel for each report, question or request that the task's assigner must
+// answer. Each panel contains the buttons for answering.
 func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject) {
 	r, a := v.data.Row, v.Area
 	if !r.IsApprover || r.IsFinished() {
@@ -167,8 +167,8 @@ func (v *taskPage) showCommandResult(err error) {
 	}
 }
 
-// takeoverPanel prompts a secretary to replace an assigner who has left the roster. If isPrimary is true, its button
-// is the primary one.
+// takeoverPanel returns a panel that asks a secretary to take over the task, because the task's assigner is no longer
+// in the room's list of people. If isPrimary is true, the panel's button is highlighted as the primary action.
 func (v *taskPage) takeoverPanel(isPrimary bool) []fyne.CanvasObject {
 	r := v.data.Row
 	if !r.CanTakeOver {

@@ -38,7 +38,8 @@ func newTaskCalendar(a *Area) *taskCalendar {
 	return v
 }
 
-// fetchFeedURL fetches the feed URL. If renew is true, the server creates a new one.
+// fetchFeedURL fetches the URL at which a calendar app can subscribe to the user's tasks. If renew is true, the server
+// creates a new URL.
 func (v *taskCalendar) fetchFeedURL(renew bool) {
 	v.requestPending, v.err = true, nil
 	v.Export.TaskCalendarURL(renew, func(address string, err error) {
@@ -54,7 +55,8 @@ func (v *taskCalendar) revokeFeedURL() {
 	v.Shell.Update()
 }
 
-// handleFeedURLResponse stores the new URL. After a refusal it keeps the old one.
+// handleFeedURLResponse stores the calendar subscription URL that the server returned. If the server refused the
+// request, the previous URL is kept.
 func (v *taskCalendar) handleFeedURLResponse(address string, err error) {
 	v.requestPending, v.err = false, err
 	if err == nil {

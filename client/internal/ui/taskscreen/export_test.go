@@ -63,7 +63,8 @@ func withSaveDialog(o shell.Options) shell.Options {
 	return o
 }
 
-// Each format takes two taps, and a refusal is shown.
+// Exporting the task list takes two taps in every file format. If the server refuses the export, the screen shows the
+// error.
 func TestExportTaskList(t *testing.T) {
 	f, o := fakeWithTasks(), screentest.VietnameseOptions(1)
 	var saved []string
@@ -122,7 +123,8 @@ func TestTaskStatistics(t *testing.T) {
 	}
 }
 
-// One tap creates the feed URL. Renewing or revoking it needs confirmation.
+// One tap creates the URL at which a calendar app can subscribe to the user's tasks. Replacing or revoking the URL
+// needs a confirmation.
 func TestCalendarFeedURL(t *testing.T) { synctest.Test(t, testCalendarFeedURL) }
 
 func testCalendarFeedURL(t *testing.T) {

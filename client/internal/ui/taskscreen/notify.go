@@ -5,8 +5,8 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// NotifyUpdates shows a toast and a system notification for task updates and, once each morning, for due tasks. It
-// waits while a ballot is open.
+// NotifyUpdates shows a toast and a system notification when the user's tasks change. Once each morning it also
+// announces the tasks that are due. While a ballot is on the screen, these notifications are postponed.
 func (a *Area) NotifyUpdates() {
 	if !a.Shell.CanShowPrompts() {
 		return

@@ -84,7 +84,8 @@ type personPickerModel struct {
 	Language       i18n.Language
 }
 
-// maxPeopleListed limits the people in the picker. The others are found by searching.
+// maxPeopleListed is the maximum number of people that the picker lists. The user must search for anyone who is not
+// listed.
 const maxPeopleListed = 60
 
 func (v *personPicker) Title() string { return i18n.T(v.labelKey) }

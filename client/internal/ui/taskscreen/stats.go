@@ -36,7 +36,7 @@ type taskStatsPage struct {
 	year         string // "" for all years
 }
 
-// maxYearChoices limits the years offered in addition to "all".
+// maxYearChoices is the maximum number of years that the year filter offers, not counting its "all years" option.
 const maxYearChoices = 3
 
 func newTaskStatsPage(a *Area) *taskStatsPage {

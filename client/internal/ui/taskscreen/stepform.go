@@ -31,8 +31,8 @@ type taskFormAction struct {
 	sendWithFiles func(text string, files []task.File) error
 }
 
-// formActionBuilder describes a task action for the current user. The form depends on the user: for example, the
-// assigner need not give a reason.
+// formActionBuilder returns the description of a task action's form for the current user. Different users get different
+// forms. For example, the task's assigner does not have to give a reason.
 type formActionBuilder func(v *taskPage) taskFormAction
 
 func reportProgressAction(v *taskPage) taskFormAction {
@@ -114,7 +114,8 @@ const commentFieldLines = 4
 
 func (f *taskForm) Title() string { return i18n.T(f.action.labelKey) }
 
-// Model omits everything that changes during typing; the upload list updates itself.
+// Model implements shell.View. It leaves out the data that changes while the user types, so that the form is not
+// rebuilt. The list of uploads is updated separately.
 func (f *taskForm) Model() any {
 	if f.attachments != nil && f.Language == i18n.CurrentLanguage() {
 		f.showFiles()
@@ -240,7 +241,8 @@ func (f *taskForm) send() {
 	f.page.showCommandResult(nil)
 }
 
-// onTextChanged cancels an automatic send that is waiting for uploads, because the user is editing the text again.
+// onTextChanged is called when the user edits the text. If the form is waiting to be sent automatically after its
+// uploads finish, onTextChanged cancels that sending.
 func (f *taskForm) onTextChanged() {
 	if f.attachments != nil && f.Steps.StepAttachments(f.draftKey()).SendPending {
 		f.Steps.CancelSendStep(f.draftKey())

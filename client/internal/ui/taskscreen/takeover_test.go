@@ -11,7 +11,8 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// fakeWithOrphanedTask returns a fake with a task that the user entered for a chair who has since left.
+// fakeWithOrphanedTask returns a fake with a task that the user created on behalf of a chair. That chair has since been
+// removed from the room's list of people.
 func fakeWithOrphanedTask() *screentest.Fake {
 	f := fakeWithTasks()
 	gone := sampleChair
@@ -33,7 +34,8 @@ func TestOrphanedTaskScreenshots(t *testing.T) { assertScreenshots(t, orphanedTa
 
 func TestOrphanedTaskScreensAreNotClipped(t *testing.T) { assertNotClipped(t, orphanedTaskScreens()) }
 
-// A task whose assigner has left appears among a secretary's pending tasks, and one tap takes it over.
+// If the assigner of a task has been removed from the room's list of people, the task appears among a secretary's
+// pending tasks. The secretary can take the task over with one tap.
 func TestSecretaryTakesOverTask(t *testing.T) {
 	f := fakeWithOrphanedTask()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)

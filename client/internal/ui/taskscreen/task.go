@@ -125,7 +125,8 @@ func (v *taskPage) detailsPanel() fyne.CanvasObject {
 	return widget.NewPanel(widget.Column(theme.Gap, lines...))
 }
 
-// personDescription formats a person's name, position and unit. People who have left the roster are still named.
+// personDescription formats a person's name, position and unit. It shows the name even if the person is no longer on
+// the roster.
 func personDescription(p task.Party) string {
 	left := ""
 	if !p.RemovedAt.IsZero() {
@@ -201,7 +202,8 @@ func (v *taskPage) fileCard(f task.File) fyne.CanvasObject {
 	})
 }
 
-// relatedTasks holds the parent and the subtasks of a task, as far as the user is involved in them.
+// relatedTasks holds the parent task and the subtasks of a task. It includes only the tasks in which the user is
+// involved.
 type relatedTasks struct {
 	Parent   tasks.Row
 	Subtasks []tasks.Row

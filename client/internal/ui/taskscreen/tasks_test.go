@@ -31,7 +31,8 @@ var (
 	currentUser    = task.Party{Person: screentest.SampleUser.ID, Name: screentest.SampleUser.Name, Position: screentest.SampleUser.Position}
 )
 
-// fakeWithTasks returns a fake of a deputy chair who has tasks from the chair and has assigned others.
+// fakeWithTasks returns a fake controller whose user is a deputy chair. The user has received tasks from the chair and
+// has assigned tasks to other people.
 func fakeWithTasks() *screentest.Fake {
 	f := screentest.SignedInFake()
 	mine := func(id, what, due string, state task.State, days int, late bool) tasks.Row {
@@ -149,7 +150,8 @@ func taskScreenCases() map[string]taskScreenCase {
 	}
 }
 
-// Assigning a task takes two taps and one sentence.
+// The user assigns a task with two taps and one typed sentence. The form reads the assignee and the due date from that
+// sentence.
 func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	f := fakeWithTasks()
 	f.MayAssign = true
@@ -183,7 +185,8 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	}
 }
 
-// A task suggested by a conclusion is prefilled, and one more tap assigns it on behalf of the chair.
+// When a meeting conclusion suggests a task, the task form is already filled in. One more tap assigns the task on
+// behalf of the chair.
 func TestAssignTaskFromConclusion(t *testing.T) {
 	f := screentest.FakeWithConclusion(screentest.SampleConclusion)
 	f.MayAssign, f.SuggestedDrafts = true, []tasks.Draft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ.", Assignee: "ha", DueDate: "2026-12-10", Assigner: "khoi"}}
@@ -201,7 +204,8 @@ func TestAssignTaskFromConclusion(t *testing.T) {
 	}
 }
 
-// typeComment focuses the field of the open step form, which tablets do not do automatically, and types text.
+// typeComment focuses the comment field of the open task form and types text into it. The field needs the focus because
+// tablets do not focus it automatically.
 func typeComment(s *screentest.Harness, text string) {
 	s.Window.Canvas().Focus(s.Top().(*taskForm).Field.Focusable())
 	s.TypeText(text)
@@ -284,7 +288,7 @@ func TestTaskStepWaitsForUploads(t *testing.T) {
 	}
 }
 
-// An update produces one toast and one system notification, delayed while a ballot is open.
+// A task update produces one toast and one system notification. While a ballot is open, the user is not notified yet.
 func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 	f, o, reported := fakeWithTasks(), screentest.VietnameseOptions(1), []string(nil)
 	o.SystemNotify = func(_, text string) { reported = append(reported, text) }

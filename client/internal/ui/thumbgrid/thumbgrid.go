@@ -24,9 +24,11 @@ const (
 	thumbnailWidth = 92
 	// maxCachedThumbnails limits the thumbnails in memory, which take about 230 kB each.
 	maxCachedThumbnails = 120
-	// maxQueuedThumbnails limits the fetch queue, so that pages scrolled past are not fetched.
+	// maxQueuedThumbnails limits the number of thumbnails waiting to be fetched. The limit avoids fetching pages that
+	// the user has already scrolled past.
 	maxQueuedThumbnails = 96
-	// maxTrackedCells limits the tracked grid cells. It is several times what fits on the largest screen.
+	// maxTrackedCells limits the number of grid cells that Grid remembers. The limit is several times the number of
+	// cells that fit on the largest screen.
 	maxTrackedCells = 400
 )
 
@@ -53,8 +55,8 @@ type Grid struct {
 	fetchQueue []int // pages to fetch, most urgent last
 }
 
-// New returns a grid of the pages of doc and starts fetching them. goTo receives the tapped page. Call Close to
-// release it.
+// New returns a grid of the pages of doc and starts fetching their thumbnails. When the user taps a page, the grid
+// calls goTo with that page. Call Close to release the grid.
 func New(doc display.Document, current int, goTo func(int)) *Grid {
 	g := &Grid{Document: doc, currentPage: current, goToPage: goTo, cellsByPage: map[int]*thumbnailCell{}, imagesByPage: map[int]*image.RGBA{}, wake: make(chan struct{}, 1)}
 	w, h := doc.PageSize(1)

@@ -101,7 +101,8 @@ func TestTapOnThumbnailOpensPage(t *testing.T) {
 	}
 }
 
-// Only annotated pages have the badge, also after a change and in reused cells.
+// Only annotated pages show the annotation badge. This stays true after the annotations change and when a cell is
+// reused for another page.
 func TestThumbnailsMarkAnnotatedPages(t *testing.T) {
 	s, g := openReaderWithLongDocument(t, 1000)
 	g.ScrollTo(499)

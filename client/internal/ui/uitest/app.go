@@ -33,7 +33,7 @@ type testApp struct {
 
 func (a *testApp) Settings() fyne.Settings { return a.settings }
 
-// settings passes a theme change on to Fyne only when it has an effect.
+// settings wraps the app's settings. It passes a theme change on to Fyne only when the change has a visible effect.
 type settings struct {
 	fyne.Settings
 	driver fyne.Driver
@@ -48,7 +48,8 @@ func (s *settings) Theme() fyne.Theme {
 	return s.current
 }
 
-// SetTheme notifies Fyne only if a window has content to redraw or its cached icons need other colours.
+// SetTheme sets the theme. It notifies Fyne of the change only if a window has content to redraw or if Fyne's cached
+// icons need new colours.
 func (s *settings) SetTheme(newTheme fyne.Theme) {
 	s.mu.Lock()
 	before := s.current

@@ -9,7 +9,7 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 )
 
-// Device is a language and scale setting, and the window sizes to check with it.
+// Device is a test configuration: a language, a text scale, and the window sizes at which the layout is checked.
 type Device struct {
 	Language i18n.Language
 	Scale    float32
@@ -24,8 +24,8 @@ var (
 	wideDesktopSize    = fyne.NewSize(5120, 1440)
 )
 
-// Devices lists the test configurations: those with the least space, and the widest one. At 100 % scale, only one
-// language is checked.
+// Devices lists the test configurations. It contains the configurations that leave the least space for content, and the
+// configuration with the widest window. At 100 % scale, only one language is checked.
 var Devices = []Device{
 	{i18n.Vietnamese, 1, []fyne.Size{smallPhoneSize, wideDesktopSize}},
 	{i18n.Vietnamese, 2, []fyne.Size{smallPhoneSize, phoneSize, portraitTabletSize, tabletSize}},

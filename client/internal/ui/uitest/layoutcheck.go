@@ -61,7 +61,7 @@ type paintedItem struct {
 	lastChildOrder int // paint order of its last descendant
 }
 
-// walkContext describes an object's ancestors.
+// walkContext holds what the walk of the object tree knows about the ancestors of the current object.
 type walkContext struct {
 	clip               rect // area not clipped by scrolling
 	scrollsX, scrollsY bool // whether an ancestor scrolls in that direction
@@ -268,7 +268,7 @@ func (l *layoutChecker) checkOverlaps() {
 	})
 }
 
-// forEachOverlap calls f for each pair that overlaps by more than tolerance, in paint order.
+// forEachOverlap calls f, in paint order, for each pair of items that overlap by more than tolerance.
 func forEachOverlap(items []paintedItem, tolerance float32, f func(a, b paintedItem, overlap rect)) {
 	for i, a := range items {
 		for _, b := range items[i+1:] {
@@ -284,8 +284,8 @@ func forEachOverlap(items []paintedItem, tolerance float32, f func(a, b paintedI
 	}
 }
 
-// isCovered reports whether an opaque background hides the given part of a. Only backgrounds painted after a and
-// earlier than the paint order before count.
+// isCovered reports whether an opaque background hides the given part of item a. It considers only backgrounds that are
+// painted after a and whose paint order is less than the "before" argument.
 func (l *layoutChecker) isCovered(a paintedItem, before int, part rect) bool {
 	for _, c := range l.opaqueBackgrounds {
 		if c.paintOrder > max(a.paintOrder, a.lastChildOrder) && c.paintOrder < before && c.bounds.contains(part, 1) {

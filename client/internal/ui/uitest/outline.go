@@ -158,10 +158,12 @@ func describePaint(fill, stroke color.Color, width float32) string {
 	return strings.TrimSpace(out)
 }
 
-// iconSampleSize is the side, in pixels, at which an icon is drawn to identify it. Its strokes then have opaque pixels.
+// iconSampleSize is the width and height, in pixels, at which an icon is drawn in order to identify it. At this size,
+// the icon's strokes contain fully opaque pixels.
 const iconSampleSize = 32
 
-// iconNamesByAlphaMask maps the alpha channel of each icon to its name, because a canvas.Raster exposes only pixels.
+// iconNamesByAlphaMask maps the alpha channel of each icon to the icon's name. Icons must be recognised by their
+// pixels, because a canvas.Raster exposes nothing else.
 var iconNamesByAlphaMask = sync.OnceValue(func() map[string]icons.Name {
 	names := map[string]icons.Name{}
 	for _, name := range icons.Names() {
@@ -208,6 +210,7 @@ func hexColor(c color.Color) string {
 	return out
 }
 
-// round rounds to whole units, with a threshold slightly below one half. Centred objects often lie exactly on a half,
-// where floating-point differences between processors would otherwise change the result.
+// round rounds v to an integer, and rounds up from slightly below .5. Centred objects often have coordinates that end
+// in exactly .5. With normal rounding, tiny floating-point differences between processors would change the result for
+// such objects.
 func round(v float32) int { return int(math.Floor(float64(v) + 0.503)) }

@@ -14,8 +14,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// HorizontalOverflows lists the texts, buttons and fields that cross the left or right edge of c, and reports content
-// whose minimum width exceeds it.
+// HorizontalOverflows lists the texts, buttons and fields that cross the left or right edge of c. It also reports
+// content whose minimum width is greater than the width of c.
 func HorizontalOverflows(c fyne.Canvas) []string {
 	var out []string
 	root := c.Content()

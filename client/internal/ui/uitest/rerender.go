@@ -36,8 +36,9 @@ func DropRenderers(t *testing.T, c fyne.Canvas) {
 	})
 }
 
-// isProjectRenderer reports whether r belongs to this project rather than to Fyne. A window lays out Fyne's recreated
-// renderers by itself, but not one of ours that comes back empty.
+// isProjectRenderer reports whether r belongs to this project rather than to Fyne. The difference matters when
+// renderers are recreated: the window lays out Fyne's renderers automatically, but does not lay out a project renderer
+// that is recreated empty.
 func isProjectRenderer(r fyne.WidgetRenderer) bool {
 	kind := reflect.TypeOf(r)
 	if kind.Kind() == reflect.Pointer {

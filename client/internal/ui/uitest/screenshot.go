@@ -9,8 +9,9 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// AssertScreenshot compares a screen with its golden files (see AssertSnapshot), and then checks its layout on all
-// Devices. show builds the screen on a new canvas. The checks are skipped if screenshots are not compared in this run.
+// AssertScreenshot compares a screen with its golden files (see AssertSnapshot), and then checks the screen's layout on
+// all Devices. The show function builds the screen on a new canvas. The checks are skipped if screenshots are not
+// compared in this run.
 func AssertScreenshot(t *testing.T, name string, language i18n.Language, o theme.Options, size fyne.Size, show func(*testing.T, theme.Options, fyne.Size) fyne.Canvas) {
 	t.Run(name, func(t *testing.T) {
 		RequireScreenshots(t)

@@ -2,12 +2,13 @@ package uitest
 
 import "testing"
 
-// UnderRace reports whether the race detector is on. It makes drawing fifty times slower, which changes pen strokes,
-// so screenshots are compared only without it.
+// UnderRace reports whether the race detector is on. The detector makes drawing fifty times slower, and the slowdown
+// changes how pen strokes look. Screenshots are therefore compared only when the detector is off.
 const UnderRace = underRace
 
-// OnTablet reports whether the tests are built with -tags mobile. That build lacks some tools and does not focus
-// fields until they are touched, so screenshots are not compared in it.
+// OnTablet reports whether the tests are built with -tags mobile. The mobile build lacks some tools and does not focus
+// a field until the user touches it. Its screens therefore differ from the golden images and are not compared with
+// them.
 const OnTablet = onTablet
 
 // ComparesScreenshots reports whether screenshots are compared in this run.
@@ -21,8 +22,8 @@ func RequireScreenshots(t testing.TB) {
 	}
 }
 
-// SkipUnderRace skips a test that only checks layout or drawing when the race detector is on. The reader and
-// annotation tests cover background rendering.
+// SkipUnderRace skips the test when the race detector is on. Use it for tests that only check layout or drawing. The
+// reader and annotation tests already check background rendering for races.
 func SkipUnderRace(t testing.TB) {
 	t.Helper()
 	if UnderRace {
@@ -30,7 +31,8 @@ func SkipUnderRace(t testing.TB) {
 	}
 }
 
-// RequireDesktop skips a test that needs a mouse, a physical keyboard or folders in the mobile build.
+// RequireDesktop skips the test in the mobile build. Use it for tests that need a mouse, a physical keyboard or
+// folders.
 func RequireDesktop(t testing.TB) {
 	t.Helper()
 	if OnTablet {

@@ -28,7 +28,8 @@ const (
 // golden image, relative to the module root.
 const imagePathHeaderPrefix = "# image: "
 
-// Limits for waiting on background work. Only idle time counts, so a loaded machine cannot cause a failure.
+// These constants limit how long a test waits for background work. The limits apply only to time in which no work is
+// running, so a slow or busy machine cannot make a test fail.
 const (
 	pollInterval           = 20 * time.Millisecond
 	idleTimeBeforeCompare  = 500 * time.Millisecond // without any activity, before a screen is saved; longer than the UI's debounce timers
@@ -36,8 +37,8 @@ const (
 	maxWait                = 2 * time.Minute        // for a screen that never becomes idle
 )
 
-// RunQueuedFunc runs one function queued for the UI goroutine, waiting up to wait for it, and reports whether there
-// was one.
+// RunQueuedFunc runs one function that is queued for the UI goroutine. The wait argument is the longest time to wait
+// for such a function. The result reports whether a function was run.
 type RunQueuedFunc func(wait time.Duration) bool
 
 // AssertSnapshot compares c with the text snapshot testdata/NAME.snap. It also compares the pixels if testdata/NAME.png
@@ -82,7 +83,8 @@ type goldenSnapshot struct {
 	image               *image.NRGBA // nil if the file is missing or invalid
 }
 
-// readGolden loads the golden files of a screen. Unreadable files count as empty, so they match no screen.
+// readGolden loads the golden files of a screen. A file that cannot be read is treated as empty, so a comparison with
+// that file fails.
 func readGolden(name string) goldenSnapshot {
 	g := goldenSnapshot{path: filepath.Join("testdata", name+".snap"), imageDir: "."}
 	data, _ := os.ReadFile(g.path)
@@ -112,7 +114,8 @@ func (g goldenSnapshot) diff(c fyne.Canvas) string {
 	return ""
 }
 
-// waitForMatch runs background work until c matches g, and returns the remaining difference if it never does.
+// waitForMatch runs background work until the canvas c matches the golden snapshot. If the canvas never matches,
+// waitForMatch returns the remaining difference.
 func (g goldenSnapshot) waitForMatch(c fyne.Canvas, pump RunQueuedFunc) string {
 	if pump == nil {
 		return g.diff(c)
@@ -133,8 +136,8 @@ func (g goldenSnapshot) waitForMatch(c fyne.Canvas, pump RunQueuedFunc) string {
 	}
 }
 
-// update rewrites the golden files. It touches an unchanged image too, because `make snapshots` deletes the files that
-// no test has written.
+// update rewrites the golden files. It also updates the modification time of an unchanged image, because `make
+// snapshots` deletes the files that no test has written.
 func (g goldenSnapshot) update(c fyne.Canvas) error {
 	if err := writeFile(".", g.path, []byte(g.header+outline(c))); err != nil || g.imagePath == "" {
 		return err
@@ -145,7 +148,7 @@ func (g goldenSnapshot) update(c fyne.Canvas) error {
 	return os.Chtimes(filepath.Join(g.imageDir, g.imagePath), time.Now(), time.Now())
 }
 
-// waitUntilIdle runs background work until there has been none for idleTimeBeforeCompare.
+// waitUntilIdle runs background work until no new work has arrived for the duration idleTimeBeforeCompare.
 func waitUntilIdle(pump RunQueuedFunc) {
 	var idle time.Duration
 	for deadline := time.Now().Add(maxWait); pump != nil && idle < idleTimeBeforeCompare && time.Now().Before(deadline); {
@@ -155,15 +158,15 @@ func waitUntilIdle(pump RunQueuedFunc) {
 	}
 }
 
-// otherGoroutinesRunning reports whether any goroutine but the caller has work to do. Dumping the stacks stops the
-// others, which then show as runnable.
+// otherGoroutinesRunning reports whether any goroutine except the caller has work to do. It reads a dump of all stacks.
+// The dump pauses running goroutines, so they appear in it as "runnable".
 func otherGoroutinesRunning() bool {
 	stacks := make([]byte, 1<<18)
 	stacks = stacks[:runtime.Stack(stacks, true)]
 	return bytes.Contains(stacks, []byte(" [runnable")) || bytes.Contains(stacks, []byte(" [GC assist"))
 }
 
-// diffLines lists the lines that only one of the texts has, with their line numbers.
+// diffLines lists the lines that occur in want or in got but not in both, with their line numbers.
 func diffLines(want, got string) string {
 	const maxLines = 20 // per side
 	var out strings.Builder
@@ -194,8 +197,8 @@ func diffLines(want, got string) string {
 	return strings.TrimSuffix(out.String(), "\n")
 }
 
-// samePixels compares two images. The golden images come from amd64; other processors round differently when
-// anti-aliasing, so 1 % of the bytes may differ there.
+// samePixels reports whether two images match. The golden images are made on amd64. Other processors round differently
+// when anti-aliasing, so on those processors 1 % of the bytes may differ.
 func samePixels(want, got *image.NRGBA) bool {
 	if want == nil || want.Rect != got.Rect {
 		return false

@@ -37,8 +37,8 @@ type sampleScreen struct {
 	pixels *image.NRGBA
 }
 
-// newSampleScreen shows a screen and saves its golden files in an empty module, which is the working directory. files
-// are created first.
+// newSampleScreen shows a screen and saves its golden files in an empty Go module, which is the test's working
+// directory. Before that, it creates the given files.
 func newSampleScreen(t *testing.T, files map[string]string) *sampleScreen {
 	t.Helper()
 	RequireScreenshots(t)

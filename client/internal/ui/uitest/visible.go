@@ -12,8 +12,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Element is a visible line of text, or a widget with all its text. Coordinates are canvas pixels of the part not
-// clipped by scrolling.
+// Element is a visible line of text, or a widget with all its text. Its coordinates are in canvas pixels. They describe
+// only the part of the element that no scroll container clips.
 type Element struct {
 	Kind string `json:"kind"` // the widget's type, or "line" for a line of text
 	Text string `json:"text"` // its text, joined by spaces; may be empty for a widget

@@ -62,10 +62,10 @@ type Ballot struct {
 	// remarkField is reused across rebuilds, so that it keeps its text.
 	remarkField *input.TextField
 	lastErr     error // error of the last attempt
-	// statesOfDismissedVotes holds the votes that the user has closed, with their state at that time.
+	// statesOfDismissedVotes maps each vote that the user dismissed to its state when dismissed.
 	statesOfDismissedVotes map[agenda.VoteRef]meeting.VoteState
 	updates                voteUpdates
-	// reminderCountsOfSnoozedOpinions holds the postponed written opinions, with their reminder count at that time.
+	// reminderCountsOfSnoozedOpinions maps each snoozed written opinion to its reminder count when snoozed.
 	reminderCountsOfSnoozedOpinions map[agenda.VoteRef]int
 	drafts                          ballotDrafts
 	storedDraft                     string // draft of the shown opinion as stored on the device
@@ -131,7 +131,7 @@ func (b *Ballot) minimize() {
 	b.Refresh()
 }
 
-// dismiss closes the shown vote. It reappears when its state changes.
+// dismiss hides the vote until the vote's state changes.
 func (b *Ballot) dismiss() {
 	b.statesOfDismissedVotes[b.view.VoteRef] = b.view.State
 	b.updates.markSeen(b.view.VoteRef)
@@ -262,7 +262,7 @@ func (b *Ballot) castBallot() {
 	b.Refresh()
 }
 
-// changeBallot returns to the choice, for votes that allow changing a ballot.
+// changeBallot shows the choices again, so that the user can change a ballot.
 func (b *Ballot) changeBallot() {
 	b.step, b.selection, b.remarkField = stepChoosing, nil, nil
 	b.Refresh()

@@ -91,7 +91,7 @@ func (b *Ballot) header() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Flow(10, chips...), widget.NewText(v.Question, style)}
 }
 
-// isNarrowerThan reports whether the window is narrower than width, given at 100 % scale.
+// isNarrowerThan reports whether the window is narrower than the given width (at 100 % scale).
 func (b *Ballot) isNarrowerThan(width float32) bool {
 	w := b.overlay.Size().Width
 	return w > 0 && w < theme.Scaled(width)

@@ -24,7 +24,7 @@ import (
 // ChairActions is the part of the vote service needed to run votes.
 type ChairActions interface {
 	ListVotes(meetingID string) votes.ListView
-	// RefreshVoteStatus asks the server which voters are ready. It is called repeatedly while that is shown.
+	// RefreshVoteStatus asks the server which voters are ready. The panel repeats the call while it lists them.
 	RefreshVoteStatus(vote agenda.VoteRef)
 	MarkAbsent(vote agenda.VoteRef, person meeting.PersonID, absent bool)
 	ShowVoteQuestion(vote agenda.VoteRef) error
@@ -86,7 +86,7 @@ func (c *ChairPanel) Attach(stack *pane.Stack) { c.stack = stack }
 // Object returns the panel, for use in the chair's console.
 func (c *ChairPanel) Object() fyne.CanvasObject { return c.component.Object() }
 
-// Close releases the panel. Later responses are discarded.
+// Close releases the panel and ignores later server replies.
 func (c *ChairPanel) Close() { c.lifecycle.End() }
 
 // currentVotes returns the votes of the current item.
@@ -378,8 +378,8 @@ func (c *ChairPanel) extendVote(vote votes.VoteRow) {
 	c.showCommandResult(c.actions.ExtendVote(vote.VoteRef, by))
 }
 
-// nextStepButton returns the large button for the vote's next step, or nil. A new button ignores presses for a moment,
-// so this one is reused. Recreating it for every incoming ballot would make it unusable while people vote.
+// nextStepButton returns the large button for the vote's next step, or nil. The button is reused, because a new button
+// ignores presses for a moment. If each incoming ballot recreated the button, the chair could not press it.
 func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 	step := func(key string, icon icons.Name, do func()) fyne.CanvasObject {
 		c.cachedNextStepButton.OnTapped = do

@@ -348,7 +348,8 @@ func TestBallotMinimizesAndReturnsOnReminder(t *testing.T) {
 	}
 }
 
-// The first press on the close button closes the vote, because the button is reused when the page is rebuilt.
+// The first press on the close button closes the vote, even while arriving ballots rebuild the page. A newly created
+// button would ignore presses for a moment, so the page must reuse the button.
 func TestCloseButtonWorksWhileBallotsArrive(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(openVoteRow())}

@@ -56,7 +56,7 @@ func (d *SecretaryPanel) Attach(stack *pane.Stack) {
 // Object returns the panel, for display below the item.
 func (d *SecretaryPanel) Object() fyne.CanvasObject { return d.component.Object() }
 
-// Close releases the panel. Later responses are discarded.
+// Close releases the panel and ignores later server replies.
 func (d *SecretaryPanel) Close() { d.chairPanel.Close() }
 
 // Refresh shows the votes of an item and reports whether anything was rebuilt.
@@ -127,7 +127,7 @@ func (d *SecretaryPanel) editVote(vote agenda.VoteRef) {
 	}
 }
 
-// defaultRule returns the rule for new votes: the committee's own if it has exactly one, and "" otherwise.
+// defaultRule returns the committee's voting rule if the committee has exactly one rule, and "" otherwise.
 func (d *SecretaryPanel) defaultRule() roster.RuleID {
 	if own := d.committeeRules().CustomRules; len(own) == 1 {
 		return own[0].Rule.ID

@@ -19,7 +19,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// talliedOpinionRow returns a written opinion whose tally the secretary can see.
+// talliedOpinionRow returns the row of a written opinion (a vote answered in writing) whose tally the secretary can
+// see.
 func talliedOpinionRow() votes.VoteRow {
 	r := sentOpinionRow()
 	r.State, r.UserManagesVote, r.CanClose, r.CanExtend, r.CanRemind, r.CanCancel, r.Question = meeting.Tallied, true, false, false, false, false, opinionBallot().Question
@@ -83,7 +84,8 @@ func TestOnlyVoteOrganizerDownloadsOthersForms(t *testing.T) {
 	}
 }
 
-// answeredOpinion returns a written opinion that was submitted.
+// answeredOpinion returns the view of a written opinion (a vote answered in writing) that the user has already
+// answered.
 func answeredOpinion() votes.BallotView {
 	return modifiedCopy(opinionBallot(), func(v *votes.BallotView) {
 		v.BallotState, v.MayVote, v.MayChangeBallot, v.OwnBallot, v.CountedAt = votes.BallotCounted, false, true, &poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ"}, ballotCountedAt

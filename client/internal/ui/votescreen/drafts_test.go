@@ -160,7 +160,7 @@ func TestRemarkIsMultiline(t *testing.T) {
 	wantCalls(t, d.calls, `cast o1 [1] "Một\nHai"`)
 }
 
-// Only the newest result is shown, once. Older results never reappear.
+// The ballot overlay shows only the newest vote result, and shows it only once. Results of older votes never reappear.
 func TestOlderResultsDoNotReappear(t *testing.T) {
 	vote := func(id meeting.VoteID) votes.BallotView {
 		return modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote = id })

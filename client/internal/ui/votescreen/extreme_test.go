@@ -19,7 +19,8 @@ var (
 	longName     = strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
 )
 
-// Extreme questions and options stay readable and tappable on every device, for delegates and the chair.
+// Questions and options of extreme size stay readable and tappable on every device, on both the delegate's screen and
+// the chair's screen.
 func TestExtremeContentIsNotClipped(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	many := func() (out []poll.Option) {

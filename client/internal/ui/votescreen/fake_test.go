@@ -58,7 +58,8 @@ func sampleStandardChoices() []votes.Choice {
 	return out
 }
 
-// sampleVoterRoll returns a roll with members p00, p01 and so on, of whom the last ones are absent.
+// sampleVoterRoll returns a list of voters named p00, p01 and so on. The members argument is the number of voters. The
+// absent argument is how many voters at the end of the list are absent.
 func sampleVoterRoll(members, absent int) poll.Roll {
 	r := poll.Roll{}
 	for i := range members {
@@ -114,7 +115,8 @@ func tallyResult(p poll.Poll, r poll.Roll, voteData poll.Votes) *votes.VoteResul
 	return out
 }
 
-// secretBallots returns counts[i] ballots for each option i.
+// secretBallots returns a list of secret ballots. For each option i, the list contains counts[i] ballots that choose
+// that option.
 func secretBallots(counts ...int) (out []poll.Ballot) {
 	for i, n := range counts {
 		for range n {

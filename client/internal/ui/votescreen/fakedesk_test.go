@@ -19,7 +19,8 @@ type fakeVotePanelActions struct {
 	view  votes.ListView
 	form  votes.VoteForm
 	rules admin.RulesView
-	// manualTally is the manual tally form. It is unavailable if nobody is present.
+	// manualTally is the data of the form for entering votes counted by hand. The fake reports the form as unavailable
+	// if it says that nobody is present.
 	manualTally   votes.ManualTallyView
 	savedDeadline time.Time // deadline of the last saved form
 	savedForms    []votes.VoteForm
@@ -129,7 +130,7 @@ func openVoteRow() votes.VoteRow {
 	})
 }
 
-// closingSecretVoteRow returns a secret vote that was closed with two ballots still in transit.
+// closingSecretVoteRow returns a secret vote that was closed while two ballots had not yet reached the server.
 func closingSecretVoteRow() votes.VoteRow {
 	return voteRow(func(r *votes.VoteRow) {
 		r.State, r.Mode, r.VotedCount, r.BallotsReceived = meeting.PollClosed, poll.Secret, 8, 6

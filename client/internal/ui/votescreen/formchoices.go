@@ -162,7 +162,7 @@ func standInsText(standIns []votes.StandIn) fyne.CanvasObject {
 	return widget.NewText(i18n.T("vote.stand_ins", strings.Join(names, "; ")), widget.StyleSecondary)
 }
 
-// onOffSetting is an on/off setting. isSupported is set if this kind of vote supports it.
+// onOffSetting is one switch of the vote form. isSupported is true if the vote type has it.
 type onOffSetting struct {
 	labelKey    string
 	value       *bool

@@ -40,7 +40,7 @@ func countsOrGrades(tally poll.ManualTally) any {
 	return tally.Counts
 }
 
-// showOfHandsTally returns the form for a show of hands by 17 people.
+// showOfHandsTally returns the manual tally form for a vote in which 17 people vote by raising their hands.
 func showOfHandsTally() votes.ManualTallyView {
 	return votes.ManualTallyView{VoteRef: preparedVoteRow().VoteRef, Question: sampleQuestion, Method: poll.Approve, Mode: poll.NamedLive, Choices: sampleStandardChoices(), PresentCount: 17, MaxSelectedOptions: 1, NeedsChairmanVote: true}
 }

@@ -16,7 +16,7 @@ import (
 // all pages.
 const namesPerPage = 50
 
-// nameRow is a person in a list. objects builds their widgets when they are shown.
+// nameRow is a person in a list. The objects function builds the row's widgets.
 type nameRow struct {
 	name    string
 	objects func() []fyne.CanvasObject

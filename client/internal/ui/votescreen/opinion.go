@@ -108,7 +108,7 @@ func (b *Ballot) Open(vote agenda.VoteRef) {
 	b.Refresh()
 }
 
-// isSnoozed reports whether the user postponed a written opinion after its last reminder. It is then reachable only
+// isSnoozed reports whether the user snoozed a written opinion after its last reminder. A snoozed opinion opens only
 // from the agenda.
 func (b *Ballot) isSnoozed(v votes.BallotView) bool {
 	seen, ok := b.reminderCountsOfSnoozedOpinions[v.VoteRef]

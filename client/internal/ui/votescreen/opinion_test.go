@@ -62,7 +62,8 @@ func TestOpinionStartsMinimized(t *testing.T) {
 	}
 }
 
-// The draft is restored after a restart until the opinion is sent.
+// The draft of a written opinion is restored after the app restarts. Once the opinion is sent, the draft is no longer
+// restored.
 func TestOpinionDraftSurvivesRestart(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := &fakeBallotActions{views: []votes.BallotView{opinionBallot()}}

@@ -8,7 +8,8 @@ import (
 	"phonghop/client/internal/feature/votes"
 )
 
-// Fyne forgets the canvas of a hidden object, so the overlay is emptied instead. An empty overlay is not repainted.
+// An unused overlay must be emptied, not hidden. Fyne forgets which canvas a hidden object belongs to, and would then
+// not repaint the window when a vote starts. An empty overlay is not repainted.
 func TestEmptyOverlayIsNotHidden(t *testing.T) {
 	d := &fakeBallotActions{}
 	b := NewBallot(d, d)

@@ -83,7 +83,8 @@ func TestProjectorShowsAllContent(t *testing.T) {
 	}
 }
 
-// copyElectionResult returns an election result whose outcomes the caller replaces.
+// copyElectionResult returns a sample election result. The caller replaces the outcomes in it with the outcomes that
+// the test needs.
 func copyElectionResult() *votes.VoteResult {
 	r := *electionResult()
 	return &r

@@ -17,7 +17,7 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// hasForAndAgainst reports whether a result's options are for and against.
+// hasForAndAgainst reports whether the options are "for" and "against".
 func hasForAndAgainst(result votes.VoteResult) bool {
 	for _, o := range result.OptionResults {
 		if o.Side != "" {

@@ -15,14 +15,15 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// oralVoteRow returns a vote in which the secretary may enter oral votes.
+// oralVoteRow returns a vote in which the secretary may enter ballots for members who state their choice aloud.
 func oralVoteRow() votes.VoteRow {
 	r := openVoteRow()
 	r.CanVoteOnBehalf, r.Choices = true, sampleStandardChoices()
 	return r
 }
 
-// A member without a working tablet votes orally. The secretary enters the vote after a confirmation.
+// A member without a working tablet states their choice aloud. The secretary enters the choice for the member and must
+// confirm the entry.
 func TestSecretaryEntersOralVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(oralVoteRow())}
@@ -49,7 +50,8 @@ func TestSecretaryEntersOralVote(t *testing.T) {
 	})
 }
 
-// The member may vote on their own device while the secretary is entering the vote.
+// A member may vote on their own device while the secretary is entering that member's oral vote. The secretary's entry
+// is then refused, and the screen shows the reason.
 func TestRefusedOralVoteShowsTheReason(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(oralVoteRow()), err: device.NewError("already_voted")}

@@ -25,7 +25,8 @@ func testItem() agenda.ItemRow {
 		{Item: "i2", ID: "d2", Title: "Dự thảo Nghị quyết", Version: 1, PageCount: 4}}}
 }
 
-// testEligibleVoters returns the possible voters, including a guest, and one stand-in without a vote.
+// testEligibleVoters returns the possible voters, including a guest. It also returns one stand-in (a person who attends
+// in place of a member) who may not vote.
 func testEligibleVoters() (e votes.EligibleVoters) {
 	for i, n := range sampleNames {
 		e.People = append(e.People, votes.EligibleVoter{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: n, Position: "Giám đốc Sở", IsMember: i != 4, IsGuest: i == 4})
@@ -52,7 +53,8 @@ func tapCard(t *testing.T, c fyne.Canvas, title string) {
 	t.Fatalf("no card %q", title)
 }
 
-// submitForm fills in the form with fill, saves it and returns what was sent.
+// submitForm opens the vote form, calls the fill function to enter values, and saves the form. It returns the values
+// that the form sent.
 func submitForm(t *testing.T, f votes.VoteForm, fill func(c fyne.Canvas)) (sent []votes.VoteForm, actions *fakeVotePanelActions, c fyne.Canvas) {
 	t.Helper()
 	actions = &fakeVotePanelActions{view: votesView()}

@@ -18,13 +18,13 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// movedToItem returns a copy of r as a vote of another item.
+// movedToItem returns a copy of the vote row r that belongs to the given agenda item.
 func movedToItem(r votes.VoteRow, item meeting.ItemID, number, title string, vote meeting.VoteID) votes.VoteRow {
 	r.Item, r.ItemNumber, r.ItemTitle, r.Vote = item, number, title, vote
 	return r
 }
 
-// meetingVotes returns the votes of a whole meeting whose second item is current.
+// meetingVotes returns all votes of a sample meeting. The meeting is currently at its second agenda item.
 func meetingVotes() []votes.VoteRow {
 	const budget, people = "Dự toán ngân sách địa phương năm 2027", "Công tác cán bộ"
 	posed := voteRow(func(r *votes.VoteRow) {
@@ -91,7 +91,7 @@ func TestVoteListConfirmsOpeningUndecidableVote(t *testing.T) {
 	})
 }
 
-// The list is also available between items and on the secretary's desk.
+// The list of all votes can also be opened when no agenda item is in progress, and from the secretary's panel.
 func TestVoteListOpensBetweenItemsAndFromDesk(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(meetingVotes()...)}
 	o.view.CurrentItem = ""
@@ -133,7 +133,8 @@ func TestVoteListScreenshots(t *testing.T) {
 	}
 }
 
-// The list reuses its buttons, because a newly created button would ignore presses for a moment.
+// The buttons of the vote list must work while arriving ballots rebuild the list. The list reuses its buttons, because
+// a newly created button would ignore presses for a moment.
 func TestListButtonsWorkWhileBallotsArrive(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		running := openVoteRow()
@@ -153,7 +154,8 @@ func TestListButtonsWorkWhileBallotsArrive(t *testing.T) {
 	})
 }
 
-// After repeating a vote, the new vote is shown, so that the chair does not tap again.
+// After the chair repeats a vote, the panel shows the new vote. Otherwise the chair might think that nothing happened
+// and tap the repeat button again.
 func TestRepeatVoteShowsNewVote(t *testing.T) {
 	o := &fakeVotePanelActions{view: votesView(announcedVoteRow())}
 	c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)

@@ -1,7 +1,7 @@
 package demodata
 
-// agency is a unit funded by the city. weightByCategory holds its weight in each category of recurrent spending, by index into
-// recurrentSpending.
+// agency is an organisation funded by the city. weightByCategory gives the agency's relative share of each category of
+// recurrent spending. Its keys are indexes into recurrentSpending.
 type agency struct {
 	name             string
 	weightByCategory map[int]float64

@@ -70,8 +70,9 @@ func spendingCategoryRows() []typeset.Row {
 	return append(rows, budgetRows(recurrentSpending)...)
 }
 
-// splitAmountsAmongRows splits each column's amount among the rows by weight, so that every column adds up exactly.
-// amounts are in billions and the result is in millions.
+// splitAmountsAmongRows distributes the total of each table column among the rows, in proportion to the weights. The
+// rows of a column add up exactly to its total. The totals in amounts are in billions of đồng, and the result is in
+// millions.
 func splitAmountsAmongRows(amounts []int64, rows int, weight func(row, col int) float64) [][]int64 {
 	out := make([][]int64, rows)
 	for i := range out {
@@ -156,8 +157,8 @@ func matrixRow(number, name string, values []int64, note, style string) typeset.
 	return row
 }
 
-// writeCommuneAnnex writes the allocation of each of the 62 communes. The columns add up to the totals of the commune
-// level.
+// writeCommuneAnnex writes a table with the budget allocation of each of the 62 communes. Each column adds up to the
+// budget's total for all communes.
 func writeCommuneAnnex(doc *typeset.Doc) {
 	writeAnnexHeading(doc, "05", "DỰ TOÁN CHI NGÂN SÁCH CẤP XÃ NĂM 2027 CHO TỪNG PHƯỜNG, XÃ, ĐẶC KHU")
 	units := communes()

@@ -43,7 +43,7 @@ type Person struct {
 	// Name, Position and Unit are written as on a name plate; the projector has
 	// neither position nor unit.
 	Name, Position, Unit string
-	// ListOrder is the position in lists, from 1, without gaps or duplicates.
+	// ListOrder is the person's position in lists of people. The values start at 1 and have no gaps or duplicates.
 	ListOrder int
 	// IsCommitteeMember is true for committee members, who may vote.
 	IsCommitteeMember bool
@@ -85,7 +85,7 @@ type Item struct {
 	Number string
 	// Title is the full title. For a restricted item only its audience sees it.
 	Title string
-	// TitleForOutsiders is the title shown to people outside the item's audience; empty unless Restricted.
+	// TitleForOutsiders is the title shown to people who may not see the item. It is empty unless Restricted is true.
 	TitleForOutsiders string
 	Kind              ItemKind
 	// Unit is the agency that prepares the item. ReporterKey is the key of its presenter.
@@ -114,7 +114,7 @@ type Meeting struct {
 	Key, Title, Place string
 	Start             time.Time
 	Status            MeetingStatus
-	// Unit is the agency that holds the meeting.
+	// Unit is the agency that organises the meeting.
 	Unit string
 	// Participants are in order of precedence. Exactly one is the chair.
 	Participants []Participant
@@ -133,6 +133,7 @@ type Document struct {
 	Kind string
 	// Restricted is true for a document that is attached only to a restricted agenda item.
 	Restricted bool
-	// WritePDF writes the PDF deterministically. It may run concurrently with WritePDF of other documents.
+	// WritePDF writes the PDF file, and produces the same bytes on every call. It may run concurrently with the
+	// WritePDF functions of other documents.
 	WritePDF func(io.Writer) error
 }

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// Figures of the fictional city. Amounts are in billions of đồng unless noted. Totals are always computed, so that the
-// documents agree.
+// This file holds the statistics of the fictional city. Amounts are in billions of đồng unless noted. Totals are always
+// computed from their parts, so that all documents show consistent numbers.
 
 // budgetLine is a row of a budget table: the planned and the expected amount for 2026, and the planned amount for 2027.
 type budgetLine struct {
@@ -83,10 +83,12 @@ var recurrentSpending = []budgetLine{
 	{"Chi thường xuyên khác", 110, 115, 120},
 }
 
-// spendingByLevel splits the 2027 spending between the city and its wards and communes. Its rows match spending.
+// spendingByLevel splits the 2027 spending into two columns: the city's part, and the part of its wards and communes.
+// Each row corresponds to the row of localSpending with the same index.
 var spendingByLevel = [][2]int64{{11000, 1480}, {6945, 9405}, {95, 0}, {5, 0}, {485, 235}, {700, 0}, {400, 0}}
 
-// communeRecurrentSpending is the part of recurrentSpending that wards and communes spend, with matching rows.
+// communeRecurrentSpending is the part of recurrentSpending that wards and communes spend. Element i belongs to row i
+// of recurrentSpending.
 var communeRecurrentSpending = []int64{5150, 0, 95, 160, 1180, 890, 330, 1420, 150, 30}
 
 func cityBudgetTotal() int64 {
@@ -158,7 +160,7 @@ const (
 		"Thạch Khải,Ngọc Vọng,Yên Sậy,Bình Khải,Diên Vọng,Hải Sậy,Cồn Sim,Bàu Sen,Gia Khải,Nghĩa Vọng,Trà Vân"
 )
 
-// communes returns the 62 commune-level units.
+// communes returns the 62 wards, communes and special zones into which the city is divided.
 func communes() []commune {
 	r := newRandom(62)
 	var all []commune

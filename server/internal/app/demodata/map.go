@@ -208,8 +208,8 @@ func (m *landUseMap) drawLabel(b landBlock) {
 	m.doc.TextIn(p.X-w/2, p.Y+0.6, w, formatHectares(b.areaSquareMetres)+" ha"+storeyLabel(b), "", 15, "C")
 }
 
-// storeyLabel returns the height label that the submission prescribes: 5 storeys near the river, 9 behind, 25 along
-// the southern road.
+// storeyLabel returns the label with a block's maximum building height. The heights match the zoning proposal: 5
+// storeys near the river, 9 storeys further inland, and 25 storeys along the southern road.
 func storeyLabel(b landBlock) string {
 	switch landUses[b.landUseIndex].key {
 	case 'x', 'k':

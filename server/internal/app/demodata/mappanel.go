@@ -99,7 +99,7 @@ func (m *landUseMap) drawLandUseTable(y float64) float64 {
 	return y
 }
 
-// drawScaleBar shows 0 to 300 m: 150 mm on this sheet.
+// drawScaleBar draws the map's scale bar. The bar represents 300 m and is 150 mm long on the sheet.
 func (m *landUseMap) drawScaleBar(y float64) {
 	const piece = 50 * mapScale
 	x := panelX + (panelWidth-6*piece)/2

@@ -2,8 +2,9 @@ package demodata
 
 import "time"
 
-// Meetings returns the sample meetings: the regular session on day at 08:00 (UTC+7), ready to be opened, and a small
-// draft meeting a week later. Only the date of day, in its own zone, is used.
+// Meetings returns two sample meetings. The regular session starts at 08:00 (UTC+7) on the given day and is ready to be
+// opened. A small draft meeting follows a week later. Only the calendar date of the day argument is used, read in that
+// value's time zone.
 func Meetings(day time.Time) []Meeting {
 	y, m, d := day.Date()
 	start := time.Date(y, m, d, 8, 0, 0, 0, vietnamZone)

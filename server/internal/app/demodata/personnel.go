@@ -7,7 +7,8 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// writePersonnelSubmissionPDF writes the submission for the restricted item. The candidate is fictional.
+// writePersonnelSubmissionPDF writes the personnel proposal that belongs to the restricted agenda item. The candidate
+// in the proposal is fictional.
 func writePersonnelSubmissionPDF(w io.Writer) error {
 	date := date2026(time.November, 19)
 	d := typeset.New(documentOptions("Tờ trình số 96/TTr-SNV về nhân sự", date))

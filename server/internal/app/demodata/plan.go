@@ -2,8 +2,9 @@ package demodata
 
 import "math"
 
-// The geometry of the plan, in metres: u runs along the river from west to east and v runs south from it. The map, the
-// tables and the submission all take areas from the same polygons.
+// This file defines the geometry of the zoning plan, in metres. The u coordinate runs along the river from west to
+// east, and the v coordinate runs south from the river. The map, the tables and the proposal text all compute their
+// areas from the polygons defined here.
 
 type point struct{ x, y float64 }
 

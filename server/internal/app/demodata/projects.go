@@ -15,8 +15,8 @@ const (
 	communeProjectCount = 26   // minimum per ward or commune
 )
 
-// writeProjectListPDF writes the long project list: a cover with totals, the city's projects by sector, and the others
-// by ward and commune.
+// writeProjectListPDF writes the long list of investment projects. It has a cover page with totals, the city's projects
+// grouped by sector, and the local projects grouped by ward and commune.
 func writeProjectListPDF(w io.Writer) error {
 	opt := documentOptions("Danh mục công trình, dự án sử dụng vốn đầu tư công năm 2027", date2026(time.November, 18))
 	opt.Landscape, opt.BodySize = true, 13
@@ -84,7 +84,8 @@ func generateCommuneProjects() [][]project {
 	return priceAndGroupProjects(r, all, weight, counts, spendingByLevel[0][1], "CX")
 }
 
-// priceAndGroupProjects prices the projects and splits them into groups. amount is in billions.
+// priceAndGroupProjects sets the cost of each project and splits the projects into groups. The amount argument is the
+// total to distribute, in billions of đồng.
 func priceAndGroupProjects(rng *rand.Rand, all []project, weight []float64, counts []int, amount int64, prefix string) [][]project {
 	plans := splitByWeight(amount*millionsPerBillion/10, weight)
 	for i := range all {
@@ -130,7 +131,7 @@ func projectGroupTotalRow(number, name string, lists ...[]project) typeset.Row {
 	}}
 }
 
-// writeProjectRows writes a group of projects and returns the number of the last one.
+// writeProjectRows writes one table row for each project of a group. It returns the row number of the last project.
 func writeProjectRows(doc *typeset.Doc, s *typeset.TableWriter, mark, name string, list []project, number int) int {
 	row := projectGroupTotalRow(mark, name, list)
 	const minSpace = 45 // keep a group's row with its first projects

@@ -70,7 +70,8 @@ func drawGrowthChart(doc *typeset.Doc) {
 	doc.PieChart("Biểu đồ 2. Cơ cấu kinh tế năm 2026 (ước)", "tỷ đồng", grossProductBySector(), 11)
 }
 
-// grossProductBySector splits the 2026 GRDP into shares of 5.8, 44.6, 41.9 and 7.7 per cent.
+// grossProductBySector splits the city's 2026 gross regional domestic product (GRDP) among four economic sectors. Their
+// shares are 5.8, 44.6, 41.9 and 7.7 per cent.
 func grossProductBySector() []typeset.Slice {
 	return []typeset.Slice{
 		{Name: "Nông, lâm nghiệp, thủy sản", Value: grossRegionalProduct * 0.058}, {Name: "Công nghiệp, xây dựng", Value: grossRegionalProduct * 0.446},

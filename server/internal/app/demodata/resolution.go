@@ -79,7 +79,8 @@ func writeResolutionArticles(doc *typeset.Doc) {
 	)
 }
 
-// writeClauses lists amounts as lettered clauses in Vietnamese order (đ follows d).
+// writeClauses writes one clause for each budget line, with the line's amount. The clauses are labelled with the
+// letters of the Vietnamese alphabet, in which đ follows d.
 func writeClauses(doc *typeset.Doc, lines []budgetLine, amount func(budgetLine) int64) {
 	letters := []rune("abcdđeghiklmn")
 	for i, l := range lines {

@@ -186,7 +186,7 @@ func writeSubmissionRequest(doc *typeset.Doc) {
 	)
 }
 
-// formatTargetsMet returns how many lines meet their 2026 budget, such as "10/12".
+// formatTargetsMet returns how many budget lines reach their 2026 target, out of all lines. An example is "10/12".
 func formatTargetsMet(lines []budgetLine) string {
 	n := 0
 	for _, l := range lines {

@@ -119,7 +119,8 @@ func expandPattern(rng *rand.Rand, pattern, place string, few, metres int, unit 
 	).Replace(pattern)
 }
 
-// generateProject generates a project and its weight, from which the amounts are derived later.
+// generateProject generates a project and its relative weight. The weight later determines the project's share of the
+// budget.
 func generateProject(rng *rand.Rand, w constructionTemplate, unit commune) (project, float64) {
 	few, metres := 2+rng.IntN(10), 180+20*rng.IntN(90)
 	p := project{
@@ -131,7 +132,8 @@ func generateProject(rng *rand.Rand, w constructionTemplate, unit commune) (proj
 	return p, w.minPrice + (w.maxPrice-w.minPrice)*share*share
 }
 
-// setProjectAmounts sets a project's 2027 allocation and derives a matching total cost, earlier spending and years.
+// setProjectAmounts sets the money allocated to a project for 2027. From that allocation it derives the total cost, the
+// amount already spent, and the start and end years.
 func setProjectAmounts(rng *rand.Rand, p project, allocation int64) project {
 	p.allocation2027 = allocation
 	rest := int64(float64(allocation)*(0.02+1.2*rng.Float64())) / 10 * 10

@@ -1,4 +1,4 @@
-// Package sample seeds an empty tenant with the demo people, meetings and documents.
+// Package sample fills an empty room with the demo people, meetings and documents.
 package sample
 
 import (
@@ -25,8 +25,8 @@ type Person struct {
 	PIN      string `json:"pin"`
 }
 
-// Seed creates the demo people, and the meetings on and after day with their documents. It returns the people in order
-// of precedence.
+// Seed creates the demo people, meetings and documents. The meetings take place on the given day or later. Seed returns
+// the people in order of precedence.
 func Seed(ctx context.Context, s *app.Services, day time.Time) ([]Person, error) {
 	people, err := addPeople(ctx, s)
 	if err != nil {

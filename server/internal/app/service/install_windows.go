@@ -172,8 +172,9 @@ func prepareServiceDir(path string) error {
 	return errors.Join(err, f.Close())
 }
 
-// resetDirPermissions resets the permissions of the existing service directory. It returns an error if another user
-// owns the directory, because any user could have created it.
+// resetDirPermissions resets the permissions of the existing service directory. It returns an error if an unexpected
+// user owns the directory. Any local user could have created the directory before the installation, so such a directory
+// cannot be trusted.
 func resetDirPermissions(path string, rights *windows.SECURITY_DESCRIPTOR) error {
 	now, err := windows.GetNamedSecurityInfo(path, windows.SE_FILE_OBJECT, windows.OWNER_SECURITY_INFORMATION)
 	if err != nil {

@@ -32,8 +32,8 @@ func DefaultDataDir() string { return filepath.Join(baseDir(), "data") }
 // maxLogBytes is the size at which the log is rotated.
 const maxLogBytes = 10 << 20
 
-// Run runs program as a Windows service until the service is stopped, which cancels its context. program must not
-// prompt for input. Run works only when started by the service manager.
+// Run runs the given function as a Windows service. When the service is stopped, Run cancels the function's context.
+// The function must not prompt for input. Run works only in a process that the Windows service manager started.
 func Run(program func(ctx context.Context, out io.Writer) (code int)) error {
 	var out io.Writer = io.Discard
 	if l, err := openLog(filepath.Join(baseDir(), "log", "server.log"), maxLogBytes); err == nil {
@@ -54,8 +54,8 @@ type handler struct {
 // stopTimeout is how long Windows is asked to wait for requests in progress to finish.
 const stopTimeout = 25 * time.Second
 
-// Execute implements svc.Handler. An exit without a stop request counts as a failure, so that Windows restarts the
-// service.
+// Execute implements svc.Handler. If the program exits although nobody asked it to stop, Execute reports a failure, so
+// that Windows restarts the service.
 func (h handler) Execute(_ []string, requests <-chan svc.ChangeRequest, status chan<- svc.Status) (serviceSpecific bool, code uint32) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()

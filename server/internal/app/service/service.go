@@ -13,7 +13,8 @@ import (
 	"unicode/utf16"
 )
 
-// serviceSID returns the SID that Windows assigns to a service, even before it exists: a hash of the upper-case name.
+// serviceSID returns the security identifier (SID) that Windows assigns to the service with the given name. The SID is
+// a hash of the upper-case name, so it can be computed before the service exists.
 func serviceSID(name string) string {
 	var wide []byte
 	for _, u := range utf16.Encode([]rune(strings.ToUpper(name))) {
@@ -68,7 +69,8 @@ func (l *rotatingLog) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// rotate starts a new file, or continues the old one if another process holds it open.
+// rotate starts a new log file. If another process has the current file open, rotate keeps writing to the current file
+// instead.
 func (l *rotatingLog) rotate() {
 	if l.file != nil {
 		_ = l.file.Close()

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// This SID is documented and the same on every Windows system.
+// The test compares serviceSID with a documented service SID, which has the same value on every Windows system.
 func TestServiceSID(t *testing.T) {
 	if got := serviceSID("TrustedInstaller"); got != "S-1-5-80-956008885-3418522649-1831038044-1853292631-2271478464" {
 		t.Error(got)

@@ -17,8 +17,8 @@ import (
 
 // Errors returned by Service. Store errors are wrapped.
 var (
-	// ErrInvalidCredentials means that the PIN is wrong or the person does not exist; the two are deliberately
-	// indistinguishable (protocol.CodeWrongPIN).
+	// ErrInvalidCredentials means that the PIN is wrong or the person does not exist (protocol.CodeWrongPIN). Both
+	// cases deliberately give the same error, so that a caller cannot find out who has an account.
 	ErrInvalidCredentials = errors.New("the person and the PIN do not match")
 	// ErrNoSession means that a token has no session, or its session has ended (protocol.CodeSignInRequired).
 	ErrNoSession = errors.New("no session: sign in again")
@@ -40,8 +40,9 @@ var (
 // RateLimitError reports that a rate limit refused the attempt (protocol.CodeSlowDown).
 type RateLimitError struct {
 	RetryAfter time.Duration // more than 0, at most a minute
-	// SharedLimitReached is true if the attempt hit a limit that other devices also use up, so waiting may not help. If
-	// it is false, only this device must wait.
+	// SharedLimitReached is true if the attempt exceeded a rate limit that this device shares with other devices.
+	// Waiting may then not help, because the other devices keep using the limit. If it is false, only this device must
+	// wait.
 	SharedLimitReached bool
 }
 
@@ -60,10 +61,10 @@ func (e *SessionRevokedError) Error() string {
 // Unwrap returns ErrNoSession.
 func (e *SessionRevokedError) Unwrap() error { return ErrNoSession }
 
-// RejectionReason is the reason why a secret is rejected.
+// RejectionReason is the reason why a new PIN or password is rejected.
 type RejectionReason string
 
-// Reasons for rejecting a secret.
+// These are the reasons for rejecting a new PIN or password.
 const (
 	TooShort    RejectionReason = "too_short"  // fewer than 6 digits, or fewer than 8 characters if not all are digits
 	TooLong     RejectionReason = "too_long"   // more than 128 bytes
@@ -112,8 +113,8 @@ type Store interface {
 	Secret(ctx context.Context, person roster.PersonID) (string, error)
 	// SetSecret sets a person's secret and ends the person's sessions.
 	SetSecret(ctx context.Context, person roster.PersonID, secret string) (ended []StoredSession, err error)
-	// ChangeSecret replaces a person's secret if it still equals oldSecret, and ends all their sessions except keepToken.
-	// Otherwise it returns ErrConflict.
+	// ChangeSecret replaces a person's secret if the stored secret still equals oldSecret, and returns ErrConflict
+	// otherwise. On success, it ends all of the person's sessions except the session identified by keepToken.
 	ChangeSecret(ctx context.Context, person roster.PersonID, oldSecret, secret string, keepToken TokenHash) (ended []StoredSession, err error)
 	// RehashSecret replaces a person's secret if it still equals oldSecret, without ending sessions. Otherwise it returns
 	// ErrConflict.
@@ -128,25 +129,28 @@ type Store interface {
 	// account does not exist.
 	SwapState(ctx context.Context, person roster.PersonID, oldState, state string) error
 
-	// AddSession adds a session if the person's secret still equals secret, and returns ErrConflict otherwise. It
-	// deletes all sessions that expired by r.StartedAt without returning them; those with a pending wipe stay
-	// PendingWipeRetention longer. It then ends the person's oldest active sessions beyond the limit.
+	// AddSession adds a session if the person's stored secret still equals the secret argument, and returns ErrConflict
+	// otherwise. It also deletes all sessions that expired by r.StartedAt, without returning them. An expired session
+	// whose device must still erase its data is kept for an additional PendingWipeRetention. Finally, if the person has
+	// more than limit active sessions, AddSession ends the oldest ones.
 	AddSession(ctx context.Context, r StoredSession, secret string, limit int) (ended []StoredSession, err error)
-	// Session returns a session, even if it has expired or has a pending wipe, or ErrNoSession.
+	// Session returns the session with the given token hash, or ErrNoSession if there is none. It also returns sessions
+	// that have expired or whose device must still erase its data.
 	Session(ctx context.Context, tokenHash TokenHash) (StoredSession, error)
 	// Sessions returns all of a person's stored sessions, newest first.
 	Sessions(ctx context.Context, person roster.PersonID) ([]StoredSession, error)
 	// EndSession deletes a session, or returns ErrNoSession.
 	EndSession(ctx context.Context, tokenHash TokenHash) (ended StoredSession, err error)
-	// WipeSession marks a person's session with WipeAll, even if it is already marked protocol.WipeSynced, or returns
-	// ErrNoSession.
+	// WipeSession marks a person's session with protocol.WipeAll, which tells the device to erase all its local data.
+	// The mark replaces an earlier protocol.WipeSynced mark. WipeSession returns ErrNoSession if the session does not
+	// exist.
 	WipeSession(ctx context.Context, person roster.PersonID, id string) (ended StoredSession, err error)
 }
 
 // SharedStore is a Store in which other rooms or nodes can also end sessions.
 type SharedStore interface {
 	Store
-	// EndedSessions returns those of the session IDs that are no longer active.
+	// EndedSessions checks the given session IDs and returns the IDs of the sessions that are no longer active.
 	EndedSessions(ctx context.Context, ids []string) ([]string, error)
 }
 

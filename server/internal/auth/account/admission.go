@@ -24,8 +24,8 @@ const (
 	pinAttemptsPerAdmissionCode = 5
 )
 
-// admissionCodeIssueRate limits how often admission codes are issued, so that a secretary cannot use them to guess a
-// PIN.
+// admissionCodeIssueRate limits how often admission codes are issued. Each code allows extra PIN attempts, so a
+// secretary with unlimited codes could guess a person's PIN.
 var admissionCodeIssueRate = tokenBucketRate{3, time.Hour}
 
 // admissionGrant lets one blocked device try the PIN a few more times. No other rate limit applies to these attempts.
@@ -44,9 +44,10 @@ func (a *admissionGrant) consumePINAttempt(ref deviceRef, now time.Time) bool {
 	return true
 }
 
-// IssueAdmissionCode issues a code with which one device gets 5 attempts at the person's PIN within 10 minutes, even
-// if the account or the address is blocked. The code does not sign anybody in. It replaces the previous one. The
-// errors are ErrNoSecret, and *RateLimitError after three codes (then one an hour).
+// IssueAdmissionCode issues a code that gives one device 5 attempts at the person's PIN within 10 minutes, even if the
+// account or the address is blocked. The code does not sign anybody in. A new code replaces the person's previous code.
+// The method returns ErrNoSecret if the person has no PIN. After three codes, only one code per hour is allowed, and
+// further calls return *RateLimitError.
 func (s *Service) IssueAdmissionCode(ctx context.Context, person roster.PersonID) (protocol.Admission, error) {
 	n, err := rand.Int(s.rand, big.NewInt(1e9))
 	if err != nil {

@@ -1,4 +1,4 @@
 package account
 
-// HashSlotsInUse returns the number of running hashes in the process and the limit.
+// HashSlotsInUse returns how many PIN hashes this process is computing now, and how many it may compute at once.
 func HashSlotsInUse() (inUse, limit int) { return len(globalHashSlots), cap(globalHashSlots) }

@@ -84,7 +84,8 @@ func TestGuessingDeviceDoesNotBlockOthers(t *testing.T) {
 	}
 }
 
-// Accounts created by an older server version have no stored list of known devices.
+// Accounts created by an older server version have no stored list of known devices. For such an account, a device that
+// has a session must count as a known device.
 func TestDeviceWithSessionCountsAsKnownDevice(t *testing.T) {
 	fx := newFixture(t, "p1")
 	fx.signIn("p1")
@@ -189,7 +190,7 @@ func TestCancelledAttemptsAreNotCountedAsFailures(t *testing.T) {
 	fx.signIn("p1")
 }
 
-// blockingStore blocks in Secret until it is released.
+// blockingStore is a store whose Secret method blocks until the test lets it continue.
 type blockingStore struct {
 	account.Store
 	entered, proceed chan struct{}
@@ -253,7 +254,8 @@ func TestHashesOfAllRoomsAreBounded(t *testing.T) {
 	wg.Wait()
 }
 
-// secretChangingStore replaces the secret between the PIN comparison and AddSession.
+// secretChangingStore simulates a concurrent PIN change. It replaces the secret after the service has compared the PIN
+// and before AddSession runs.
 type secretChangingStore struct {
 	account.Store
 	secrets []string

@@ -40,8 +40,9 @@ func isBlockedError(err error) bool {
 	return errors.As(err, &rateLimited) && rateLimited.SharedLimitReached
 }
 
-// The guess limit holds although the attacker has a valid account, changes devices, addresses and rooms, and guesses
-// in parallel. Server restarts and the victim's own sign-ins do not reset the limit.
+// An attacker cannot exceed an account's limit on PIN guesses. The attacker in this test has a valid account, changes
+// devices, addresses and rooms, and guesses in parallel. Server restarts and the victim's sign-ins do not reset the
+// limit.
 func TestAccountGuessLimitCannotBeBypassed(t *testing.T) {
 	first := newFixture(t, "victim", "attacker")
 	first.signIn("victim")

@@ -31,7 +31,7 @@ func (brokenStore) Sessions(context.Context, roster.PersonID) ([]account.StoredS
 	return nil, errors.New("torn")
 }
 
-// Errors are logged, and person IDs can be derived from names, so errors must not contain them.
+// Errors must not contain person IDs. Errors are written to the log, and a person ID can reveal the person's name.
 func TestErrorsContainNoPersonID(t *testing.T) {
 	s, err := account.New(account.Config{Store: brokenStore{memstore.NewAccounts()}, Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
 	if err != nil {

@@ -27,8 +27,8 @@ type pinResetNotice struct {
 	FinalNoticeShown bool `json:"final,omitempty"` // reported to a sign-in after pinResetNoticeTTL
 }
 
-// addPINResetNotice records a reset. A full list keeps its oldest entries, so that more resets cannot hide the first
-// one.
+// addPINResetNotice records that the PIN was reset. When the list of notices is full, the oldest notices are kept, so
+// that further resets cannot hide the first reset.
 func (st *accountState) addPINResetNotice(r protocol.PINReset) {
 	if n := len(st.Resets); n > 0 && st.Resets[n-1].By == r.By && r.At.Sub(st.Resets[n-1].At).Abs() < pinResetRetryWindow {
 		return
@@ -49,7 +49,7 @@ func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin s
 	if err := ValidateSecret(pin); err != nil {
 		return err
 	}
-	// Ignore cancellation, so that a reset does not stop between its writes.
+	// Ignore cancellation of the request. A reset needs several writes and must not stop halfway.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), pinResetTimeout)
 	defer cancel()
 	notice := protocol.PINReset{At: s.now().UTC().Truncate(time.Millisecond), By: string(by.ID), Name: by.Name}
@@ -66,8 +66,8 @@ func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin s
 	return s.updateState(ctx, person, record)
 }
 
-// PINResets returns the PIN resets to report to a person who has just signed in, the oldest first, at most 10. The
-// error is ErrNoSecret.
+// PINResets returns the PIN resets to report to a person who has just signed in. It returns at most 10, oldest first.
+// It returns ErrNoSecret if the person has no PIN or password.
 func (s *Service) PINResets(ctx context.Context, person roster.PersonID) (out []protocol.PINReset, err error) {
 	st, _, err := s.loadState(ctx, person)
 	if err != nil {
@@ -79,8 +79,9 @@ func (s *Service) PINResets(ctx context.Context, person roster.PersonID) (out []
 	return out, nil
 }
 
-// SecretGeneration returns a number that changes whenever the person gets a new PIN. A credential other than a session
-// stores this number, and is valid until the number changes. The error is ErrNoSecret.
+// SecretGeneration returns a number that changes whenever the person gets a new PIN. Credentials other than sessions
+// store this number when they are issued, and become invalid when it changes. The method returns ErrNoSecret if the
+// person has no PIN or password.
 func (s *Service) SecretGeneration(ctx context.Context, person roster.PersonID) (int64, error) {
 	account, err := s.store.Account(ctx, person)
 	if err != nil {
@@ -89,9 +90,9 @@ func (s *Service) SecretGeneration(ctx context.Context, person roster.PersonID) 
 	return account.SecretGeneration, nil
 }
 
-// SecretGenerationForSession is like SecretGeneration, but also checks the token's session in the store, bypassing the
-// cache. If a PIN change has just ended the session, it returns ErrNoSession and not the new number. Use it to issue a
-// credential.
+// SecretGenerationForSession is like SecretGeneration, but also checks that the token's session still exists in the
+// store, bypassing the cache. If a PIN change has just ended the session, it returns ErrNoSession. Use this method when
+// issuing a credential, so that an ended session cannot obtain a credential for the new PIN.
 func (s *Service) SecretGenerationForSession(ctx context.Context, person roster.PersonID, token string) (int64, error) {
 	generation, err := s.SecretGeneration(ctx, person)
 	if err != nil {

@@ -21,11 +21,12 @@ type HashParams struct {
 	MaxConcurrent int    // maximum concurrent hashes; 0 uses the process-wide limit
 }
 
-// globalHashSlots limits concurrent hashing across all rooms of a server, because everyone signs in at the same time
-// and each hash needs a lot of memory.
+// globalHashSlots is a semaphore that limits how many PIN hashes all rooms of a server compute at once. Each hash needs
+// a lot of memory, and many people sign in at the same time.
 var globalHashSlots = make(chan struct{}, max(2, runtime.GOMAXPROCS(0)/2))
 
-// The defaults follow OWASP. Two concurrent hashes use 38 MiB.
+// These are the default argon2id parameters, as recommended by OWASP. With them, two concurrent hash computations use
+// 38 MiB of memory.
 const (
 	defaultMemoryKiB  = 19 << 10
 	defaultIterations = 2
@@ -166,7 +167,7 @@ func (h argon2Hash) matches(secret string) bool {
 	return subtle.ConstantTimeCompare(got, h.key) == 1
 }
 
-// needsRehash reports whether a hash was made with other parameters than the current ones.
+// needsRehash reports whether the parameters of the given hash differ from the parameters that the hasher uses now.
 func (h *hasher) needsRehash(current argon2Hash) bool {
 	return current.memoryKiB != h.params.MemoryKiB || current.iterations != h.params.Iterations || current.threads != h.params.Threads ||
 		len(current.key) != keyBytes

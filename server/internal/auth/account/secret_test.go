@@ -89,8 +89,8 @@ func TestSecretHashing(t *testing.T) {
 	}
 }
 
-// The vector is one of the reference implementation's tests:
-// echo -n password | argon2 somesalt -id -t 2 -m 16 -p 1 -l 32
+// The expected hash comes from the tests of the argon2 reference implementation. This command produces it: echo -n
+// password | argon2 somesalt -id -t 2 -m 16 -p 1 -l 32
 func TestHashMatchesReferenceVector(t *testing.T) {
 	h, err := parseHash("$argon2id$v=19$m=65536,t=2,p=1$c29tZXNhbHQ$CTFhFdXPJO1aFaMaO6Mm5c8y7cJHAph8ArZWb2GRPPc")
 	if err != nil || !h.matches("password") {

@@ -28,7 +28,8 @@ const (
 const (
 	tokenBytes     = 32
 	sessionIDBytes = 16
-	// maxSignInTries limits how often a sign-in restarts because the secret changed during the comparison.
+	// maxSignInTries limits how often one sign-in is tried. A sign-in starts again if the person's secret was changed
+	// while the entered PIN was being checked.
 	maxSignInTries = 3
 )
 
@@ -84,9 +85,10 @@ func (s *Service) OnRevoked(f func(sessionID string)) {
 	s.onRevoked = append(s.onRevoked, f)
 }
 
-// SetSecret sets a person's PIN (6 to 12 digits) or password (at least 8 characters, at most 128 bytes), whatever it
-// was. It refills the account's guess budgets. It ends the person's sessions unless the secret is unchanged, so a
-// retry does no harm. The errors are ErrInvalidPersonID and *WeakSecretError.
+// SetSecret sets a person's PIN (6 to 12 digits) or password (at least 8 characters, at most 128 bytes), without asking
+// for the old one. It resets the account's limits on wrong guesses. It also ends the person's sessions, unless the new
+// secret equals the old secret; repeating a call is therefore harmless. The errors are ErrInvalidPersonID and
+// *WeakSecretError.
 func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin string) error {
 	if !text.ValidID(string(person)) {
 		return ErrInvalidPersonID
@@ -120,8 +122,8 @@ func (s *Service) resetGuessLimits(ctx context.Context, person roster.PersonID) 
 	return s.updateState(ctx, person, func(st *accountState) error { st.refillBuckets(); return nil })
 }
 
-// isCurrentSecret reports whether secret is the person's current secret. It is false if the stored one is missing or
-// corrupt.
+// isCurrentSecret reports whether secret is the person's current PIN or password. It returns false if the stored hash
+// is missing or corrupt.
 func (s *Service) isCurrentSecret(ctx context.Context, person roster.PersonID, secret string) (bool, error) {
 	stored, err := s.store.Secret(ctx, person)
 	if errors.Is(err, ErrNoSecret) {
@@ -152,9 +154,9 @@ func (s *Service) RemoveSecret(ctx context.Context, person roster.PersonID) erro
 	return nil
 }
 
-// ChangeSecret replaces a person's secret if oldSecret is the current one, and ends all their sessions except that of
-// keepToken, which may be "". Wrong guesses count towards the same limits as in SignIn. The errors are
-// ErrInvalidCredentials, *RateLimitError and *WeakSecretError.
+// ChangeSecret replaces a person's secret if oldSecret is correct. It ends all of the person's sessions except the
+// session identified by keepToken, which may be "". A wrong oldSecret counts towards the same rate limits as a wrong
+// PIN in SignIn. The errors are ErrInvalidCredentials, *RateLimitError and *WeakSecretError.
 func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, oldSecret, pin, keepToken string) error {
 	secret, err := normaliseAndValidate(pin)
 	if err != nil {
@@ -183,8 +185,9 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, oldS
 	return nil
 }
 
-// deviceOfSession returns the device of a session, including the device's stored key, because the session token
-// already authenticates the device. After any error it returns an unknown device.
+// deviceOfSession returns the device that a session belongs to. The result includes the device's stored key: the caller
+// need not present that key, because the session token already authenticates the device. After any error,
+// deviceOfSession returns an unknown device.
 func (s *Service) deviceOfSession(ctx context.Context, person roster.PersonID, token string) deviceRef {
 	session, err := s.Authenticate(ctx, token)
 	if err != nil || session.Person != person {
@@ -270,8 +273,8 @@ func (s *Service) loadSecret(ctx context.Context, person roster.PersonID) (strin
 	return stored, want, nil
 }
 
-// rehashIfNeeded rehashes a verified secret if the parameters have changed, and returns the stored hash. Errors are
-// ignored, because the next sign-in tries again.
+// rehashIfNeeded hashes a verified secret again if its stored hash uses outdated parameters. It returns the hash that
+// is stored afterwards. It ignores errors, because the next sign-in tries again.
 func (s *Service) rehashIfNeeded(ctx context.Context, person roster.PersonID, pin, storedHash string) string {
 	current, err := parseHash(storedHash)
 	if err != nil || !s.hasher.needsRehash(current) {

@@ -94,7 +94,8 @@ func (fx *fixture) signIn(person roster.PersonID) (string, account.Session) {
 	return token, s
 }
 
-// guessWrongPIN tries a wrong PIN and returns how long to wait, or 0.
+// guessWrongPIN signs in with a wrong PIN. It returns how long a rate limit makes the device wait, or 0 if no limit
+// applies.
 func (fx *fixture) guessWrongPIN(person roster.PersonID, device protocol.Device, from string) time.Duration {
 	fx.t.Helper()
 	_, _, err := fx.SignIn(fx.t.Context(), person, wrongPIN, device, from)
@@ -225,7 +226,8 @@ func TestLostDevice(t *testing.T) {
 		t.Errorf("%+v, %v", records, err)
 	}
 
-	// A new PIN makes the other devices drop their cached data; the lost device stays marked as lost.
+	// After a PIN change, the person's other devices must erase their cached data. The device that was reported as lost
+	// must still erase all its data.
 	if err := fx.SetSecret(t.Context(), "p1", "904417"); err != nil {
 		t.Fatal(err)
 	}

@@ -56,7 +56,8 @@ func (s *Service) SignOut(ctx context.Context, token string) error {
 	return nil
 }
 
-// Sessions lists a person's sessions, newest first, including revoked ones whose devices have not confirmed the wipe.
+// Sessions lists a person's sessions, newest first. The list includes revoked sessions whose devices have not yet
+// confirmed that they erased their data.
 func (s *Service) Sessions(ctx context.Context, person roster.PersonID) (out []Session, err error) {
 	records, err := s.store.Sessions(ctx, person)
 	if err != nil {
@@ -108,8 +109,8 @@ func (s *Service) RevokeAndWipe(ctx context.Context, person roster.PersonID, id 
 	return r.Session, err
 }
 
-// SyncRevocations checks whether cached sessions, or the sessions with the IDs in openIDs, have been ended elsewhere in a
-// SharedStore, and revokes them here too.
+// SyncRevocations finds sessions that another room or node has ended in a SharedStore, and revokes them in this Service
+// too. It checks the cached sessions and the sessions whose IDs are in openIDs.
 func (s *Service) SyncRevocations(ctx context.Context, openIDs []string) error {
 	store, ok := s.store.(SharedStore)
 	ids := append(s.cache.sessionIDs(), openIDs...)
@@ -164,7 +165,8 @@ type sessionCache struct {
 
 func newSessionCache() *sessionCache { return &sessionCache{sessions: map[TokenHash]Session{}} }
 
-// get returns a cached session and the eviction count, which the caller passes to put.
+// get returns a cached session. It also returns the number of evictions so far. The caller passes that number to put,
+// which uses it to detect an eviction between the two calls.
 func (c *sessionCache) get(h TokenHash) (s Session, ok bool, evictions uint64) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()

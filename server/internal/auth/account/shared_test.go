@@ -10,7 +10,7 @@ import (
 	"phonghop/server/internal/auth/account"
 )
 
-// fakeSharedStore reports sessions as ended elsewhere.
+// fakeSharedStore is a SharedStore that pretends that another room or node has ended some sessions.
 type fakeSharedStore struct {
 	account.Store
 	endedIDs []string

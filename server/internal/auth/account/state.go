@@ -19,8 +19,8 @@ import (
 var (
 	accountGuessRate     = tokenBucketRate{15, time.Minute}      // all unknown devices together
 	knownDeviceGuessRate = tokenBucketRate{10, 15 * time.Minute} // each known device
-	// accountAlertRate is the failure rate above which an alert is raised. It is lower than the guess limits, so that
-	// guessing within those limits is noticed too.
+	// accountAlertRate is the rate of failed sign-ins on one account above which an alert is raised. It is lower than
+	// the limits that block guessing, so an attacker who stays within those limits is still noticed.
 	accountAlertRate = tokenBucketRate{9, time.Hour}
 )
 
@@ -71,8 +71,8 @@ func sha256Hex(secret string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// findKnownDevice returns the entry of a known device, or nil. An entry with a key matches only a caller who has that
-// key.
+// findKnownDevice returns the account's entry for the device ref, or nil if the device is unknown. If an entry has a
+// device key, ref must have that key to match.
 func (st *accountState) findKnownDevice(ref deviceRef) *knownDevice {
 	for i, k := range st.Devices {
 		if k.ID == ref.ID && (k.Key == "" || k.Key == ref.Key) {
@@ -82,7 +82,8 @@ func (st *accountState) findKnownDevice(ref deviceRef) *knownDevice {
 	return nil
 }
 
-// rememberDevice adds a device to the account's known devices. If the list is full, a shared device is removed first.
+// rememberDevice adds a device to the account's known devices. If the list is full, it makes room by removing an entry,
+// preferably a device that several people share.
 func (st *accountState) rememberDevice(ref deviceRef, shared bool) {
 	if ref.Key == "" && len(ref.ID) < minDeviceIDLength {
 		return
@@ -109,7 +110,8 @@ type countedGuess struct {
 	raisesAlert bool // state.FailureBucket had no token left
 }
 
-// countFailedGuess counts an attempt as a failure, or returns a *RateLimitError.
+// countFailedGuess counts a sign-in attempt as a failure. It returns a *RateLimitError instead if the account's limit
+// allows no more attempts now.
 func (st *accountState) countFailedGuess(ref deviceRef, now time.Time) (countedGuess, error) {
 	var c countedGuess
 	switch known := st.findKnownDevice(ref); {
@@ -125,7 +127,8 @@ func (st *accountState) countFailedGuess(ref deviceRef, now time.Time) (countedG
 	return c, nil
 }
 
-// undoFailedGuess undoes one charge. Earlier failures stay counted.
+// undoFailedGuess gives back the rate limit tokens that countFailedGuess took for one attempt. Earlier failures stay
+// counted.
 func (st *accountState) undoFailedGuess(ref deviceRef, charged countedGuess) {
 	switch known := st.findKnownDevice(ref); {
 	case charged.limitKind == accountGuessLimit:
@@ -138,7 +141,8 @@ func (st *accountState) undoFailedGuess(ref deviceRef, charged countedGuess) {
 	}
 }
 
-// refillBuckets resets the rate limits after a PIN change, because guesses at the old PIN do not help an attacker.
+// refillBuckets resets the account's rate limits after a PIN change. This is safe, because earlier guesses tell an
+// attacker nothing about the new PIN.
 func (st *accountState) refillBuckets() {
 	st.GuessBucket, st.FailureBucket, st.Admission = 0, 0, admissionGrant{}
 	for i := range st.Devices {
@@ -146,7 +150,8 @@ func (st *accountState) refillBuckets() {
 	}
 }
 
-// loadState returns an account's state, decoded and as stored. The error is ErrNoSecret.
+// loadState returns an account's state in two forms: decoded, and encoded as it is stored. It returns ErrNoSecret if
+// the account does not exist.
 func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st accountState, storedHash string, err error) {
 	if person == "" {
 		return st, "", ErrNoSecret
@@ -168,8 +173,9 @@ func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st acc
 	return st, "", err
 }
 
-// updateState changes an account's state atomically, by compare-and-swap, so change may run several times. If change
-// fails, updateState stores nothing and returns that error. It returns ErrNoSecret if there is no such account.
+// updateState applies the change function to an account's state atomically. It uses compare-and-swap, so the function
+// may run several times. If the function fails, updateState stores nothing and returns that error. It returns
+// ErrNoSecret if there is no such account.
 func (s *Service) updateState(ctx context.Context, person roster.PersonID, change func(*accountState) error) error {
 	for ctx.Err() == nil {
 		st, old, err := s.loadState(ctx, person)

@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// This file limits guesses per source, in memory. The limits per account are
-// durable; see state.go. docs/admin/sign-in.md lists all of them.
+// This file limits PIN guesses per device and per network, and keeps the counters in memory. The limits per account are
+// stored in the database; see state.go. docs/admin/sign-in.md lists all limits.
 
 // tokenBucketRate is the size of a token bucket and the time in which it regains one token.
 type tokenBucketRate struct {
@@ -53,12 +53,15 @@ func (b *tokenBucket) returnToken(r tokenBucketRate) { *b -= tokenBucket(r.inter
 
 // Rate limits per source (device or network), across all accounts.
 var (
-	// deviceGuessRate limits the guesses of one device ID. An attacker can change the ID, so this only stops a device
-	// with a fixed ID from using up the limit of an address that other devices share.
+	// deviceGuessRate limits the PIN guesses from one device ID. An attacker can avoid this limit by changing the ID.
+	// Its only purpose is to stop one device with a fixed ID from using up the guesses allowed for an IP address that
+	// other devices share.
 	deviceGuessRate = tokenBucketRate{15, time.Minute}
-	// addressGuessRate applies to an IPv4 address or IPv6 /64, which may be a whole room behind one router.
+	// addressGuessRate limits the PIN guesses from one IPv4 address or one IPv6 /64 network. A whole room behind one
+	// router may share such an address.
 	addressGuessRate = tokenBucketRate{200, 10 * time.Second}
-	// ipv6SiteGuessRate applies to an IPv6 /48, because one subscriber may own all its /64 networks.
+	// ipv6SiteGuessRate limits the PIN guesses from one IPv6 /48 network. One internet customer may own a whole /48,
+	// and could otherwise avoid the limit per /64 by changing networks.
 	ipv6SiteGuessRate = tokenBucketRate{400, 5 * time.Second}
 )
 
@@ -69,7 +72,7 @@ const (
 	backoffExpiry         = 24 * time.Hour
 )
 
-// maxThrottleEntries bounds each table of the throttle.
+// maxThrottleEntries is the maximum number of entries in each map of the throttle type.
 const maxThrottleEntries = 10_000
 
 // signInAttempt is one try of a PIN.
@@ -137,7 +140,8 @@ func (a signInAttempt) isLimitedByDeviceAndAddress(budget guessLimitKind) bool {
 	return budget == accountGuessLimit && a.address != ""
 }
 
-// countFailedGuess counts the attempt as a failure, or returns a *RateLimitError.
+// countFailedGuess counts the attempt as a failure. It returns a *RateLimitError instead if a rate limit allows no more
+// attempts now.
 func (t *throttle) countFailedGuess(attempt signInAttempt, budget guessLimitKind, now time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -173,7 +177,7 @@ func (t *throttle) undoFailedGuess(attempt signInAttempt, budget guessLimitKind)
 	}
 }
 
-// clearBackoffs ends the backoff of all devices at an account.
+// clearBackoffs removes the waiting time that wrong PINs for this person's account have imposed on any device.
 func (t *throttle) clearBackoffs(person roster.PersonID) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -184,8 +188,8 @@ func (t *throttle) clearBackoffs(person roster.PersonID) {
 	}
 }
 
-// remainingWait returns the rest of the delay: 1 s after attemptsBeforeBackoff failures, then doubling. It is 0 if the
-// clock was set back.
+// remainingWait returns how much longer the device must wait before its next attempt. The full delay is 1 s after
+// attemptsBeforeBackoff failures, and doubles with each further failure. The result is 0 if the clock was set back.
 func (b backoff) remainingWait(now time.Time) time.Duration {
 	if b.failures < attemptsBeforeBackoff || b.lastFailureAt.Sub(now) > maxRetryAfter {
 		return 0
@@ -227,8 +231,8 @@ func putInBoundedMap[K comparable, V any](table map[K]V, key K, value V, weight 
 	table[key] = value
 }
 
-// rateByNetworkOf returns the networks whose rate limits apply to an address. All strings that are not IP addresses
-// map to the zero prefix.
+// rateByNetworkOf returns a map from each network that contains the address to that network's rate limit. All strings
+// that are not IP addresses are treated as one network, the zero prefix.
 func rateByNetworkOf(address string) map[netip.Prefix]tokenBucketRate {
 	if host, _, err := net.SplitHostPort(address); err == nil {
 		address = host

@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// undoFailedGuessTimeout limits the write that undoes a counted failure. That write continues even if the request was
-// cancelled.
+// undoFailedGuessTimeout is the timeout of the store write that follows a correct PIN. Every attempt is first stored as
+// a failure, and this write removes that failure. The write continues even if the request was cancelled.
 const undoFailedGuessTimeout = 10 * time.Second
 
 // verifyPIN checks a PIN, subject to all rate limits, and returns the stored hash. The errors are
@@ -74,7 +74,8 @@ func (s *Service) comparePIN(ctx context.Context, attempt signInAttempt, budget 
 	if err := s.throttle.countFailedGuess(attempt, budget, s.now()); err != nil {
 		return "", err
 	}
-	// A person without a secret is compared with a dummy hash, which takes as long and never matches.
+	// If the person has no secret, the PIN is compared with a dummy hash. That comparison never matches, but takes as
+	// long as a real comparison.
 	if secret, ok := normalise(pin); !ok || !want.matches(secret) || stored == "" {
 		return "", ErrInvalidCredentials
 	}
@@ -85,7 +86,8 @@ func (s *Service) comparePIN(ctx context.Context, attempt signInAttempt, budget 
 // roomAlertRate is the rate of failed sign-ins, across all accounts, above which an alert is raised.
 var roomAlertRate = tokenBucketRate{100, time.Minute}
 
-// guessingAlertDuration is how long an alert lasts, and how often it is repeated.
+// guessingAlertDuration is how long an alert about PIN guessing stays active. It is also the minimum time before the
+// alert is raised again.
 const guessingAlertDuration = time.Hour
 
 // guessingAlerts tracks the accounts whose PINs are being guessed. The empty person ID means an attack on many

@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// EntryRetention is how long entries are kept. It is limited because they are personal data.
+// EntryRetention is how long audit entries are kept. The period is limited because the entries contain personal data.
 const EntryRetention = 365 * 24 * time.Hour
 
 // Query selects entries. Zero filter fields match everything; Limit is the maximum number of results.
@@ -38,7 +38,8 @@ type Store interface {
 
 const (
 	aggregationWindow = time.Hour // of aggregation
-	// maxEntriesPerWindow is how many entries of one kind and person are written before aggregation starts.
+	// maxEntriesPerWindow is how many entries of one kind for one person are written individually in one time window.
+	// Further entries are combined into one entry with a count.
 	maxEntriesPerWindow = 30
 	// maxAggregationGroups limits the groups of similar entries that are counted in memory. Above it, refused sign-ins
 	// are no longer grouped by network, because an attacker can use any number of networks.
@@ -90,8 +91,9 @@ func (l *Log) RecordRefusal(ctx context.Context, entry protocol.SignInRecord, re
 	return l.writeOrAggregate(ctx, aggregationKey{entry.What, entry.Person, entry.Code, networkPrefixOf(address)}, entry, 1)
 }
 
-// writeOrAggregate writes the entry if it is among the first of its group, and counts it otherwise. It also writes the
-// counts of expired groups.
+// writeOrAggregate writes the entry if its group of similar entries has had only a few entries in the current time
+// window. Otherwise it only increments the group's count. It also writes the counts of the groups whose window has
+// ended.
 func (l *Log) writeOrAggregate(ctx context.Context, key aggregationKey, entry protocol.SignInRecord, maxIndividual int) error {
 	l.mu.Lock()
 	toWrite := l.expireGroups(entry.At)
@@ -116,7 +118,8 @@ func (l *Log) writeOrAggregate(ctx context.Context, key aggregationKey, entry pr
 	return l.store.Add(ctx, toWrite...)
 }
 
-// Find flushes the pending counts and returns the matching entries, newest first.
+// Find returns the matching entries, newest first. Before searching, it writes the aggregated entries that so far exist
+// only in memory.
 func (l *Log) Find(ctx context.Context, q Query) ([]protocol.SignInRecord, error) {
 	if err := l.Flush(ctx); err != nil {
 		return nil, err
@@ -127,7 +130,7 @@ func (l *Log) Find(ctx context.Context, q Query) ([]protocol.SignInRecord, error
 // Head returns the hash of the newest entry, or "" if there is none.
 func (l *Log) Head(ctx context.Context) (string, error) { return l.store.Head(ctx) }
 
-// Flush writes the pending counts.
+// Flush writes the aggregated entries that so far exist only as counts in memory.
 func (l *Log) Flush(ctx context.Context) error {
 	l.mu.Lock()
 	var counted []protocol.SignInRecord

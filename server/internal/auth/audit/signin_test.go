@@ -40,7 +40,8 @@ func (fx *fixture) entries() []protocol.SignInRecord {
 	return found
 }
 
-// Guessing all day writes few entries, but every attempt is counted.
+// An attacker who guesses PINs all day causes only a few audit log entries. The counts in these entries still include
+// every attempt.
 func TestGuessingDoesNotFillTheLog(t *testing.T) {
 	fx := newFixture(t)
 	for range 24 * 60 {

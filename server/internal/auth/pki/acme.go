@@ -41,8 +41,9 @@ type ACMERenewer struct {
 	log       *slog.Logger
 }
 
-// EnableACME configures the institution's certificate to come from an ACME CA. Call Run on the result to obtain it.
-// The CA validates on port 443 (tls-alpn-01, served by TLSConfig) or port 80 (http-01, served by HTTPHandler).
+// EnableACME makes the Authority get the institution's certificate from an ACME CA. Call Run on the returned
+// ACMERenewer to obtain the certificate. The CA validates the host name on port 443 (tls-alpn-01, served by TLSConfig)
+// or port 80 (http-01, served by HTTPHandler).
 func (a *Authority) EnableACME(config ACMEConfig, log *slog.Logger) (*ACMERenewer, error) {
 	if !isValidHostName(config.HostName) || !strings.Contains(config.HostName, ".") || net.ParseIP(config.HostName) != nil {
 		return nil, fmt.Errorf("%w: %q", ErrInvalidACMEHostName, config.HostName)
@@ -68,8 +69,8 @@ func (a *Authority) EnableACME(config ACMEConfig, log *slog.Logger) (*ACMERenewe
 // HTTPHandler answers http-01 challenges and passes other requests to next.
 func (r *ACMERenewer) HTTPHandler(next http.Handler) http.Handler { return r.manager.HTTPHandler(next) }
 
-// Intervals for retrying after a failure and for picking up a renewed certificate. The autocert manager renews after
-// two thirds of the lifetime.
+// These intervals set how soon to retry after a failure, and how often to check for a renewed certificate. The autocert
+// manager renews a certificate after two thirds of its lifetime.
 const (
 	acmeRetryInterval   = 5 * time.Minute
 	acmeRefreshInterval = time.Hour

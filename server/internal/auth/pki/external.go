@@ -83,8 +83,8 @@ func ExpiresSoon(cert *x509.Certificate, now time.Time) bool {
 	return cert.NotAfter.Sub(now) < min(renewalMarginBeforeExpiry, cert.NotAfter.Sub(cert.NotBefore)/4)
 }
 
-// HostName returns a host name for which cert is valid, or an IP address if it has no names. For a wildcard
-// certificate it returns a likely name.
+// HostName returns a host name for which cert is valid, or an IP address if cert has no host names. For a wildcard
+// certificate, it guesses a host name that matches the wildcard.
 func HostName(cert *x509.Certificate) string {
 	for _, name := range cert.DNSNames {
 		if !strings.HasPrefix(name, "*.") {
@@ -106,7 +106,9 @@ func (a *Authority) institutionCertFor(hello *tls.ClientHelloInfo, now time.Time
 	}
 	name := hello.ServerName
 	if name == "" {
-		// Clients that connect by IP address send no SNI. Browsers send ALPN; apps older than keypin.ALPNProtocol do not.
+		// A client that connects by IP address sends no server name (SNI). Browsers always send a list of ALPN
+		// protocols. A client without that list is therefore a native app from before keypin.ALPNProtocol, and must get
+		// the room's certificate.
 		if len(hello.SupportedProtos) == 0 {
 			return nil
 		}

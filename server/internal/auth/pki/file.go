@@ -22,7 +22,8 @@ const (
 
 var errInvalidKeyPair = errors.New("not a PEM key and certificate")
 
-// readKeyPair reads a file written by writeKeyPair. It returns a file system error or wraps errInvalidKeyPair.
+// readKeyPair reads a file written by writeKeyPair. The error is either a file system error or an error that wraps
+// errInvalidKeyPair.
 func readKeyPair(path string) (keyPair, error) {
 	b, err := readFile(path)
 	if err != nil {

@@ -107,9 +107,9 @@ func (c *FileCertificate) reload() error {
 	return nil
 }
 
-// TLSConfig returns a server configuration like Authority.TLSConfig. It checks the files at most every ten seconds and picks
-// up a renewed certificate with the same key. A new key takes effect only at the next start, because devices pin the
-// old one. Invalid files are ignored.
+// TLSConfig returns a server configuration like Authority.TLSConfig. The configuration checks the certificate files at
+// most every ten seconds, and loads a renewed certificate if its key is unchanged. A certificate with a new key takes
+// effect only at the next start, because devices pin the old key. Invalid files are ignored.
 func (c *FileCertificate) TLSConfig(now func() time.Time) *tls.Config {
 	return newTLSConfig(func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 		if c.haveFilesChanged(now()) {
@@ -141,7 +141,7 @@ func (c *FileCertificate) haveFilesChanged(now time.Time) bool {
 // chain issued the certificate, the key is that CA's. Otherwise it is the certificate's own key.
 func (c *FileCertificate) Fingerprint() string { return c.fingerprint.String() }
 
-// ShortFingerprint returns the short fingerprint that people compare.
+// ShortFingerprint returns a short form of the key fingerprint, which people can compare by eye.
 func (c *FileCertificate) ShortFingerprint() string { return c.fingerprint.ShortCode() }
 
 // InstitutionCert returns the certificate being served.

@@ -194,8 +194,9 @@ func (p *parsedFiles) buildBundle(now time.Time) (*Bundle, error) {
 	return bundle, nil
 }
 
-// isBetterLeaf reports whether c is the better server certificate. It prefers non-CA certificates, because the files
-// may include the CA's own key, and then the later expiry.
+// isBetterLeaf reports whether c is a better choice for the server certificate than other. A non-CA certificate is
+// better than a CA certificate, because the imported files may also contain the CA's certificate and key. If that does
+// not decide, the certificate that expires later is better.
 func isBetterLeaf(c, other *x509.Certificate) bool {
 	if c.IsCA != other.IsCA {
 		return other.IsCA

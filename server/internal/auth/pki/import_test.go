@@ -88,7 +88,8 @@ func pkcs7Chain(t *testing.T, certs ...*x509.Certificate) []byte {
 	}{data(2), asn1.RawValue{Class: asn1.ClassContextSpecific, IsCompound: true, Bytes: signed}}))
 }
 
-// If the CA's own keys are among the files, the non-CA certificate is chosen, although the others expire later.
+// The imported files may also contain the CA certificates and their keys. ParseBundle must still choose the server
+// certificate, although the CA certificates expire later.
 func TestParseBundleIgnoresCAKeys(t *testing.T) {
 	issuer := newTestCA(t, nil)
 	files := [][]byte{issuer.root.cert.Raw, issuer.intermediate.cert.Raw, issuer.leaf.Raw}
@@ -103,7 +104,7 @@ func TestParseBundleIgnoresCAKeys(t *testing.T) {
 	}
 }
 
-// Every format gives the same certificate and ordered chain.
+// ParseBundle returns the same certificate and the same ordered chain for every supported file format.
 func TestParseBundleFormats(t *testing.T) {
 	issuer := newTestCA(t, nil)
 	key := must[[]byte](t)(x509.MarshalPKCS8PrivateKey(issuer.key))

@@ -63,7 +63,7 @@ func (n subjectNames) withAddrs(extra []netip.Addr) subjectNames {
 	return subjectNames{slices.Clone(n.hosts), slices.Concat(n.addrs, extra)}.normalize()
 }
 
-// matches reports whether cert has exactly these names.
+// matches reports whether the subject alternative names of cert are exactly the names in n.
 func (n subjectNames) matches(cert *x509.Certificate) bool {
 	return slices.Equal(n.hosts, cert.DNSNames) &&
 		slices.EqualFunc(n.addrs, cert.IPAddresses, func(a netip.Addr, b net.IP) bool {
@@ -89,8 +89,8 @@ func isValidHostName(s string) bool {
 	return true
 }
 
-// LocalNames returns the names to pass to Open: extra, this machine's host name (also with .local, for mDNS) and its
-// addresses. An invalid host name is omitted.
+// LocalNames returns the names to pass to Open. They are the extra names, this machine's host name (also with the
+// suffix .local, for mDNS) and this machine's IP addresses. An invalid host name is omitted.
 func LocalNames(extra ...string) ([]string, error) {
 	out := slices.Clone(extra)
 	if host, err := os.Hostname(); err == nil {

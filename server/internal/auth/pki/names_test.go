@@ -56,7 +56,7 @@ func FuzzParseNames(f *testing.F) {
 		if _, err := parseNames([]string{s}); err != nil {
 			return
 		}
-		// Every accepted name survives a round trip through a certificate.
+		// Every name that parseNames accepts can be written to a certificate and read back unchanged.
 		a := openTestAuthority(t, dir, today, s)
 		if !a.names.matches(a.serverKeyPair.cert) {
 			t.Errorf("%q became %v %v", s, a.serverKeyPair.cert.DNSNames, a.serverKeyPair.cert.IPAddresses)

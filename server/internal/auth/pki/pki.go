@@ -34,8 +34,8 @@ const (
 	ServerCertFile = "server.pem"    // recreated if missing
 )
 
-// Certificate lifetimes. Browsers reject more than 398 days. Certificates are backdated for devices whose clock is
-// behind.
+// These constants set the certificate lifetimes. Browsers reject a server certificate that is valid for more than 398
+// days. A certificate's validity starts in the past, so that devices whose clock is behind also accept it.
 const (
 	caCertBackdating          = 365 * 24 * time.Hour
 	caCertLifetime            = 10 * 365 * 24 * time.Hour // from creation
@@ -47,8 +47,8 @@ const (
 // minPlausibleTime is a date before this program was released. A clock that shows an earlier time is wrong.
 var minPlausibleTime = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
-// ErrDamagedCAFile means that the CA file is invalid. It is never replaced automatically, because every device would
-// have to join again.
+// ErrDamagedCAFile means that the CA file is invalid. The server never replaces the file automatically: a new CA has a
+// new key, so every device would have to join the room again.
 var ErrDamagedCAFile = errors.New("the room's CA file is damaged: restore it from a backup, " +
 	"or delete it to create a new CA, after which every device must join again")
 
@@ -91,7 +91,8 @@ func Open(dir string, now time.Time, names []string) (*Authority, error) {
 		return nil, err
 	}
 	a.fingerprint = keypin.FingerprintOf(a.ca.cert)
-	// Recreate an unusable server certificate. Devices do not pin its key.
+	// If the server certificate cannot be read, create a new one. This is safe, because devices pin the CA's key and
+	// not the server certificate's key.
 	if a.serverKeyPair, err = readKeyPair(filepath.Join(dir, ServerCertFile)); err != nil || !a.isValidServerCert(a.serverKeyPair.cert) {
 		a.serverKeyPair = keyPair{}
 	}
@@ -124,8 +125,8 @@ func (a *Authority) openAuthority(now time.Time) error {
 	return a.ensureCACert(now)
 }
 
-// ensureCACert issues the CA certificate if it is missing or would expire within a server certificate's lifetime. The
-// key does not change.
+// ensureCACert issues a new CA certificate if there is none, or if the current one would expire before a newly issued
+// server certificate does. The CA's key does not change.
 func (a *Authority) ensureCACert(now time.Time) error {
 	if a.ca.cert != nil && !needsRenewal(a.ca.cert, now, serverCertLifetime) {
 		return nil
@@ -141,8 +142,8 @@ func (a *Authority) ensureCACert(now time.Time) error {
 	return nil
 }
 
-// ensureServerCert issues the server certificate if it is missing, about to expire or has other names. It reuses the
-// existing key.
+// ensureServerCert issues a new server certificate if the current one is missing, is about to expire, or does not list
+// exactly the server's current names and addresses. It reuses the existing key.
 func (a *Authority) ensureServerCert(now time.Time) error {
 	names := a.names.withAddrs(a.localAddrsFromConnections)
 	if a.serverKeyPair.cert != nil && !needsRenewal(a.serverKeyPair.cert, now, renewalMarginBeforeExpiry) && names.matches(a.serverKeyPair.cert) {
@@ -187,8 +188,8 @@ func (a *Authority) setChain(server keyPair) {
 	}
 }
 
-// needsRenewal reports whether cert expires within margin, or is not yet valid because the clock was ahead when it was
-// issued. It returns false if now is implausible.
+// needsRenewal reports whether cert expires within margin or is not valid yet. A certificate is not valid yet if the
+// clock was ahead when it was issued. The function returns false if now is obviously wrong (see minPlausibleTime).
 func needsRenewal(cert *x509.Certificate, now time.Time, margin time.Duration) bool {
 	if now.Before(minPlausibleTime) {
 		return false
@@ -203,8 +204,8 @@ func issueCACert(key *ecdsa.PrivateKey, now time.Time) (keyPair, error) {
 		return keyPair{}, err
 	}
 	t := &x509.Certificate{
-		// The subject depends only on the key, so that a browser that trusts an older CA certificate still accepts the
-		// server.
+		// The subject is derived only from the CA's key, so it stays the same when the CA certificate is reissued. A
+		// browser that trusts an older CA certificate therefore still accepts the server.
 		Subject: pkix.Name{
 			CommonName:         "phonghop " + keypin.Fingerprint(sha256.Sum256(spki)).ShortCode(),
 			OrganizationalUnit: []string{keypin.RoomCAOrganizationalUnit},
@@ -271,7 +272,7 @@ func earlierTime(a, b time.Time) time.Time {
 // as the CA file exists.
 func (a *Authority) Fingerprint() string { return a.fingerprint.String() }
 
-// ShortFingerprint returns the short fingerprint that people compare.
+// ShortFingerprint returns a short form of the key fingerprint, which people can compare by eye.
 func (a *Authority) ShortFingerprint() string { return a.fingerprint.ShortCode() }
 
 // CertificatePEM returns the CA certificate for a browser or system trust store.
@@ -308,7 +309,8 @@ func newTLSConfig(getCertificate func(*tls.ClientHelloInfo) (*tls.Certificate, e
 // is added when a connection arrives on it.
 const maxLocalAddrsFromConnections = 16
 
-// certificateForConnection returns the chain for a connection on the given local address, which may be zero.
+// certificateForConnection returns the certificate chain to serve on a connection. localIP is the server address on
+// which the connection arrived; it may be the zero value.
 func (a *Authority) certificateForConnection(now time.Time, localIP netip.Addr) (*tls.Certificate, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -21,8 +21,8 @@ type Document struct {
 	// Body is the content. FontSize is 13 or 14 points; 0 means 14.
 	Body     []Block
 	FontSize float64
-	// Left and Right are the signature blocks; a list may have neither. The recipients take the place of an empty
-	// Left, and otherwise go below both.
+	// Left and Right are the left and right signature blocks. A document that is only a list may have neither. If Left
+	// is empty, the list of recipients is printed in its place. Otherwise the recipients are printed below both blocks.
 	Left, Right Signature
 	Recipients  []string // without the leading dash
 }
@@ -46,7 +46,7 @@ type Signature struct {
 // Block is a Text, Heading, Table, BlankLines or Part.
 type Block interface{ isBlock() }
 
-// Text is a paragraph of runs.
+// Text is a paragraph. It consists of runs, which are pieces of text in one style each.
 type Text struct {
 	Runs []Run
 	// Center centres the paragraph, without an indent.
@@ -62,7 +62,8 @@ func (t Text) plain() string {
 	return b.String()
 }
 
-// introducesNext reports whether the paragraph is a centred title or ends with a colon, and so must not end a page.
+// introducesNext reports whether the paragraph is a centred title or ends with a colon. Such a paragraph introduces the
+// next one, so it must not be the last paragraph on a page.
 func (t Text) introducesNext() bool {
 	return t.Center || strings.HasSuffix(strings.TrimSpace(t.plain()), ":")
 }

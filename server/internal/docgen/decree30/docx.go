@@ -60,7 +60,8 @@ func overrideXML(name, kind string) string {
 // relationship is the type and target of a package relationship.
 type relationship struct{ kind, target string }
 
-// relationshipsXML numbers the relationships from rId1.
+// relationshipsXML returns the XML that lists the given relationships of a DOCX package. It gives them the IDs rId1,
+// rId2 and so on.
 func relationshipsXML(list ...relationship) string {
 	var b strings.Builder
 	b.WriteString(xmlHead + `<Relationships xmlns="` + packageNS + `/relationships">`)
@@ -78,7 +79,8 @@ func (p Document) corePropertiesXML() string {
 		`<dc:language>vi-VN</dc:language><dcterms:created xsi:type="dcterms:W3CDTF">` + made + `</dcterms:created><dcterms:modified xsi:type="dcterms:W3CDTF">` + made + `</dcterms:modified></cp:coreProperties>`
 }
 
-// fontsXML sets all four font attributes. Otherwise Word uses another font for accented letters.
+// fontsXML selects Times New Roman in all four font attributes of w:rFonts. If an attribute is missing, Word uses a
+// different font for accented letters.
 const fontsXML = `<w:rFonts w:ascii="Times New Roman" w:hAnsi="Times New Roman" w:eastAsia="Times New Roman" w:cs="Times New Roman"/>`
 
 // stylesXML defines named styles, so that a clerk can change the formatting.

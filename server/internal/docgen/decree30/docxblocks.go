@@ -42,7 +42,8 @@ func (r Run) emphasisXML() (out string) {
 	return out
 }
 
-// wrap wraps runs in a paragraph element. The schema fixes the order of its properties.
+// wrap returns a DOCX paragraph element that has this format and contains the given runs. It writes the paragraph
+// properties in the order that the DOCX schema requires.
 func (p paragraphFormat) wrap(runs string) string {
 	var b strings.Builder
 	if p.style != "" {
@@ -79,7 +80,8 @@ func escapeXML(text string) string {
 	return b.String()
 }
 
-// ruleXML returns a horizontal line of the given length, centred in width. Both are in millimetres.
+// ruleXML returns the XML of a horizontal line of the given length, centred in an area of the given width. Length and
+// width are in millimetres.
 func ruleXML(width, length float64) string {
 	side := twips((width - length) / 2)
 	return fmt.Sprintf(`<w:p><w:pPr><w:keepNext/><w:pBdr><w:top w:val="single" w:sz="6" w:space="1" w:color="auto"/></w:pBdr><w:spacing w:before="60" w:after="60" w:line="100" w:lineRule="exact"/>`+
@@ -134,7 +136,8 @@ func (p Document) writeHead(b *strings.Builder) {
 	b.WriteString(`</w:tbl>`)
 }
 
-// writeBlock writes a block. beforeSignatures keeps its end on the same page as what follows.
+// writeBlock writes the XML of one block of the body. If beforeSignatures is true, the end of the block is kept on the
+// same page as the signatures that follow it.
 func (p Document) writeBlock(b *strings.Builder, block Block, beforeSignatures bool) {
 	switch x := block.(type) {
 	case Text:
@@ -203,7 +206,7 @@ func (t Table) row(b *strings.Builder, widths []float64, cells []string, head, k
 	b.WriteString(`</w:tr>`)
 }
 
-// writeSignatures writes the signatures on one page together with the last paragraph.
+// writeSignatures writes the signature blocks. They are kept on the same page as the last paragraph of the body.
 func (p Document) writeSignatures(b *strings.Builder) {
 	const end = `<w:p><w:pPr><w:spacing w:line="20" w:lineRule="exact"/></w:pPr></w:p>` // a document must not end with a table
 	if p.isUnsigned() {

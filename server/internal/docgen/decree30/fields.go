@@ -13,13 +13,14 @@ var fieldNames = []string{
 	"thời gian bắt đầu", "địa điểm", "chủ tọa", "thư ký", "thành phần tham dự", "chương trình", "tới dự", "chủ trì", "thời gian", "thành phần",
 }
 
-// isKnownField reports whether a folded name is in fieldNames.
+// isKnownField reports whether name is in fieldNames. The name must already be folded, that is, in lower case and
+// without accents.
 func isKnownField(name string) bool {
 	return slices.ContainsFunc(fieldNames, func(known string) bool { return text.Fold(known) == name })
 }
 
-// isPhraseField reports whether the lines of a field, given by its folded name, are one phrase that is joined inside a
-// sentence.
+// isPhraseField reports whether a field's value is one phrase that is broken into several lines, such as the issuer's
+// name. Inside a sentence, these lines are joined. The name must be in lower case and without accents.
 func isPhraseField(name string) bool { return name == "co quan" || name == "quyen han, chuc vu" }
 
 // Fields returns the document's paragraphs by field name, for use with Fill. Each labelled paragraph such as

@@ -29,8 +29,9 @@ func Fill(w io.Writer, template []byte, fields map[string][]Text) error {
 	return fill(w, template, func(name, _ string) []Text { return fields[name] })
 }
 
-// UnknownFields returns the first ten fields of a template that no kind of document has, as they are written, and any
-// unpaired double braces. It returns ErrTemplate if the file is not a DOCX file or has no fields.
+// UnknownFields returns the fields of a template that are not defined for any kind of document, spelled as in the
+// template. It also reports unpaired double braces, and returns at most ten entries. It returns ErrTemplate if the file
+// is not a DOCX file or has no fields.
 func UnknownFields(template []byte) (unknown []string, err error) {
 	const maxReported = 10
 	err = fill(io.Discard, template, func(name, written string) []Text {
@@ -79,7 +80,7 @@ func fill(w io.Writer, template []byte, lookup fieldLookup) error {
 	return out.Close()
 }
 
-// readPart reads a part of at most limit bytes.
+// readPart reads one file from the ZIP archive of a DOCX file. The file may have at most limit bytes.
 func readPart(part *zip.File, limit int) ([]byte, error) {
 	r, err := part.Open()
 	if err != nil {

@@ -28,7 +28,8 @@ func customTemplate(t *testing.T, body string) []byte {
 	return out.Bytes()
 }
 
-// A template keeps its formatting, even where Word split a field into runs.
+// Fill keeps the formatting of the template. This is true even where Word has split a field's name across several text
+// runs.
 func TestFill(t *testing.T) {
 	fields := sampleDocument().Fields()
 	for name, c := range map[string]struct{ body, want string }{
@@ -64,7 +65,7 @@ func TestFillRejectsInvalidTemplates(t *testing.T) {
 	}
 }
 
-// Any input is either filled in or rejected.
+// For any input, Fill must either produce a filled-in document or reject the input as an invalid template.
 func FuzzFill(f *testing.F) {
 	f.Add(`<w:p><w:r><w:t>{{số}}</w:t></w:r></w:p>`)
 	f.Add(`<w:p/><w:p a="1"><w:t>{</w:t><w:t xml:space="preserve">{nơi nhận}</w:t></w:p><w:t>}</w:t></w:p>`)

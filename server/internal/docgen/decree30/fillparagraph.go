@@ -10,9 +10,11 @@ import (
 )
 
 var (
-	// fieldPattern also matches unpaired double braces, which are mistyped fields.
+	// fieldPattern matches a template field such as {{name}}. It also matches an unpaired {{ or }}, which indicates a
+	// mistyped field.
 	fieldPattern = regexp.MustCompile(`\{\{+([^{}]*)\}\}+|\{\{+|\}\}+`)
-	// The schema fixes the order of properties. These patterns match up to the place of w:b and w:keepNext.
+	// The DOCX schema requires properties in a fixed order. The next two patterns match the properties that must come
+	// before w:b and before w:keepNext. The end of a match is where that property is inserted.
 	beforeBoldPattern     = regexp.MustCompile(`^<w:rPr>(\s*<w:(rStyle|rFonts)\b[^>]*/>)*`)
 	beforeKeepNextPattern = regexp.MustCompile(`^<w:pPr>(\s*<w:pStyle\b[^>]*/>)?`)
 	boldItalicPattern     = regexp.MustCompile(`<w:(b|bCs|i|iCs)\b[^>]*/>`)
@@ -25,16 +27,17 @@ const (
 	openText     = `<w:t xml:space="preserve">`
 )
 
-// fieldLookup returns the value of a field, or nil. name is folded; written is the field as it is in the template.
+// fieldLookup returns the value of a template field, or nil. The name argument is the field's name in lower case and
+// without accents. The written argument is the field as it is spelled in the template.
 type fieldLookup func(name, written string) []Text
 
-// replacement is new XML for a range of a part.
+// replacement is new XML that replaces a range of bytes in one XML file of the DOCX template.
 type replacement struct {
 	span
 	xml string
 }
 
-// filler fills in the fields of one part of a template.
+// filler fills in the fields in one XML file (a "part") of a DOCX template.
 type filler struct {
 	part         []byte
 	lookup       fieldLookup
@@ -50,7 +53,7 @@ func (f *filler) write(out *strings.Builder, xml string) {
 	out.WriteString(xml)
 }
 
-// result returns the part with all replacements made.
+// result returns the XML of the template part after all replacements have been applied.
 func (f *filler) result() (out []byte) {
 	slices.SortFunc(f.replacements, func(a, b replacement) int { return cmp.Or(a.from-b.from, a.to-b.to) })
 	at := 0
@@ -62,7 +65,8 @@ func (f *filler) result() (out []byte) {
 	return append(out, f.part[at:]...)
 }
 
-// fillParagraph writes each value into the run in which its field starts, and removes the field's text from all runs.
+// fillParagraph replaces the fields of one paragraph with their values. Word may split a field across several text
+// runs. The value goes into the run in which the field starts, and the field's text is removed from all its runs.
 func (f *filler) fillParagraph(p templateParagraph) {
 	var joined strings.Builder
 	for _, t := range p.texts {
@@ -124,7 +128,8 @@ func (f *filler) value(field, before, after string, bulleted bool) []Text {
 	return lines
 }
 
-// withBullet replaces the lines' own dashes with the template's bullet, which the first line already has.
+// withBullet replaces the dash at the start of each line with the bullet that the template uses. The first line gets no
+// bullet, because the template already has one before the field.
 func withBullet(lines []Text, bullet string) []Text {
 	for i, line := range lines {
 		if len(line.Runs) == 0 {
@@ -140,13 +145,15 @@ func withBullet(lines []Text, bullet string) []Text {
 	return lines
 }
 
-// keepsWithNext reports whether a line is a heading or a label. A line without runs stands for the template's label.
+// keepsWithNext reports whether a line must stay on the same page as the next line, because it is a heading or a label.
+// An empty line also counts, because it represents the label that is already in the template.
 func keepsWithNext(line Text) bool {
 	return line.introducesNext() || !slices.ContainsFunc(line.Runs, func(r Run) bool { return !r.Bold })
 }
 
-// writeLines writes lines inside the open element t. It splits the paragraph instead of copying it, so that bookmarks
-// and pictures occur once. Where a split would break the XML or repeat a section break, it writes line breaks.
+// writeLines writes the lines of a field's value into the text element t, whose start tag is already written. For each
+// new line it splits the paragraph. Copying the paragraph would duplicate its bookmarks and pictures. Where a split
+// would break the XML or repeat a section break, it writes a line break instead.
 func (f *filler) writeLines(out *strings.Builder, lines []Text, t templateText, paragraphProperties string) {
 	canSplit := !t.nested && !strings.Contains(paragraphProperties, "<w:sectPr")
 	runProperties := f.source(t.runProperties)
@@ -183,7 +190,8 @@ func withKeepNext(properties string) string {
 	return insertProperty(keepNextPattern.ReplaceAllString(properties, ""), "pPr", beforeKeepNextPattern, keepNextXML(true))
 }
 
-// insertProperty inserts property after the match of before. If properties is empty, it creates the element.
+// insertProperty inserts an XML property into properties, directly after the text that the "before" pattern matches. If
+// properties is empty, it first creates the enclosing element.
 func insertProperty(properties, element string, before *regexp.Regexp, property string) string {
 	head := before.FindString(properties)
 	if head == "" {

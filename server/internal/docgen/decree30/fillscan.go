@@ -12,7 +12,8 @@ const maxTemplateDepth = 200 // of nested XML elements
 // span is a range of bytes.
 type span struct{ from, to int }
 
-// templateParagraph is a w:p element of a template, without the paragraphs of its text boxes.
+// templateParagraph is a paragraph (a w:p element) of a DOCX template. It does not include the paragraphs of text boxes
+// that are nested inside it.
 type templateParagraph struct {
 	properties span // the w:pPr element, or the empty range where it belongs
 	texts      []templateText
@@ -68,7 +69,9 @@ func scanParagraphs(part []byte, visit func(templateParagraph)) error {
 	return ErrTemplate
 }
 
-// attachToAncestor records properties in their parent, and text in the nearest paragraph. e ends at offset to.
+// attachToAncestor records the XML element e, which has just ended, in one of its ancestors. A properties element is
+// recorded in its parent. A text element is recorded in the innermost paragraph that contains it. The "to" argument is
+// the offset at which e ends.
 func attachToAncestor(ancestors []openElement, e openElement, to int) {
 	parent := len(ancestors) - 1
 	switch {

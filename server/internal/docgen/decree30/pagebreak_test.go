@@ -71,7 +71,8 @@ func TestPDFLabelNeverEndsPage(t *testing.T) {
 	}
 }
 
-// Word keeps a paragraph or a table row with the next one only if it has keepNext, so the chain must have no gap.
+// Word keeps a paragraph or table row on the same page as the next one only if it has the keepNext property. To keep a
+// whole group together, every element of the group except the last must have keepNext.
 func TestDOCXKeepsLabelsAndSignaturesWithText(t *testing.T) {
 	paragraph := regexp.MustCompile(`<w:p>.*?</w:p>`)
 	for name, ending := range endings {

@@ -8,8 +8,9 @@ import (
 	"phonghop/shared/text"
 )
 
-// Part groups the blocks about one thing in the meeting, such as a vote. ID identifies that thing, so passage IDs
-// inside it do not depend on earlier content.
+// Part groups the blocks that describe one thing in the meeting, such as a vote. ID identifies that thing. The IDs of
+// the editable passages in the part are built from this ID, so they do not change when earlier content of the document
+// changes.
 type Part struct {
 	ID     string
 	Blocks []Block
@@ -38,7 +39,8 @@ const (
 
 // Passage is an editable piece of a document.
 type Passage struct {
-	// ID is unique within the document, and stable while its subject exists in the meeting.
+	// ID is unique within the document. It stays the same for as long as the thing that the passage describes, such as
+	// a vote, exists in the meeting.
 	ID   string
 	Kind PassageKind
 	// Text has one line per paragraph.
@@ -61,7 +63,8 @@ type identifiedBlock struct {
 	Block
 }
 
-// flatten expands all parts and assigns passage IDs with the prefix in.
+// flatten replaces each Part with the blocks that it contains, and gives each block a passage ID. The "in" argument is
+// the prefix of these IDs.
 func flatten(in string, all []Block) (out []identifiedBlock) {
 	count := map[string]int{}
 	for _, b := range all {
@@ -107,7 +110,8 @@ func kindOf(b Block) PassageKind {
 	return KindText
 }
 
-// textSlot points to a text outside the body, either one line or several.
+// textSlot points to a text field of the Document that is outside the body. The field holds either one line or a list
+// of lines.
 type textSlot struct {
 	id    string
 	kind  PassageKind
@@ -178,8 +182,9 @@ func (p Document) Passages() []Passage {
 	return out
 }
 
-// WithEdits returns a copy with passages replaced by ID. A key from protocol.AppendedPassageID adds text after a body
-// passage. An empty text removes the passage, and unknown IDs are ignored.
+// WithEdits returns a copy of the document with edited passages. The words map has passage IDs as keys and the new
+// texts as values. A key made by protocol.AppendedPassageID adds text after a body passage. An empty text removes the
+// passage, and unknown IDs are ignored.
 func (p Document) WithEdits(words map[string]string) Document {
 	before, after := p.outerSlots()
 	for _, s := range append(before, after...) {
@@ -217,8 +222,8 @@ func replaceText(b Block, content string) (out []Block) {
 	return out
 }
 
-// reuseRunStyles keeps the leading runs that the new text still starts with, and gives the rest the style of the last
-// run.
+// reuseRunStyles splits an edited text (content) into runs that keep the styles of the old runs. Leading runs are kept
+// as long as the edited text still starts with their text. The remaining text gets the style of the last old run.
 func reuseRunStyles(runs []Run, content string) (out []Run) {
 	for len(runs) > 1 && runs[0].Text != "" && strings.HasPrefix(content, runs[0].Text) {
 		out, content, runs = append(out, runs[0]), content[len(runs[0].Text):], runs[1:]

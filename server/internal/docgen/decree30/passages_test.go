@@ -25,7 +25,7 @@ func passageText(p Document, id string) string {
 	return "(not there)"
 }
 
-// Passage IDs inside a part do not depend on earlier content.
+// The IDs of the editable passages inside a Part do not change when the content before that Part changes.
 func TestPassageIDsAreStable(t *testing.T) {
 	vote := Part{ID: "vote v", Blocks: []Block{Paragraph("Biểu quyết"), Paragraph("Kết quả")}}
 	p := Document{Body: []Block{LabeledParagraph("Địa điểm", "Phòng số 1."), Part{ID: "item a", Blocks: []Block{Heading{"Nội dung 1", 2}, vote}}, BlankLines(2)}}

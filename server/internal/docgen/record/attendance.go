@@ -12,11 +12,13 @@ import (
 type mark struct {
 	as attendance.Presence
 	at time.Time
-	// isExact is true if the person arrived or left at that time, and not merely by then.
+	// isExact is true if the mark's time is the actual time of arrival or departure. If it is false, the person arrived
+	// or left at that time or earlier.
 	isExact bool
 }
 
-// attendanceTrace is a person's attendance while their marks are applied in time order.
+// attendanceTrace accumulates one person's attendance while their attendance records (see mark) are processed in time
+// order.
 type attendanceTrace struct {
 	Attendee
 	atOpening    bool // in the room when the sitting opened
@@ -41,7 +43,9 @@ func traceAttendance(s Sitting, marks []mark) (t attendanceTrace) {
 		case attendance.Phone:
 			t.joinByPhone(m, beforeOpening)
 		case attendance.Left, attendance.Absent:
-			// "Absent" cancels earlier entries as mistakes. For someone who has acted, it can only mean that they left.
+			// An "absent" entry means that the person's earlier entries were mistakes, so they are discarded. But a
+			// person who has acted in the meeting, for example by speaking, was certainly present. For that person,
+			// "absent" means that they left.
 			if beforeOpening || m.as == attendance.Absent && !t.hasActed {
 				t = attendanceTrace{markedAbsent: true}
 				continue
@@ -85,7 +89,8 @@ func (t *attendanceTrace) joinByPhone(m mark, beforeOpening bool) {
 	t.Attended, t.ByPhone, t.onPhone = true, true, true
 }
 
-// withVisits adds a guest's visits. Without a check-in, arrival and departure are those of the first and last visit.
+// withVisits adds the periods in which a guest attended agenda items. If the guest did not check in, the start of the
+// first visit is the arrival and the end of the last visit is the departure.
 func (t attendanceTrace) withVisits(visits []Visit) attendanceTrace {
 	t.Visits = visits
 	checkedIn := !t.Arrived.IsZero()
@@ -104,8 +109,9 @@ func (t attendanceTrace) withVisits(visits []Visit) attendanceTrace {
 	return t
 }
 
-// mistakeWindow is how long a wrongly selected item may run before the chair corrects it. What the selection implies
-// within this time, such as guests entering and leaving, did not really happen.
+// mistakeWindow is the time that the chair has to correct the selection of a wrong agenda item. Selecting an item has
+// automatic effects, such as recording that its guests enter and leave. Effects that last less than this time are
+// treated as not having happened.
 const mistakeWindow = time.Minute
 
 func (v Visit) start() time.Time {
@@ -117,7 +123,8 @@ func (v Visit) start() time.Time {
 
 func (v Visit) isShort() bool { return !v.Left.IsZero() && v.Left.Sub(v.start()) < mistakeWindow }
 
-// visitsIn returns each guest's visits in a sitting, oldest first. Short visits are dropped if there is a longer one.
+// visitsIn returns a map from each guest to the guest's visits to agenda items in a sitting, oldest first. A guest's
+// very short visits are dropped if that guest also has a longer visit.
 func visitsIn(state meeting.State, s Sitting) map[meeting.PersonID][]Visit {
 	out := map[meeting.PersonID][]Visit{}
 	for _, id := range state.Agenda {
@@ -134,7 +141,8 @@ func visitsIn(state meeting.State, s Sitting) map[meeting.PersonID][]Visit {
 	return out
 }
 
-// itemVisits turns a guest's entries for one item into visits, ignoring entries from before since.
+// itemVisits converts a guest's attendance entries for one agenda item into visits. It ignores entries that are older
+// than the since argument.
 func itemVisits(number string, entries []attendance.Entry, since time.Time) (out []Visit) {
 	visit := Visit{ItemNumber: number}
 	for _, e := range entries {

@@ -49,7 +49,7 @@ func (b *builder) currentNumber() int {
 	return len(b.sittings)
 }
 
-// trackSitting follows the start and end of sittings, and membership changes during them.
+// trackSitting records the start and end of each sitting, and the changes of membership that happen during a sitting.
 func (b *builder) trackSitting(e meeting.Event) {
 	if _, starts := e.Body.(meeting.SittingStarted); starts {
 		b.endSitting()
@@ -83,7 +83,8 @@ func (b *builder) endSitting() {
 	}
 }
 
-// trackActions notes who shows by an event that they are attending.
+// trackActions records a person as attending if the event shows that they acted in the meeting, for example by speaking
+// or voting.
 func (b *builder) trackActions(e meeting.Event) {
 	sitting := b.current()
 	if sitting == nil {
@@ -118,7 +119,8 @@ func (b *builder) trackActions(e meeting.Event) {
 	}
 }
 
-// roomVoter returns who, or "" for a written poll, which says nothing about attendance.
+// roomVoter returns the given person if the vote was held in the room. It returns "" for a written poll, because
+// answering in writing does not prove that the person attended.
 func (b *builder) roomVoter(item meeting.ItemID, id meeting.VoteID, who meeting.PersonID) meeting.PersonID {
 	if v, _ := b.state.Contents[item].FindVote(id); v.Plan.InAdvance {
 		return ""
@@ -152,8 +154,8 @@ func (b *builder) finish() Meeting {
 	return out
 }
 
-// addVoteRolls adds the people whom announced votes counted as present, so that the figures of a vote agree with the
-// attendance.
+// addVoteRolls records as attending everyone whom a vote with an announced result counted as present. The numbers
+// reported for a vote then agree with the attendance list.
 func (b *builder) addVoteRolls() {
 	for id, item := range b.items {
 		for _, e := range item.entries {

@@ -55,7 +55,8 @@ func speechOf(history []itemEvent, n secretariat.Note) int {
 	return i
 }
 
-// question returns a question as it stood at the end of the entry's sitting, or nil if it was withdrawn by then.
+// question returns the question that the history entry e refers to, in its state at the end of e's sitting. It returns
+// nil if the question had been withdrawn by then.
 func (b *builder) question(item meeting.ItemID, e itemEvent) *Question {
 	state := b.state
 	if e.sitting > 0 {
@@ -94,8 +95,9 @@ func (b *builder) vote(item meeting.ItemID, e itemEvent, sittings []Sitting) *Vo
 	return out
 }
 
-// wasRepeated reports whether the question of v was decided again: by a copy of the same original, or in the room after
-// a written poll. A further round with other candidates is not a repetition, and a non-binding vote replaces no decision.
+// wasRepeated reports whether a later vote decided the question of vote v again. The later vote is either a copy of the
+// same original vote as v, or a vote in the room that followed a written poll. A further election round with different
+// candidates is not a repetition. A non-binding vote is not a repetition either.
 func wasRepeated(c meeting.Content, v meeting.Voting) bool {
 	return slices.ContainsFunc(c.Votes, func(other meeting.Voting) bool {
 		if other.State != meeting.Announced || !other.Opened.After(v.Opened) || other.Plan.Question != v.Plan.Question {
@@ -109,7 +111,8 @@ func wasRepeated(c meeting.Content, v meeting.Voting) bool {
 	})
 }
 
-// originalOf returns the first vote in a chain of repetitions.
+// originalOf returns the ID of the original vote. If v repeats an earlier vote, which may in turn be a repetition, the
+// original is the first of these votes.
 func originalOf(c meeting.Content, v meeting.Voting) meeting.VoteID {
 	for range c.Votes { // bounds the walk if IDs were reused
 		earlier, ok := c.FindVote(v.RepeatOf)

@@ -2,7 +2,8 @@ package record
 
 import "phonghop/shared/domain/meeting"
 
-// Invitation is the meeting as planned. Once the meeting is closed, it is the plan at the opening of the last sitting.
+// Invitation describes the meeting as it is planned. For a closed meeting, it describes the plan as it was when the
+// last sitting opened.
 type Invitation struct {
 	meeting.Description
 	// Chair is the first person in order of precedence who may preside.
@@ -20,13 +21,14 @@ type PlannedItem struct {
 	Restricted          bool
 }
 
-// Planned returns a record with only the description, the people and the invitation, for which the current state is
-// enough. It uses only what all participants may see.
+// Planned returns a partial record that has only the description, the people and the invitation. It builds the record
+// from the current state and needs no event log. It uses only data that all participants may see.
 func Planned(s meeting.State) Meeting {
 	return Meeting{Description: s.Description, IsClosed: s.Phase == meeting.Closed, People: byPrecedence(s.People), Invitation: invitationOf(s, s)}
 }
 
-// invitationOf returns the plan in s. An item that is restricted in either state has no title.
+// invitationOf builds the invitation from the meeting state s. It omits the title of an agenda item that is restricted
+// in s or in the latest state.
 func invitationOf(s, latest meeting.State) Invitation {
 	out := Invitation{Description: s.Description}
 	for _, p := range byPrecedence(s.People) {

@@ -14,12 +14,14 @@ type itemHistory struct {
 	entries  []itemEvent
 	sittings []int
 	opened   map[int]time.Time // by sitting, when the item first ran in it
-	// chair and reporter are those of the last time that the item ran.
+	// chair and reporter are the people who presided and who presented when the agenda item was last in progress.
 	chair, reporter meeting.PersonID
 	audience        map[meeting.PersonID]bool
-	// concludedBy is the chair whose conclusion was approved last, if that can differ from who approved it.
+	// concludedBy is the chair to whom the most recently approved conclusion is attributed. It is set only if that
+	// chair may be different from the person who approved the text.
 	concludedBy Person
-	// calledToAnswer is the addressee of the question that was called last, until they get the floor.
+	// calledToAnswer is the person who must answer the question that the chair called most recently. It is cleared when
+	// that person starts to speak.
 	calledToAnswer meeting.PersonID
 }
 
@@ -31,7 +33,7 @@ type itemEvent struct {
 
 	speaker  meeting.PersonID
 	isAnswer bool
-	// continues marks the rest of a speech after a question was put to the speaker.
+	// continues is true if this entry is the second part of a speech that was interrupted by a question to the speaker.
 	continues bool
 	question  floor.QuestionID
 	// askedEarlier marks a question from an earlier sitting.
@@ -112,7 +114,8 @@ func (b *builder) lastChairOf(h *itemHistory) Person {
 	return b.personAt(h.sittings[len(h.sittings)-1], h.chair)
 }
 
-// forgetSittingsAfter detaches the history from a sitting whose opening was undone, because its number is used again.
+// forgetSittingsAfter removes the history's references to sittings with a number above last. It is called when the
+// opening of a sitting is undone, because the next sitting will reuse that sitting's number.
 func (h *itemHistory) forgetSittingsAfter(last int) {
 	h.sittings = slices.DeleteFunc(h.sittings, func(n int) bool { return n > last })
 	for i := range h.entries {
@@ -126,7 +129,8 @@ func (h *itemHistory) hasQuestion(id floor.QuestionID, sitting int) bool {
 	return slices.ContainsFunc(h.entries, func(x itemEvent) bool { return x.question == id && x.sitting == sitting })
 }
 
-// setState records a postponement, a withdrawal, or the return of such an item.
+// setState records that an agenda item was postponed or withdrawn, or that a postponed or withdrawn item was put back
+// on the agenda.
 func (h *itemHistory) setState(to meeting.ItemState, next itemEvent) {
 	last := len(h.entries) - 1
 	isOffAgenda := false
@@ -150,8 +154,9 @@ func (h *itemHistory) setState(to meeting.ItemState, next itemEvent) {
 	h.entries = append(h.entries, next)
 }
 
-// placeQuestion puts a question at the end of the item's history: when it is asked, and again when it is called. If
-// the addressee is speaking, what they say from then on follows the question.
+// placeQuestion puts a question at the end of the item's history. This happens when the question is asked, and again
+// when the chair calls it. If the person who must answer is speaking at that moment, the rest of their speech is
+// recorded after the question.
 func (b *builder) placeQuestion(item meeting.ItemID, id floor.QuestionID, next itemEvent) {
 	h, f := b.item(item), b.state.Contents[item].Floor
 	q, _ := f.Question(id)
@@ -213,21 +218,24 @@ func (b *builder) outcome(id meeting.ItemID) Outcome {
 	if out == NotOpened && b.wasTreated(id) {
 		out = Unfinished
 	}
-	// Chairs forget to select an item, or end the sitting without ending it. An approved conclusion settles it anyway.
+	// A chair may forget to open an agenda item, or may close the meeting without finishing the item. If the item has
+	// an approved conclusion, treat it as finished anyway.
 	if b.conclusion(id).Approved != "" && (out == NotOpened || b.state.Phase == meeting.Closed) {
 		return Finished
 	}
 	return out
 }
 
-// wasTreated reports whether an item ran other than for a moment by mistake.
+// wasTreated reports whether an agenda item was really discussed. An item that was opened only briefly, by mistake,
+// does not count.
 func (b *builder) wasTreated(id meeting.ItemID) bool {
 	h := b.item(id)
 	hasContent := len(b.state.Secretariat[id].Notes) > 0 || slices.ContainsFunc(h.entries, func(e itemEvent) bool { return e.change == nil && e.sitting > 0 })
 	return len(h.sittings) > 0 && (hasContent || b.state.Items[id].TimeSpent >= mistakeWindow)
 }
 
-// outcomeOfParent returns the outcome of an item that is treated through its sub-items, or NotOpened if it has none.
+// outcomeOfParent derives the outcome of an agenda item from the outcomes of its sub-items. It returns NotOpened if the
+// item has no sub-items.
 func (b *builder) outcomeOfParent(children []meeting.ItemID) Outcome {
 	opened, pending := false, false
 	for _, id := range children {

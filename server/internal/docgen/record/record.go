@@ -25,7 +25,7 @@ type Meeting struct {
 	// People are the current participants in order of precedence, without projectors.
 	People     []Person
 	Invitation Invitation
-	// Sittings are in chronological order, without openings that were undone.
+	// Sittings lists the sittings in chronological order. It omits a sitting whose opening was undone.
 	Sittings []Sitting
 	// Items are in agenda order.
 	Items []Item
@@ -52,16 +52,17 @@ type Sitting struct {
 	// Chairs are the people who presided, in order; there is at least one. A person who took the chair back is listed
 	// again.
 	Chairs []Person
-	// Secretary took the minutes. It is zero if no secretary can have done so.
+	// Secretary is the person who took the minutes. It is the zero Person if no secretary could have taken them.
 	Secretary Person
-	// Opening counts the members who were known to be present at the opening. OpeningStandIns of them were represented
-	// by a stand-in, which the quorum rule allowed.
+	// Opening counts the members who were known to be present when the sitting opened. OpeningStandIns is how many of
+	// these members were represented by a stand-in, where the quorum rule allowed that.
 	Opening         attendance.Quorum
 	OpeningStandIns int
-	// OpeningIsLowerBound is true if a member attended whose time of arrival is unknown.
+	// OpeningIsLowerBound is true if more members than Opening counts may have been present at the opening. This
+	// happens when a member attended but their time of arrival is unknown.
 	OpeningIsLowerBound bool
-	// MemberCount is the number of people who were members during the sitting. MembersAttending of them attended at
-	// least part of it, in the room or by telephone.
+	// MemberCount is the number of people who were members during the sitting. MembersAttending is how many of these
+	// members attended at least part of the sitting, in the room or by telephone.
 	MemberCount, MembersAttending int
 	// Attendees are all members, and everyone else who attended or was expected. Members come first, and each group is
 	// in order of precedence.
@@ -83,11 +84,12 @@ func (s Sitting) Attendee(id meeting.PersonID) Attendee {
 
 // Attendee is one person's attendance at one sitting.
 type Attendee struct {
-	// Participant has Member set if the person was a member at any time in the sitting.
+	// Participant holds the person's details. Its Member field is true if the person was a member at any time during
+	// the sitting.
 	meeting.Participant
 	// MemberFrom and MemberUntil are set if the membership began or ended during the sitting.
 	MemberFrom, MemberUntil time.Time
-	// Represents is the person for whom this one stood in.
+	// Represents is the person in whose place this attendee came, if the attendee is a stand-in.
 	Represents Person
 
 	// Attended is true if the person checked in, or presided, spoke, asked a question, voted or was counted in a vote.
@@ -110,8 +112,8 @@ type Attendee struct {
 	// AbsenceReason is why the person did not attend, or "" if they gave no reason. It is private: only secretaries and
 	// chairs may read it.
 	AbsenceReason string
-	// NamedStandIn is the stand-in whom an absent person named in their reply, if no stand-in was on the participant
-	// list. Only Name and Position are set.
+	// NamedStandIn is the substitute whom an absent person named in their reply to the invitation. It is set only if
+	// the participant list has no stand-in for that person. Only its Name and Position are filled in.
 	NamedStandIn Person
 }
 
@@ -124,7 +126,7 @@ type Visit struct {
 	Called, Entered, Left time.Time
 }
 
-// Outcome is how far an item got.
+// Outcome is the progress that the meeting made on an agenda item, for example not opened or finished.
 type Outcome int
 
 // Values of Outcome.
@@ -140,7 +142,8 @@ const (
 type Item struct {
 	ID                  meeting.ItemID
 	Number, Title, Unit string
-	// Restricted items may appear in other documents only by their number.
+	// Restricted is true if only some participants may see the item. Except in the item's separate minutes, documents
+	// may mention such an item only by its number.
 	Restricted bool
 	// Audience lists who could see the item while it was running, or who can see it now if it never ran.
 	Audience []meeting.PersonID
@@ -187,7 +190,8 @@ type Speech struct {
 	Notes    []string
 }
 
-// Question is a formal question (chất vấn) that was not withdrawn. Its entry precedes the answer.
+// Question is a formal question (chất vấn) that was not withdrawn. In Item.Entries, the question comes before the
+// speech that answers it.
 type Question struct {
 	ID               string
 	Asker, Addressee Person
@@ -205,7 +209,8 @@ type Vote struct {
 	Repeated bool
 	// CountsStandIns is true if the number of members present includes stand-ins.
 	CountsStandIns bool
-	// FoundAbsent lists the people whom the vote counted as present, who did not vote and were later marked absent.
+	// FoundAbsent lists the people who were counted as present for the vote, but did not vote and were later marked
+	// absent.
 	FoundAbsent []Person
 }
 
@@ -220,8 +225,9 @@ type AgendaChange struct {
 type Conclusion struct {
 	// Approved is the text of the latest approved revision, or "".
 	Approved string
-	// Chair presided when the item last ran before the approval. If it had not run, or that person could not see it,
-	// Chair is who approved the text.
+	// Chair is the person who presided when the item was last in progress before the conclusion was approved. If the
+	// item had never been in progress, or that person could not see the item, Chair is the person who approved the
+	// text.
 	Chair Person
 	// ConfirmedBy is the secretary who approved the text while the chair could not be reached. Otherwise it is zero.
 	ConfirmedBy Person

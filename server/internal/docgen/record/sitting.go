@@ -13,11 +13,14 @@ import (
 type sittingHistory struct {
 	atStart, atEnd meeting.State
 	ended          bool
-	// replies is a later state whose excuses also apply to the sitting, if there is one.
+	// replies is a state of the meeting from after the sitting, if there is one. The reasons for absence in its
+	// invitation replies also apply to this sitting.
 	replies meeting.State
-	// people holds everyone who was a participant during the sitting, with their latest details in it.
+	// people maps the ID of everyone who was a participant during the sitting to the last details that they had during
+	// the sitting.
 	people map[meeting.PersonID]Person
-	// memberships holds, for everyone who was a member during the sitting, when that began and ended within it.
+	// memberships maps each person who was a member during the sitting to the period of their membership. The period's
+	// start or end is set only if it falls within the sitting.
 	memberships map[meeting.PersonID]Period
 	evidence    map[meeting.PersonID][]mark
 	onVoteRoll  map[meeting.PersonID]bool // members whom an announced vote counted in its total
@@ -115,7 +118,8 @@ func (h *sittingHistory) attendee(p Person, t attendanceTrace) Attendee {
 	membership := h.memberships[p.Person]
 	a.MemberFrom, a.MemberUntil = membership.From, membership.To
 	if !a.MemberUntil.IsZero() && !a.Attended && !h.onVoteRoll[p.Person] {
-		// The participant list was corrected before anything depended on it.
+		// The person's membership was removed, and they neither attended nor were counted in a vote. Treat the removal
+		// as a correction of the participant list: the person was never a member.
 		a.Member, a.MemberFrom, a.MemberUntil = false, time.Time{}, time.Time{}
 	}
 	_, wasInvited := h.atStart.People[p.Person]
@@ -135,8 +139,8 @@ func (h *sittingHistory) attendee(p Person, t attendanceTrace) Attendee {
 	return a
 }
 
-// countOpening counts the quorum again instead of using the stored one, which omits a chair who did not check in and
-// ignores later corrections.
+// countOpening counts again how many members were present at the opening. The quorum stored with the sitting is not
+// accurate enough: it omits a chair who did not check in, and it ignores later corrections of the attendance.
 func (h *sittingHistory) countOpening(out *Sitting, stored meeting.Sitting, present []meeting.PersonID) {
 	opening := meeting.State{People: map[meeting.PersonID]Person{}}
 	for _, a := range out.Attendees {
@@ -150,8 +154,9 @@ func (h *sittingHistory) countOpening(out *Sitting, stored meeting.Sitting, pres
 	out.OpeningStandIns = out.Opening.Present - opening.QuorumOf(register, stored.Rule).Present
 }
 
-// minuteTaker returns the secretary who took the most notes, or else the first one who attended. Secretaries often do
-// not check in, so one who is not a member is assumed to have attended unless they are known to be absent.
+// minuteTaker returns the secretary who took the most notes. If nobody took notes, it returns the first secretary who
+// attended. Secretaries often do not check in, so a secretary who is not a member is assumed to have attended unless
+// they are known to be absent.
 func (h *sittingHistory) minuteTaker(s Sitting) (best Person) {
 	bestScore := 0
 	for _, p := range byPrecedence(h.people) {
@@ -178,7 +183,8 @@ type rollCall struct {
 	at time.Time
 }
 
-// rollCallsIn returns how many people each command marked as present.
+// rollCallsIn returns a map from each command that recorded attendance to the number of people that the command marked
+// as present.
 func rollCallsIn(register attendance.Register) map[rollCall]int {
 	out := map[rollCall]int{}
 	for _, entries := range register {
@@ -191,7 +197,8 @@ func rollCallsIn(register attendance.Register) map[rollCall]int {
 	return out
 }
 
-// marksOf returns a person's register entries and other evidence in time order. At equal times the evidence is last.
+// marksOf returns a person's entries in the attendance register together with other evidence that they attended, in
+// time order. If two have the same time, the register entry comes first.
 func (h *sittingHistory) marksOf(who meeting.PersonID, register attendance.Register, rollCalls map[rollCall]int, s Sitting) []mark {
 	var out []mark
 	for _, e := range register[who] {

@@ -14,8 +14,8 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// ConclusionNotice returns the notice of conclusions, which the body's office issues on behalf of its head. It omits
-// restricted items.
+// ConclusionNotice returns the official notice of the meeting's conclusions. The office of the organising body issues
+// this notice on behalf of the body's head. The notice omits restricted items.
 func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 	m := s.Meeting
 	if len(m.Sittings) == 0 {
@@ -60,8 +60,9 @@ func (s MeetingData) noticeOpening(sitting record.Sitting) string {
 	return text + "."
 }
 
-// noticeBlocks returns an item's conclusion, the votes that stand, and its outcome. nameChair adds whose conclusion it
-// is.
+// noticeBlocks returns the text about one agenda item in the notice of conclusions: the conclusion, the votes whose
+// results are still valid, and the item's outcome. If nameChair is true, the text also names the chair who gave the
+// conclusion.
 func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decree30.Block) {
 	if c := item.Conclusion; !nameChair && c.Approved != "" && c.Draft == "" && c.ConfirmedBy.Name == "" {
 		out = decree30.Paragraphs(c.Approved)
@@ -142,8 +143,9 @@ func (s MeetingData) Resolution() (decree30.Document, error) {
 	return out, nil
 }
 
-// articles returns one article per vote that decided something and was not repeated, the sources of the committee's
-// own rules among those votes, and whether one of them was held in writing.
+// articles returns the articles of the draft resolution, one for each vote that decided something and was not repeated.
+// It also returns the legal sources of the committee-specific rules that these votes used. The last result reports
+// whether any of these votes was held in writing.
 func (s MeetingData) articles() (articles []listEntry, sources []string, inWriting bool) {
 	for _, item := range s.publicItems() {
 		for _, v := range item.Votes() {
@@ -191,7 +193,9 @@ func (s MeetingData) articleText(v record.Vote, item record.Item) string {
 	return fmt.Sprintf("Về nội dung “%s”, tán thành vấn đề đã biểu quyết: “%s”", item.Title, question)
 }
 
-// decisionWording matches "adopt X", "agree to X" and "approve X". openQuestionWording matches "or" and a final "not".
+// These patterns match the Vietnamese wording of a vote's question. decisionWording matches the equivalents of "adopt
+// X", "agree to X" and "approve X". openQuestionWording matches the words for "or" and a final "not", which mark an
+// open question.
 var (
 	decisionWording     = regexp.MustCompile(`(?i)^(thông qua|tán thành|phê duyệt) \S+ \S+ \S`)
 	openQuestionWording = regexp.MustCompile(`(?i) (hay|hoặc) | (không|chưa)$`)
@@ -232,8 +236,9 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 	return out, nil
 }
 
-// unitUnlessImplied returns a person's unit, or "" if their position already contains it or ends with its first words,
-// as "Phó Chủ tịch UBND thành phố" does for "UBND thành phố Hải Lam".
+// unitUnlessImplied returns the name of a person's unit, or "" if the person's position already names the unit. A
+// position names the unit if it contains the unit's name or ends with the first words of that name. For example, "Phó
+// Chủ tịch UBND thành phố" names the unit "UBND thành phố Hải Lam".
 func unitUnlessImplied(p meeting.Participant) string {
 	position, words := lowerSameLength(p.Position), strings.Fields(lowerSameLength(p.Unit))
 	if strings.Contains(position, strings.Join(words, " ")) {

@@ -10,9 +10,9 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// factCase is a meeting of newCommune and what its documents must say. Each expectation is "kind: text", where texts
-// must occur in the given order, or "kind! text" for a text that must not occur. An item's ID as the kind selects its
-// own minutes.
+// factCase describes a meeting built with newCommune, and the text expected in its generated documents. An expectation
+// "kind: text" requires the text in the document of that kind; such texts must occur in the given order. An expectation
+// "kind! text" forbids the text. If kind is an agenda item's ID, it selects the separate minutes of that item.
 type factCase struct {
 	hold   func(s *meetingScript)
 	expect []string

@@ -40,8 +40,9 @@ func issuingBody(room, place string) string {
 	return room
 }
 
-// issuerLines breaks the issuer's name into upper-case letterhead lines. Each administrative unit starts a line, as in
-// "ỦY BAN NHÂN DÂN / XÃ TÂN MINH", and the kind of unit stays with the first word of its name.
+// issuerLines breaks the issuer's name into upper-case lines for the letterhead. Each administrative unit starts a new
+// line, as in "ỦY BAN NHÂN DÂN / XÃ TÂN MINH". The word for the kind of unit, such as "XÃ" (commune), is never
+// separated from the first word of the unit's name.
 func issuerLines(name string) (lines []string) {
 	const columnWidth, fontSize = 64, 12.5 // of the letterhead, in millimetres and points
 	metrics := typeset.New(typeset.Options{})
@@ -49,7 +50,8 @@ func issuerLines(name string) (lines []string) {
 		kind := unitKindLength(words)
 		n := min(kind+1, len(words))
 		next, last := strings.Join(words[:n], " "), len(lines)-1
-		// "Xã hội" means "social", except after the name of a committee or council, as in "xã Hội An".
+		// "Xã" normally means "commune" and starts a new line, but "xã hội" is one word that means "social". The
+		// exception is after the name of a committee or council, where "xã Hội An" is a commune called Hội An.
 		social := next == "XÃ HỘI" && last >= 0 && !strings.HasSuffix(lines[last], "NHÂN DÂN")
 		startsUnit := kind > 0 && n > kind && !social
 		mustFit := next
@@ -66,7 +68,8 @@ func issuerLines(name string) (lines []string) {
 	return lines
 }
 
-// unitKindLength returns how many of the first words name a kind of administrative unit: 2 for "THÀNH PHỐ HẢI LAM".
+// unitKindLength returns how many words at the start of the list name a kind of administrative unit. For "THÀNH PHỐ HẢI
+// LAM" it returns 2, because "THÀNH PHỐ" means "city".
 func unitKindLength(words []string) int {
 	start := strings.ToLower(strings.Join(words[:min(2, len(words))], " ")) + " "
 	at := slices.IndexFunc(adminUnitPrefixes, func(kind string) bool { return strings.HasPrefix(start, kind) })
@@ -112,7 +115,8 @@ func lowerSameLength(text string) string {
 	}, text)
 }
 
-// indexWordStart returns the index of words at a word start in text, or -1.
+// indexWordStart searches text for the given phrase, and accepts only a match that begins at the start of a word. It
+// returns the index of the match, or -1.
 func indexWordStart(text, words string) int {
 	for from := 0; ; {
 		at := strings.Index(text[from:], words)

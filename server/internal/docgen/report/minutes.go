@@ -57,8 +57,8 @@ func (s MeetingData) coveredSittings() []record.Sitting {
 	})
 }
 
-// inAudience returns a function that reports whether a person belongs in these minutes. Those of a restricted item
-// name only its audience.
+// inAudience returns a function that reports whether these minutes may name a person. The minutes of a restricted
+// agenda item name only the people who may see that item.
 func (s MeetingData) inAudience() func(record.Person) bool {
 	item, _ := s.Meeting.Item(s.Item)
 	return func(p record.Person) bool { return !item.Restricted || slices.Contains(item.Audience, p.Person) }
@@ -71,7 +71,8 @@ func (s MeetingData) secretaryOf(sitting record.Sitting) record.Person {
 	return sitting.Secretary
 }
 
-// signingChair returns who presided last, over s.Item or over the sitting. It is zero if they may not read the minutes.
+// signingChair returns the chair who signs the minutes: the last person who presided over s.Item or over the sitting.
+// It returns the zero Person if that chair may not read the minutes.
 func (s MeetingData) signingChair(last record.Sitting) record.Person {
 	chair := last.LastChair()
 	if item, _ := s.Meeting.Item(s.Item); len(item.Sittings) > 0 {
@@ -98,7 +99,8 @@ func (s MeetingData) headerBlocks(sittings []record.Sitting) (out []decree30.Blo
 		perSitting("Thư ký", sittings, func(x record.Sitting) string { return s.listed(s.secretaryOf(x)) }))
 }
 
-// perSitting returns a labelled paragraph with one value, or with one per sitting if they differ.
+// perSitting returns a labelled paragraph with the value that valueOf gives for the sittings. If all sittings have the
+// same value, the value is printed once. Otherwise one value is printed per sitting.
 func perSitting(label string, sittings []record.Sitting, valueOf func(record.Sitting) string) decree30.Block {
 	var numbered []string
 	differ := false

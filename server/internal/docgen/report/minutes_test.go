@@ -54,7 +54,8 @@ func TestDocumentsMatchGoldenFiles(t *testing.T) {
 	}
 }
 
-// A restricted item is omitted from public documents. Its own minutes name only its audience.
+// A restricted agenda item is omitted from public documents and has separate minutes. These minutes name only the
+// people who may see the item.
 func TestARestrictedItemHasItsOwnMinutes(t *testing.T) {
 	s := sampleMeeting(t)
 	words := func() string {

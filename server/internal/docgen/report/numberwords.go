@@ -22,7 +22,8 @@ func numberInWords(n int) string {
 	return out
 }
 
-// hundredsInWords spells out a number below 1,000. After thousands, zero hundreds are spelled out too.
+// hundredsInWords spells out a number below 1,000 in Vietnamese. If afterThousands is true, the number follows a
+// thousands part. The hundreds digit is then spelled out even if it is zero ("không trăm").
 func hundredsInWords(n int, afterThousands bool) string {
 	var parts []string
 	hundred, ten, one := n/100, n/10%10, n%10

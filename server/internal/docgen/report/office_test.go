@@ -59,7 +59,8 @@ func pdfWords(t *testing.T, file string) (out []placedWord) {
 	return out
 }
 
-// assertSameLayout checks that each word of one file is at about the same position in the other.
+// assertSameLayout compares the words of two rendered documents. Each word must be at about the same position on the
+// page in both documents.
 func assertSameLayout(t *testing.T, one, other []placedWord) {
 	t.Helper()
 	for _, w := range one {

@@ -13,7 +13,8 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// ErrNoOpinion is returned if the vote is not a written opinion with named ballots.
+// ErrNoOpinion is returned if the vote is not a written opinion (a vote answered in writing) in which each ballot shows
+// the voter's name.
 var ErrNoOpinion = errors.New("vote is not a written opinion")
 
 // Opinion holds the data for the documents of a written opinion: each person's form (phiếu lấy ý kiến) and the summary
@@ -229,7 +230,8 @@ func (o Opinion) countsSentence() string {
 	return strings.Join(parts, "") + fmt.Sprintf(". Chưa có ý kiến: %d.", max(0, r.Voters-r.Cast))
 }
 
-// drawTable lists everyone who was asked. The last column is left blank for the response to each opinion.
+// drawTable prints a table with one row for each person who was asked for an opinion. The last column is left blank, so
+// that a response to each opinion can be written there.
 func (o Opinion) drawTable(d *typeset.Doc) {
 	all := o.respondents()
 	rows := make([]typeset.Row, len(all))

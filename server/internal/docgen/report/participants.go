@@ -8,7 +8,7 @@ import (
 	"phonghop/server/internal/docgen/record"
 )
 
-// listEntry is a list line with the ID of its subject.
+// listEntry is one line of a list in a document. id identifies the person or thing that the line describes.
 type listEntry struct{ id, text string }
 
 // attendancePart lists the members present, the members absent, the stand-ins and the guests of a sitting. The minutes
@@ -72,7 +72,8 @@ func (s MeetingData) attendeeLists(sitting record.Sitting) (members, absent, sta
 	return members, absent, standIns, others
 }
 
-// attendanceNotes describes an absence, or anything other than attending in the room from start to end.
+// attendanceNotes returns remarks on a person's attendance, such as an absence, a late arrival or attendance by
+// telephone. A person who was in the room from start to end needs no such remark.
 func (s MeetingData) attendanceNotes(a record.Attendee) (notes []string) {
 	add := func(applies bool, text string) {
 		if applies {

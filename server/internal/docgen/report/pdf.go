@@ -167,7 +167,8 @@ func (v Vote) resultBlocks() []decree30.Block {
 	return append(out, table)
 }
 
-// percent returns n as a percentage of the base, with one decimal.
+// percent formats n as a percentage with one decimal. The percentage is relative to the total on which the vote's
+// result is based.
 func (v Vote) percent(n int) string {
 	base := v.Result.Base
 	if base == 0 {
@@ -188,7 +189,8 @@ func (v Vote) corrections() (out []string) {
 	return out
 }
 
-// verificationBlocks gives the digest for verifying the ballot list of a secret vote.
+// verificationBlocks returns the paragraphs that print the hash of a secret vote's ballot list. Readers can use the
+// hash to verify that list.
 func (v Vote) verificationBlocks() []decree30.Block {
 	if v.Digest == "" {
 		return nil
@@ -203,7 +205,7 @@ func (v Vote) verificationBlocks() []decree30.Block {
 		decree30.Text{Center: true, Runs: []decree30.Run{{Text: strings.Join(parts, " ")}}}}
 }
 
-// namedBallotBlocks returns the table of open ballots.
+// namedBallotBlocks returns the table that shows how each person voted in a vote that is not secret.
 func (v Vote) namedBallotBlocks() []decree30.Block {
 	all := v.openVoters()
 	if len(all) == 0 {

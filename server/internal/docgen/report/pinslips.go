@@ -104,7 +104,7 @@ func wrapToWidth(d *typeset.Doc, text, style string, size, width float64, limit 
 	return lines
 }
 
-// groupDigits formats a numeric PIN in groups of three. Other secrets are not grouped.
+// groupDigits formats a numeric PIN in groups of three digits. A PIN that contains other characters is not grouped.
 func groupDigits(pin string) string {
 	if strings.Trim(pin, "0123456789") != "" {
 		return sanitize(pin)

@@ -16,7 +16,7 @@ func slips(people ...report.PINSlip) report.PINSlips {
 		Code: "KH7Q-2M4T-XW9P", Date: time.Date(2026, 11, 25, 8, 0, 0, 0, time.UTC), People: people}
 }
 
-// Nine people need two pages, even with very long names.
+// The PIN slips of nine people fill exactly two pages, even if the names are very long.
 func TestPINSlips(t *testing.T) {
 	var all []report.PINSlip
 	for n := range 9 {

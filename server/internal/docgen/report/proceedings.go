@@ -14,8 +14,8 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// itemPart returns the minutes of an item as a part named after its ID. A restricted item is detailed only in its own
-// minutes.
+// itemPart returns the section of the minutes for one agenda item. The item's ID is the name of the section. The
+// details of a restricted item appear only in the separate minutes for that item.
 func (s MeetingData) itemPart(item record.Item) decree30.Part {
 	out := decree30.Part{ID: "item " + string(item.ID)}
 	if item.Restricted && s.Item != item.ID {
@@ -50,7 +50,8 @@ func (s MeetingData) itemPart(item record.Item) decree30.Part {
 	return out
 }
 
-// lastChange returns the index of the entry that left an item postponed or withdrawn, or -1.
+// lastChange returns the index of the entry in the item's record that postponed or withdrew the agenda item. It returns
+// -1 if there is no such entry.
 func lastChange(item record.Item) int {
 	for i, e := range slices.Backward(item.Entries) {
 		if e.Change != nil && (item.Outcome == record.Postponed || item.Outcome == record.Withdrawn) {
@@ -99,7 +100,8 @@ func reasonText(reason string) string {
 	return " Lý do: " + strings.TrimRight(reason, ". ") + "."
 }
 
-// entryBlocks words the entries in order. In a meeting with several sittings, a line introduces each sitting.
+// entryBlocks converts the recorded entries to blocks of text, in order. If the meeting has several sittings, a line of
+// text introduces each sitting.
 func (s MeetingData) entryBlocks(entries []record.Entry) (out []decree30.Block) {
 	sitting, used := 0, map[string]bool{}
 	add := func(id string, blocks ...decree30.Block) {
@@ -129,7 +131,8 @@ func (s MeetingData) entryBlocks(entries []record.Entry) (out []decree30.Block) 
 	return out
 }
 
-// sittingLine introduces what happened in a sitting, or outside the sittings if number is 0.
+// sittingLine returns the line that introduces the events of the sitting with the given number. The number 0 stands for
+// events outside any sitting.
 func sittingLine(number int) decree30.Block {
 	text := fmt.Sprintf("Tại buổi %d:", number)
 	if number == 0 {
@@ -156,7 +159,8 @@ func (s MeetingData) speechBlocks(speech record.Speech) []decree30.Block {
 	return text
 }
 
-// punctuate adds a full stop to lines that lack one, because notes are written in haste.
+// punctuate adds a full stop to each line that lacks one. People take notes quickly during a meeting and often omit the
+// full stop.
 func punctuate(text string) string {
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
@@ -199,7 +203,8 @@ func (s MeetingData) conclusionBlocks(c record.Conclusion) (out []decree30.Block
 	return out
 }
 
-// wording returns the helper that words a vote in the same way as its own protocol.
+// wording returns a Vote that produces the text about v. The minutes thus describe the vote in the same words as the
+// vote's separate record does.
 func (s MeetingData) wording(v record.Vote) Vote {
 	return Vote{Voting: v.Voting, Result: v.Result, Zone: s.Zone, Translate: s.Translate}
 }
@@ -217,7 +222,8 @@ func voteIntro(v record.Vote) string {
 	return kind + ": “" + trimQuestion(v.Plan.Question) + "”."
 }
 
-// voteBlocks returns an announced result in digits and words with its rule, or the reason for a cancellation.
+// voteBlocks returns the text about a vote. For an announced vote, the text has the counts in digits and words, and the
+// voting rule. For a cancelled vote, it has the reason.
 func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	if v.State == meeting.Cancelled {
 		return []decree30.Block{decree30.Paragraph(voteIntro(v) + " Đã hủy, không có kết quả." + reasonText(v.Reason))}

@@ -19,12 +19,13 @@ import (
 	"phonghop/shared/domain/secretariat"
 )
 
-// randomMeeting gives random commands, of which the meeting refuses many. It keeps its own notes of what was accepted,
-// so that the checks do not depend on package record.
+// randomMeeting sends random commands to a meeting, which refuses many of them. randomMeeting tracks the accepted
+// commands itself, so that the test's checks do not depend on package record.
 type randomMeeting struct {
 	*meetingScript
 	rt *rapid.T
-	// actors holds, per sitting, the names of those who presided, spoke or voted in it.
+	// actors has one set of names per sitting. Each set contains the people who presided, spoke or voted in that
+	// sitting.
 	actors []map[string]bool
 	// endedSittings holds what the documents said about each sitting when it ended.
 	endedSittings []string
@@ -36,7 +37,7 @@ func (m *randomMeeting) anyMember() meeting.Participant {
 	return numberedMember(rapid.IntRange(1, 9).Draw(m.rt, "member"))
 }
 
-// uniqueText returns a text that occurs nowhere else.
+// uniqueText returns a string that appears nowhere else in the meeting, so that a test can search the documents for it.
 func (m *randomMeeting) uniqueText(kind string) string {
 	return fmt.Sprintf("%s-%d-x", kind, len(m.events))
 }
@@ -95,7 +96,8 @@ func (m *randomMeeting) openOrEndSitting() {
 	m.noteActor(m.state.Presiding)
 }
 
-// holdVote holds a vote from any template, by ballots or by hand, and announces or cancels it.
+// holdVote runs a vote made from a random template, by ballots or by show of hands. It then announces the result or
+// cancels the vote.
 func (m *randomMeeting) holdVote(item meeting.ItemID) {
 	plan, id := pick(m, meeting.VoteTemplates()...), meeting.VoteID(m.uniqueText("vote"))
 	var options []string
@@ -170,8 +172,8 @@ var (
 	listHeading    = regexp.MustCompile(`(?m)^(Thành viên dự họp|Thành viên vắng mặt|Dự thay|Đại biểu mời và đại biểu khác): .*\n((?:\d+\. .*\n)*)`)
 )
 
-// checkAttendance checks that all documents give the same totals, that these match the lists, and that nobody who
-// acted is absent.
+// checkAttendance checks that all documents state the same attendance totals, and that the totals match the lists of
+// names. It also checks that nobody who presided, spoke or voted is listed as absent.
 func (m *randomMeeting) checkAttendance(documents map[string]string) {
 	minutes, _, _ := strings.Cut(documents["minutes"], "II. CHƯƠNG TRÌNH")
 	sections := sittingHeading.Split(minutes, -1)
@@ -245,8 +247,9 @@ func (m *randomMeeting) checkItems(documents map[string]string) {
 	}
 }
 
-// BenchmarkMinutesOfLargeMeeting prints the time for the record and the minutes of 20,000 events, divided by the time for
-// a bare replay of the log plus typesetting the same pages. The target is at most 3.
+// BenchmarkMinutesOfLargeMeeting prints a ratio of two times, which should be at most 3. The first is the time to build
+// the record and the minutes from 20,000 events. The second is the time to only replay the event log and typeset the
+// pages of those minutes.
 func BenchmarkMinutesOfLargeMeeting(b *testing.B) {
 	s := newCommune(b).open(sevenMembers...)
 	for n := 0; len(s.events) < 20_000; n++ {

@@ -21,7 +21,7 @@ import (
 	"phonghop/shared/text"
 )
 
-// ErrNoResult is returned if a vote has no result yet, or none that this person may see.
+// ErrNoResult is returned if a vote has no result yet, or if the person who asks is not allowed to see the result.
 var ErrNoResult = errors.New("the vote has no result that may be shown")
 
 // Person is a person named in a document.
@@ -44,7 +44,7 @@ type Vote struct {
 
 func (v Vote) translatePhrase(p poll.Phrase) string { return p.Render(v.Translate) }
 
-// sentence words a current or earlier result of the vote, without a full stop.
+// sentence describes r, a current or earlier result of the vote, as a sentence without a full stop.
 func (v Vote) sentence(r poll.Result) string { return v.translatePhrase(v.Voting.VerdictSentence(r)) }
 
 // form describes how the vote was held, starting in lower case.
@@ -81,7 +81,7 @@ func (v Vote) byPrecedence(who []meeting.PersonID) []meeting.PersonID {
 	return out
 }
 
-// openVoters returns the people whose open ballots may be shown.
+// openVoters returns the people whose ballots are not secret and may be shown.
 func (v Vote) openVoters() []meeting.PersonID {
 	out := make([]meeting.PersonID, 0, v.Voting.Choices.Len())
 	for who := range v.Voting.Choices.All() {
@@ -90,7 +90,8 @@ func (v Vote) openVoters() []meeting.PersonID {
 	return v.byPrecedence(out)
 }
 
-// ballot returns a person's open ballot, or the zero Ballot.
+// ballot returns the ballot that a person cast in a non-secret vote. It returns the zero Ballot if there is no such
+// ballot.
 func (v Vote) ballot(who meeting.PersonID) poll.Ballot {
 	b, _ := v.Voting.Choices.Get(who)
 	return b

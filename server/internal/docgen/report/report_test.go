@@ -37,7 +37,8 @@ func vietnameseTranslator(t testingT) func(string, ...any) string {
 	}
 }
 
-// sampleVote returns a vote of 19 members, two of them absent, with the given count per option.
+// sampleVote returns a vote with 19 members, two of whom are absent. The counts argument gives the number of ballots
+// for each option.
 func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}

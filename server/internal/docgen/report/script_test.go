@@ -25,7 +25,7 @@ type testingT interface {
 	Errorf(format string, args ...any)
 }
 
-// meetingScript holds a meeting by giving real commands, and keeps its event log.
+// meetingScript simulates a meeting by executing real commands, and stores the resulting event log.
 type meetingScript struct {
 	t         testingT
 	now       time.Time
@@ -34,7 +34,7 @@ type meetingScript struct {
 	translate func() func(string, ...any) string
 }
 
-// The people of newCommune. The other members are m3 to m7.
+// These are the people in the meeting that newCommune creates. The remaining members have the IDs m3 to m7.
 const (
 	chairman  meeting.PersonID = "m1"
 	deputy    meeting.PersonID = "m2"
@@ -44,7 +44,8 @@ const (
 
 var sevenMembers = []meeting.PersonID{"m1", "m2", "m3", "m4", "m5", "m6", "m7"}
 
-// newScript creates a draft that is planned for 08:00 on 24 November 2026. Its clock starts the day before.
+// newScript creates a draft meeting that is planned for 08:00 on 24 November 2026. The script's clock starts on the day
+// before.
 func newScript(t testingT) *meetingScript {
 	s := &meetingScript{t: t, translate: sync.OnceValue(func() func(string, ...any) string { return vietnameseTranslator(t) })}
 	s.now = time.Date(2026, 11, 23, 8, 0, 0, 0, workday.VietnamTimeZone).UTC()
@@ -72,7 +73,7 @@ func numberedMember(n int) meeting.Participant {
 	return meeting.Participant{Person: meeting.PersonID(fmt.Sprint("m", n)), Name: fmt.Sprintf("Lê Văn %c.", 'A'+n), Position: "Ủy viên", Order: n, Member: true}
 }
 
-// try gives a command one second after the previous one.
+// try advances the script's clock by one second, executes a command and returns its error.
 func (s *meetingScript) try(who meeting.PersonID, c meeting.Command) error {
 	s.now = s.now.Add(time.Second)
 	events, err := meeting.Decide(s.state, meeting.Actor{Person: who, IsAdmin: who == secretary, IsServer: who == ""}, c, s.now)
@@ -148,7 +149,7 @@ func (s *meetingScript) prepare(item meeting.ItemID, id meeting.VoteID, template
 	return s.try(secretary, meeting.PrepareVote{Item: item, Vote: id, Plan: plan})
 }
 
-// vote prepares and holds a named vote; see cast.
+// vote prepares and runs a vote that records each voter's name. See the cast method for the format of the ballots.
 func (s *meetingScript) vote(item meeting.ItemID, id meeting.VoteID, template, question, ballots string, options ...string) {
 	s.t.Helper()
 	if err := s.prepare(item, id, template, question, options...); err != nil {
@@ -157,8 +158,8 @@ func (s *meetingScript) vote(item meeting.ItemID, id meeting.VoteID, template, q
 	s.cast(item, id, ballots)
 }
 
-// cast opens, closes and announces a vote. ballots has a character for each of m1, m2 and so on: the index of the
-// chosen option, '.' for no ballot, or '-' for absent.
+// cast opens, closes and announces a vote. The ballots string has one character per member, in the order m1, m2 and so
+// on. The character is the index of the chosen option, '.' for no ballot, or '-' for an absent member.
 func (s *meetingScript) cast(item meeting.ItemID, id meeting.VoteID, ballots string) {
 	s.t.Helper()
 	runner, open := s.state.Presiding, meeting.OpenVote{Item: item, Vote: id}
@@ -199,8 +200,8 @@ func plainText(doc decree30.Document) string {
 	return strings.Join(lines, "\n")
 }
 
-// documents returns the text of the meeting's documents by kind. "list" is the attendance list of the last sitting, and
-// "protocols" has the protocols of all announced votes.
+// documents returns a map from document kind to document text. The key "list" gives the attendance list of the last
+// sitting. The key "protocols" gives the records of all announced votes.
 func (s *meetingScript) documents() map[string]string {
 	data, out := s.data(), map[string]string{}
 	for kind, build := range map[string]func() (decree30.Document, error){"minutes": data.Minutes, "notice": data.ConclusionNotice,
@@ -227,7 +228,7 @@ func (s *meetingScript) documents() map[string]string {
 
 func sampleMeeting(t *testing.T) MeetingData { return sampleScript(t).data() }
 
-// sampleScript holds a meeting with every kind of attendance and of item.
+// sampleScript simulates a meeting that has every kind of attendance and every kind of agenda item.
 func sampleScript(t *testing.T) *meetingScript {
 	s := newScript(t)
 	for i, p := range []meeting.Participant{

@@ -9,8 +9,8 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// SeatCard is a card placed on a person's seat. Link preselects their name but holds no PIN, because anyone passing by
-// can scan it.
+// SeatCard is a card placed on a person's seat. Its Link, printed as a QR code, preselects the person's name for
+// sign-in. The link contains no PIN, because anyone passing by can scan it.
 type SeatCard struct {
 	Seat           int // 0 if not assigned
 	Name, Position string
@@ -51,7 +51,7 @@ func (s SeatCards) PDF(w io.Writer) error {
 	return nil
 }
 
-// registerQRCode adds the QR code of link to the document as a named image.
+// registerQRCode adds the QR code of link to the document as an image with the given name.
 func registerQRCode(d *typeset.Doc, name, link string, scale int) error {
 	code, err := discovery.QRPNG(link, scale)
 	if err != nil {

@@ -13,11 +13,12 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// MeetingData holds the data for the documents of a whole meeting. A restricted item appears only in its own minutes.
-// Missing values are printed as blanks to fill in by hand.
+// MeetingData contains the data for the documents of a whole meeting. A restricted agenda item appears only in the
+// separate minutes for that item. Missing values are printed as blanks to fill in by hand.
 type MeetingData struct {
 	Room string
-	// Issuers and Recipients are the tenant's configured lists.
+	// Issuers lists the bodies that issue documents, and Recipients lists who receives them. Both lists come from the
+	// tenant's settings.
 	Issuers, Recipients []string
 	Meeting             record.Meeting
 	Zone                *time.Location
@@ -30,8 +31,9 @@ type MeetingData struct {
 // blank marks a value to be filled in by hand.
 const blank = "……"
 
-// resolveIssuer returns the body that held the meeting, from the room name or venue, the configured issuers or the
-// chair's unit. A name with a place is preferred to a bare "Ủy ban nhân dân".
+// resolveIssuer returns the name of the organization that held the meeting. It looks in the room name or venue, the
+// configured issuers and the chair's unit. It prefers a name that includes a place to the bare "Ủy ban nhân dân"
+// (People's Committee).
 func (s MeetingData) resolveIssuer() string {
 	named := append([]string{issuingBody(s.Room, s.Meeting.Place)}, s.Issuers...)
 	unit := s.Meeting.Invitation.Chair.Unit
@@ -49,8 +51,8 @@ func (s MeetingData) resolveIssuer() string {
 	return cmp.Or(append(append([]string{general, unit}, s.Issuers...), s.Room)...)
 }
 
-// collectiveBody returns the name and abbreviation of a body that signs with "TM.", or empty strings for other
-// issuers.
+// collectiveBody returns the name and abbreviation of the issuer if it is a collective body, whose documents are signed
+// "TM." (on behalf of). For any other issuer, it returns empty strings.
 func collectiveBody(issuer string) (name, short string) {
 	switch low := lowerSameLength(issuer); {
 	case strings.HasPrefix(low, "ủy ban nhân dân"):
@@ -61,7 +63,8 @@ func collectiveBody(issuer string) (name, short string) {
 	return "", ""
 }
 
-// documentNumber returns a blank document number with the symbol of the document type.
+// documentNumber returns the document's reference number, with a blank to fill in by hand and the abbreviation of the
+// document type.
 func (s MeetingData) documentNumber(kind string) string {
 	if _, short := collectiveBody(s.resolveIssuer()); short != "" {
 		kind += "-" + short
@@ -105,7 +108,7 @@ func (s MeetingData) addressed(p record.Person) string {
 	return title + withPosition(p.Name, p.Position)
 }
 
-// listed is addressed for the start of a sentence or list entry.
+// listed returns the same text as the addressed method, but capitalized for the start of a sentence or list entry.
 func (s MeetingData) listed(p record.Person) string {
 	if p.Name == "" {
 		return ""
@@ -135,8 +138,8 @@ func chairsOf(sittings ...record.Sitting) (out []record.Person) {
 	return out
 }
 
-// chairSignature returns the signature block of the last person who presided, or else of the invited chair, signing
-// for the body.
+// chairSignature returns the block in which the chair signs on behalf of the issuing organization. The signer is the
+// last person who presided. If nobody presided, the signer is the person invited as chair.
 func (s MeetingData) chairSignature() decree30.Signature {
 	name, _ := collectiveBody(s.resolveIssuer())
 	who := s.Meeting.Invitation.Chair
@@ -189,8 +192,8 @@ func wrapLines(text string, limit int) (lines []string) {
 	return lines
 }
 
-// officeSignature returns the signature block of the body's office, which signs by order of the head. Bodies other
-// than a committee or council sign for themselves.
+// officeSignature returns the signature block of the issuing organization's administrative office, which signs by order
+// of the organization's head. If the issuer is not a committee or council, the issuer signs instead of its office.
 func (s MeetingData) officeSignature() decree30.Signature {
 	if name, _ := collectiveBody(s.resolveIssuer()); name == "" {
 		return s.chairSignature()
@@ -205,7 +208,8 @@ func (s MeetingData) officeSignature() decree30.Signature {
 	return out
 }
 
-// recipients returns first, then the configured recipients, with the archive last.
+// recipients returns the recipient list of a document. The list starts with the given names, continues with the
+// configured recipients and ends with the archive.
 func (s MeetingData) recipients(first ...string) []string {
 	archive := "Lưu: VT"
 	out := slices.Clone(first)
@@ -227,7 +231,8 @@ func (s MeetingData) formatDateTime(t time.Time) string {
 	return s.formatTime(t) + ", " + typeset.LongDate(t.In(s.Zone))
 }
 
-// formatEnd formats the end of a period, with its date only if that differs from the start. Zero gives a blank.
+// formatEnd formats the end time of a period. It includes the date only if the period ends on a different day than it
+// starts. A zero end time gives a blank to fill in by hand.
 func (s MeetingData) formatEnd(from, to time.Time) string {
 	switch {
 	case to.IsZero():

@@ -9,7 +9,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// SignIns holds the requested part of the sign-in audit log.
+// SignIns contains the entries of the sign-in audit log that a user asked to export.
 type SignIns struct {
 	Room      string
 	Made      time.Time

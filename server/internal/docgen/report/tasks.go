@@ -15,7 +15,8 @@ import (
 	"phonghop/shared/typeset"
 )
 
-// TaskList holds the data for a task list, as an official document for a follow-up review or as a workbook.
+// TaskList contains the data for a list of tasks. The list can be written as an Excel workbook, or as an official
+// document for a review of progress.
 type TaskList struct {
 	Room    string
 	All     []task.Task // without steps

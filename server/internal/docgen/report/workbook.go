@@ -9,7 +9,8 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// workbook appends rows to one sheet that prints one A4 landscape page wide. It records the first error.
+// workbook builds an Excel file with one sheet, row by row. The printed sheet is as wide as one A4 landscape page. A
+// workbook remembers the first error that occurs.
 type workbook struct {
 	f      *excelize.File
 	sheet  string
@@ -33,7 +34,8 @@ func newWorkbook(sheet string, widths ...float64) *workbook {
 	return b
 }
 
-// write writes the workbook, or returns the first error, and releases it.
+// write writes the workbook to w and releases the workbook's resources. If an earlier step failed, write returns the
+// first error instead of writing.
 func (b *workbook) write(w io.Writer) error {
 	defer func() { _ = b.f.Close() }() // it exists only in memory
 	if b.err != nil {
@@ -65,7 +67,8 @@ func sheetFont(bold bool) *excelize.Font {
 	return &excelize.Font{Family: "Calibri", Size: 11, Bold: bold}
 }
 
-// setHeight sets the height of the last row. Excel does not fit it to merged cells, nor LibreOffice to wrapped text.
+// setHeight sets the height of the last row, in lines of text. Excel does not adjust the height automatically for
+// merged cells, and LibreOffice does not adjust it for wrapped text.
 func (b *workbook) setHeight(lines int) {
 	const lineHeight = 16 // points
 	b.recordErr(b.f.SetRowHeight(b.sheet, b.rows, float64(min(lines*lineHeight, excelize.MaxRowHeight))))

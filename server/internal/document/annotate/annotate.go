@@ -25,8 +25,8 @@ var ErrCannotAnnotate = errors.New("annotate: cannot write file with annotations
 // MaxStrokes limits the strokes in one export.
 const MaxStrokes = 20_000
 
-// noDeadline is the context that pdfcpu gets. It needs no deadline, because the server kills a worker process that
-// takes too long.
+// noDeadline is the context passed to the pdfcpu library. The context needs no deadline: this code runs in a worker
+// process, and the server kills a worker that takes too long.
 var noDeadline = context.Background()
 
 // Stroke is an ink stroke with its author.
@@ -60,8 +60,8 @@ func parsePDF(src io.ReadSeeker) (ctx *model.Context, err error) {
 	return ctx, nil
 }
 
-// Write copies a PDF and adds the strokes as annotations. It skips invalid strokes and strokes on missing pages. The
-// error wraps ErrCannotAnnotate if the file is at fault.
+// Write copies a PDF and adds the strokes as annotations. It skips invalid strokes and strokes on pages that do not
+// exist. If the input file causes the failure, the error wraps ErrCannotAnnotate.
 func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	defer func() {
 		if v := recover(); v != nil {

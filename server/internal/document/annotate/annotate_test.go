@@ -43,7 +43,8 @@ func TestTransformOfRotatedAndCroppedPages(t *testing.T) {
 	}
 }
 
-// The subset has the outlines of all used glyphs, including composite ones, and no others.
+// The font subset contains the outlines of all glyphs that are used, including composite glyphs. It contains no
+// outlines of unused glyphs.
 func TestSubsetHasUsedGlyphs(t *testing.T) {
 	const words = "Đề nghị làm rõ số liệu ường ở ự ễ ặ ậ ỗ"
 	f, err := newFontSubset([]Stroke{{Stroke: ink.Stroke{Tool: ink.Note, Text: words}}})

@@ -17,8 +17,8 @@ import (
 	"phonghop/shared/domain/ink"
 )
 
-// fontSubset is the part of the font that a file's text notes need. Glyphs keep their IDs, which the content streams
-// use.
+// fontSubset is the part of the font that the text notes in one file need. Each glyph has the same ID as in the full
+// font, and the PDF content streams refer to glyphs by these IDs.
 type fontSubset struct {
 	glyphIDByRune  map[rune]uint16
 	widthByGlyphID map[uint16]float64 // in em

@@ -34,7 +34,7 @@ func signedPDF(padding int) []byte {
 	return b.Bytes()
 }
 
-// The signed bytes are unchanged, and the annotations follow them.
+// Annotating a signed PDF leaves the signed bytes unchanged. The annotations are appended after those bytes.
 func TestASignedFileKeepsItsSignature(t *testing.T) {
 	packed, err := ink.Pack([]ink.Point{{X: 72, Y: 96}, {X: 300, Y: 197, Millis: 120}}, false)
 	if err != nil {

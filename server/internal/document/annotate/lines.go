@@ -15,7 +15,8 @@ type LineStyle struct {
 	LineEndings [2]string // e.g. "OpenArrow"; "" or "None" for none
 }
 
-// ReadLineStyles returns the styles of a page's line and polygon annotations, by annotation index.
+// ReadLineStyles returns the styles of the line and polygon annotations on a page. The map key is the annotation's
+// index on the page.
 func ReadLineStyles(src io.ReadSeeker, page int) (out map[int]LineStyle, err error) {
 	defer func() {
 		if v := recover(); v != nil {

@@ -27,8 +27,9 @@ func (p *Pool) Annotate(ctx context.Context, file, outFile string, strokes []ann
 	return err
 }
 
-// annotateFile handles opAnnotate. A damaged file is first rebuilt from the pages that pdfium can read, and loses its
-// outline. A signed file is never rebuilt, because it would lose its signature.
+// annotateFile handles an opAnnotate request. If the file is damaged, annotateFile first rebuilds it from the pages
+// that pdfium can read; the rebuilt file has no outline. A signed file is never rebuilt, because that would remove the
+// signature.
 func (e *engine) annotateFile(req request) error {
 	e.close() // free pdfium's memory first
 	defer debug.FreeOSMemory()

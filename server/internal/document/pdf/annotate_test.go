@@ -144,7 +144,7 @@ func TestExportReadsBack(t *testing.T) {
 				t.Errorf("read back:\n got %+v\nwant %+v", got, want)
 			}
 			checkWithQPDF(t, out)
-			// A second export keeps the first one's annotations.
+			// Exporting an already annotated file keeps the annotations of the first export.
 			again := exportStrokes(t, p, out, want[:1])
 			if got := readStrokes(t, again); len(got) != len(want)+1 {
 				t.Errorf("%d strokes after a second export", len(got))
@@ -223,8 +223,9 @@ func renderWithPoppler(t testing.TB, path string) image.Image {
 	return img
 }
 
-// mismatchRatio returns the fraction of non-white pixels that differ by over 25 % from all neighbouring pixels in the
-// other image. This tolerates anti-aliasing and one-pixel shifts.
+// mismatchRatio compares two images and returns the fraction of non-white pixels that do not match. A pixel does not
+// match if it differs by over 25 % from all pixels around its position in the other image. This tolerates anti-aliasing
+// and one-pixel shifts.
 func mismatchRatio(a, b image.Image) float64 {
 	inked, bad := 0, 0
 	bounds := a.Bounds().Intersect(b.Bounds())
@@ -273,7 +274,8 @@ func matchesNeighbour(m image.Image, bounds image.Rectangle, x, y int, c [3]int)
 	return true
 }
 
-// The client, pdfium and Poppler differ in at most 0.5 % of the stroke pixels.
+// The client, pdfium and Poppler each draw the exported strokes. Their images differ in at most 0.5 % of the stroke
+// pixels.
 func TestExportLooksTheSameEverywhere(t *testing.T) {
 	p := newPool(t, nil)
 	const tolerance = 0.005

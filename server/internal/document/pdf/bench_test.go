@@ -11,8 +11,8 @@ import (
 
 const benchPages = 20
 
-// BenchmarkTextPage1600 renders and encodes text pages at 1,600 px, and reports the time as a ratio to pdftoppm's raw
-// and PNG output in the same run.
+// BenchmarkTextPage1600 renders and encodes text pages at 1,600 px. It also runs pdftoppm with raw output and with PNG
+// output, and reports the rendering time as a ratio to each pdftoppm time.
 func BenchmarkTextPage1600(b *testing.B) {
 	p, file := newPool(b, func(c *Config) { c.Workers = 1 }), textPDF(b, benchPages)
 	if _, err := p.Draw(b.Context(), file, benchPages, 1600, document.Rect{}); err != nil {
@@ -63,8 +63,8 @@ func BenchmarkTextOfPage(b *testing.B) {
 	}
 }
 
-// BenchmarkWorkerStart measures the first call after a worker was killed: starting with a warm cache and opening a
-// small file.
+// BenchmarkWorkerStart measures the first call after a worker process was killed. The time covers starting a new worker
+// with a warm cache and opening a small file.
 func BenchmarkWorkerStart(b *testing.B) {
 	file := textPDF(b, 1)
 	if _, err := newPool(b, nil).Inspect(b.Context(), file); err != nil { // fills the cache

@@ -19,8 +19,8 @@ const (
 	MaxTileSide   = 2_048  // px
 	maxPixels     = 24_000_000
 	maxSidePixels = 32_000 // px per side of a whole page; JPEG allows 65,535
-	// pdfium shifts a glyph by one pixel if it starts left of or above the bitmap. Tiles are rendered with a margin
-	// and then cropped, so that glyphs match at tile edges.
+	// pdfium shifts a glyph by one pixel if the glyph starts left of or above the bitmap. Each tile is therefore
+	// rendered with a margin and then cropped. A glyph on the edge between two tiles then lines up.
 	tileMargin = 64 // px
 )
 

@@ -12,19 +12,19 @@ import (
 )
 
 const (
-	// grayTolerance is the largest difference between the RGB channels of a pixel that counts as gray. Colour noise in
-	// a scan is below this value; a seal or signature is above it.
+	// grayTolerance is the largest difference between a pixel's RGB channels for which the pixel is treated as gray. In
+	// a scan, colour noise has a smaller difference, and a coloured seal or signature has a larger one.
 	grayTolerance = 20
 	// maxMidToneRatio is the fraction of mid-gray pixels above which a page counts as a photo. A photo looks bad with
 	// only 16 gray levels.
 	maxMidToneRatio = 0.25
-	// maxBytesPerPixel is the PNG size, in bytes per pixel, above which JPEG is also tried. A text page needs 0.03 and
-	// a noisy scan needs 0.3.
+	// maxBytesPerPixel is the PNG size, in bytes per pixel, above which JPEG encoding is also tried. The PNG of a text
+	// page has about 0.03 bytes per pixel, and that of a noisy scan has about 0.3.
 	maxBytesPerPixel = 0.08
 	jpegQuality      = 80
 )
 
-// nearestLevel maps an 8-bit value to the nearest of 16 levels.
+// nearestLevel is a lookup table that rounds an 8-bit colour channel value to one of 16 levels.
 var nearestLevel = func() (t [256]uint16) {
 	for v := range t {
 		t[v] = uint16((v*15 + 127) / 255)
@@ -86,8 +86,8 @@ func newPalette() *palette {
 	return p
 }
 
-// index returns the palette index of the nearest colour. It sets isFull if the palette would need more than 256
-// entries.
+// index returns the palette index of the colour closest to (r, g, b). It sets isFull if the palette would need more
+// than 256 entries.
 func (p *palette) index(r, g, b uint8) uint8 {
 	if max(r, g, b)-min(r, g, b) <= grayTolerance {
 		return uint8(nearestLevel[luma(r, g, b)])

@@ -31,8 +31,8 @@ type engine struct {
 	currentFile  *openFile
 }
 
-// openFile is an open document with its own pdfium instance. An instance never releases memory, so it is not reused
-// for another file.
+// openFile is an open document with a separate pdfium instance. A running instance never gives memory back to the
+// system, so each file gets a new instance.
 type openFile struct {
 	path                 string
 	stat                 os.FileInfo
@@ -50,8 +50,8 @@ func newEngine(ctx context.Context, set workerSettings) (*engine, error) {
 	e := &engine{settings: set, memoryBudget: memoryBudget{limitBytes: uint64(set.MemoryLimitBytes)}}
 	config := wazero.NewRuntimeConfig().
 		WithCoreFeatures(api.CoreFeaturesV2 | experimental.CoreFeaturesExceptionHandling)
-	// memoryBudget enforces the memory limit. With wazero's WithMemoryLimitPages, an allocation would fail before
-	// memoryBudget could record that the limit was reached.
+	// memoryBudget enforces the memory limit, so wazero's WithMemoryLimitPages option is not set. With that option, an
+	// allocation would fail before memoryBudget could record that the limit was reached.
 	if set.CacheDir != "" {
 		cache, err := wazero.NewCompilationCacheWithDir(set.CacheDir)
 		if err != nil {
@@ -162,8 +162,8 @@ func (e *engine) close() {
 	debug.FreeOSMemory()
 }
 
-// withOpenFile opens the file at path and runs do on it. If the pdfium instance crashes or runs out of memory, it is
-// discarded.
+// withOpenFile opens the file at path and passes it to the callback. If the pdfium instance crashes or runs out of
+// memory, withOpenFile discards the instance.
 func (e *engine) withOpenFile(path string, do func(*openFile) error) error {
 	o, err := e.ensureOpen(path)
 	if err != nil {

@@ -8,8 +8,9 @@ import (
 	"phonghop/assets/fonts"
 )
 
-// fallbackFonts returns metric-compatible substitutes for Times New Roman and Arial, under those names. pdfium also
-// takes missing glyphs of other fonts, such as Vietnamese letters, from Arial.
+// fallbackFonts returns a file system with metric-compatible substitutes for Times New Roman and Arial. The substitutes
+// are renamed to "Times New Roman" and "Arial". pdfium also uses Arial for glyphs that other fonts lack, such as
+// Vietnamese letters.
 func fallbackFonts() memFS {
 	out := memFS{}
 	for _, face := range []struct {
@@ -39,7 +40,8 @@ const (
 	sfntEntrySize  = 16
 )
 
-// renameFont returns a copy of a TrueType font with another name. The copy never leaves the worker's memory.
+// renameFont returns a copy of a TrueType font with the given family and style name. The copy exists only in the
+// worker's memory.
 func renameFont(font []byte, family, style string) []byte {
 	order := binary.BigEndian
 	out := slices.Clone(font)

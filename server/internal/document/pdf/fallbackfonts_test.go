@@ -56,7 +56,8 @@ func unembeddedFontPDF(t testing.TB, typeface, line string) string {
 	))
 }
 
-// Times fonts use their metric-compatible substitute; other fonts must not lose any letter.
+// A Times font that is not embedded in the PDF is drawn with its metric-compatible substitute. Text in any other
+// unembedded font must still show every letter.
 func TestUnembeddedFontsShowAllLetters(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)

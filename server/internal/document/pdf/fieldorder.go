@@ -28,8 +28,8 @@ func reorderFields(runs []*textRun) []*textRun {
 	return out
 }
 
-// readingOrderIndex returns the index in others at which p is inserted. That is after the nearest text run to the left
-// of p, or else after the nearest run above p, or else at the end.
+// readingOrderIndex returns the index at which p belongs in the given list of text runs. p goes after the closest run
+// to its left. If there is none, p goes after the closest run above it. If there is none either, p goes at the end.
 func (p *textRun) readingOrderIndex(others []*textRun) int {
 	left, above := -1, -1
 	farthest, lowest := math.Inf(-1), math.Inf(-1)

@@ -7,8 +7,8 @@ import (
 	"github.com/klippa-app/go-pdfium/structs"
 )
 
-// Only pdfium's form filler renders form fields, including the seals of digital signatures. It is used for rendering
-// only: document actions never run.
+// pdfium draws form fields, including the seals of digital signatures, only through its form-filling module. This
+// package uses that module only to draw the fields. Actions in the document never run.
 
 // initForm prepares the form fields of a page. It returns an empty handle if the page has no annotations.
 func (o *openFile) initForm(page requests.Page) (references.FPDF_FORMHANDLE, error) {
@@ -53,9 +53,9 @@ func noopFormCallbacks() structs.FPDF_FORMFILLINFO {
 // hiddenFlags are the annotation flags that hide an annotation on screen.
 const hiddenFlags = enums.FPDF_ANNOT_FLAG_INVISIBLE | enums.FPDF_ANNOT_FLAG_HIDDEN | enums.FPDF_ANNOT_FLAG_NOVIEW
 
-// flattenAnnotationText flattens fields, stamps and text notes into the page content, so that text extraction includes
-// them. Characters from index contentChars onwards come from annotations. If merged is true, the page was modified and must be
-// used only for text extraction.
+// flattenAnnotationText merges form fields, stamps and text notes into the page content, so that text extraction
+// includes them. Characters at index contentChars and later come from these annotations. If merged is true, the page
+// was modified and must be used only for text extraction.
 func (o *openFile) flattenAnnotationText(page requests.Page) (contentChars int, merged bool, err error) {
 	contentChars = maxChars
 	if _, err := o.initForm(page); err != nil { // generates missing appearances

@@ -10,8 +10,8 @@ import (
 
 func isRed(r, g, b uint32) bool { return r > 0xb000 && g < 0x3000 && b < 0x3000 }
 
-// signedPDF creates a document whose number and red seal are signature fields, plus one hidden field. catalog holds
-// the AcroForm entry.
+// signedPDF creates a PDF in which the document number and the red seal are signature fields. The PDF also has one
+// hidden field. The catalog argument contains the AcroForm entry.
 func signedPDF(t testing.TB, page, catalog string) string {
 	t.Helper()
 	const look = "/Type/XObject/Subtype/Form/BBox[0 0 80 20]/Resources<</Font<</F 5 0 R>>>>"

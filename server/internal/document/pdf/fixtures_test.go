@@ -29,8 +29,8 @@ func stream(dict, data string) string {
 	return fmt.Sprintf("<<%s/Length %d>>\nstream\n%s\nendstream", dict, len(data), data)
 }
 
-// onePagePDF builds a one-page PDF from page dictionary entries and content. Font /F is Helvetica, with codes A, B,
-// C... mapped to the given runes.
+// onePagePDF builds a one-page PDF from page dictionary entries and a content stream. The page's font /F is Helvetica.
+// Its character codes A, B, C and so on stand for the given runes.
 func onePagePDF(page, content string, runes ...rune) []byte {
 	var cmap strings.Builder
 	fmt.Fprintf(&cmap, "/CIDInit /ProcSet findresource begin 12 dict begin begincmap /CMapName /X def /CMapType 2 def 1 begincodespacerange <00> <FF> endcodespacerange %d beginbfchar\n", len(runes))

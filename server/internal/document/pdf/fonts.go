@@ -9,8 +9,8 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// detectLineFonts sets Bold and LegacyEncoded on each line from a few sample glyphs. Querying every glyph would double the
-// extraction time.
+// detectLineFonts sets the Bold and LegacyEncoded fields of each line. It checks the fonts of only a few glyphs per
+// line, because checking every glyph would double the extraction time.
 func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []document.Line, samples [][]int) error {
 	for i := range lines {
 		bold, legacy := true, false

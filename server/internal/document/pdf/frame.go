@@ -11,8 +11,8 @@ import (
 	"phonghop/server/internal/document/annotate"
 )
 
-// A frame is two big-endian 32-bit lengths, a JSON header and a raw body. Both ends are the same binary, so the
-// protocol has no version.
+// The server and its workers exchange messages called frames. A frame consists of two big-endian 32-bit lengths, a JSON
+// header and a raw body. The server and the workers run the same binary, so the protocol needs no version number.
 const (
 	maxHeaderBytes = 16 << 20
 	maxBodyBytes   = 64 << 20
@@ -54,7 +54,8 @@ type request struct {
 	TrustedCADir string `json:"authorities,omitempty"` // directory of trusted CA certificates
 }
 
-// response is a worker's reply. The first one has only Ready set, and is sent once pdfium is compiled.
+// response is a message from a worker to the server. A worker sends its first response after it has compiled pdfium,
+// with only Ready set.
 type response struct {
 	Ready   bool           `json:"ready,omitempty"`
 	Code    document.Code  `json:"code,omitempty"`    // set for a document.Refusal

@@ -148,8 +148,8 @@ type glyph struct {
 	slant                      *slantedBox // nil for horizontal or vertical text
 }
 
-// readGlyphs reads the characters of a page. It treats the spaces and line breaks that pdfium generates only as hints,
-// because pdfium splits words wrongly in files that position each character separately.
+// readGlyphs reads the characters of a page. The spaces and line breaks that pdfium generates are treated only as
+// hints. They are unreliable: if a file positions each character separately, pdfium splits words in the wrong places.
 func (o *openFile) readGlyphs(page references.FPDF_TEXTPAGE, transform pageTransform) (glyphs []glyph, truncated bool, err error) {
 	count, err := o.pdfium.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: page})
 	if err != nil {
@@ -224,7 +224,7 @@ func (o *openFile) readCharBox(page references.FPDF_TEXTPAGE, i int, transform p
 			return box, nil
 		}
 	}
-	// The font has no metrics, so use the outline's bounds.
+	// The font has no metrics, so use the bounding box of the glyph's outline.
 	ink, err := o.pdfium.FPDFText_GetCharBox(&requests.FPDFText_GetCharBox{TextPage: page, Index: i})
 	if isWasmTrap(err) {
 		return rect{}, err

@@ -12,11 +12,13 @@ const (
 	pdfHeaderPrefix = "%PDF"
 	// maxHeaderOffset is how many bytes pdfium, like most readers, searches for the header.
 	maxHeaderOffset = 1024
-	// maxLeadingSpace is how many bytes of white space are skipped before the header. Some web applications add them.
+	// maxLeadingSpace is the maximum number of white space bytes that are skipped before the PDF header. Some web
+	// applications add white space at the start of a file.
 	maxLeadingSpace = 1 << 20
 )
 
-// missingHeaderPattern matches a PDF that lost its first line: it starts with the binary comment and an object.
+// missingHeaderPattern matches a PDF whose first line, the "%PDF" header, is missing. Such a file starts with the usual
+// comment of binary bytes, followed by an object.
 var missingHeaderPattern = regexp.MustCompile(`^%[^\r\n]{3,}(\s+|%[^\r\n]*)+\d+\s+\d+\s+obj\b`)
 
 // normalizeHeader returns a view of f, and its size, with the PDF header where pdfium expects it. It refuses files
@@ -45,7 +47,8 @@ func normalizeHeader(f io.ReaderAt, size int64) (io.ReaderAt, int64, error) {
 	return nil, 0, document.Refuse(document.CodeNotPDF, "no PDF header in the first %d bytes, nor behind blanks", maxHeaderOffset)
 }
 
-// headerOverlay overwrites the leading comment with a PDF header, so that all object offsets stay valid.
+// headerOverlay reads a file as if a PDF header replaced the comment at its start. It overwrites bytes instead of
+// inserting them, so all object offsets stay valid.
 type headerOverlay struct{ io.ReaderAt }
 
 // ReadAt implements io.ReaderAt.

@@ -76,7 +76,8 @@ func TestInspectRefusals(t *testing.T) {
 	}
 }
 
-// Other viewers open files whose header is missing or follows white space.
+// A PDF is accepted even if its header is missing or comes after white space, because common PDF viewers open such
+// files.
 func TestMissingOrIndentedHeaderIsAccepted(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
@@ -164,7 +165,7 @@ func TestCyclicOutlineTerminates(t *testing.T) {
 	}
 }
 
-// A truncated file is refused or read, and the worker survives.
+// A truncated PDF may be either refused or read, but it must not crash the worker process.
 func TestTruncatedFileDoesNotKillWorker(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)

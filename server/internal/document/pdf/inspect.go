@@ -11,7 +11,7 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// a4Size is the placeholder size of an unreadable page that precedes readable ones.
+// a4Size is the size reported for a page that cannot be read, if readable pages follow that page.
 var a4Size = document.Size{W: 595.28, H: 841.89}
 
 // inspect reads page sizes, title, permissions and outline. It skips damaged metadata, and refuses a document with no
@@ -79,7 +79,8 @@ type outlineWalk struct {
 	entries   []document.OutlineEntry
 }
 
-// addChildren adds the entries below parent. The entry and depth limits stop cycles in damaged outlines.
+// addChildren adds the outline entries below parent. Limits on the number of entries and on the depth prevent an
+// endless loop if a damaged outline has a cycle.
 func (w *outlineWalk) addChildren(parent *references.FPDF_BOOKMARK, level int) error {
 	if level >= document.MaxOutlineLevel {
 		return nil

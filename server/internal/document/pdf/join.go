@@ -38,7 +38,7 @@ func joinRunsOnce(runs []*textRun) []*textRun {
 	return out
 }
 
-// findJoinTarget returns the earlier run that p belongs to, or nil.
+// findJoinTarget returns the earlier text run that p should be merged into, or nil if there is none.
 func findJoinTarget(earlier []*textRun, p *textRun) *textRun {
 	best, bestGap := (*textRun)(nil), math.Inf(1)
 	for i := len(earlier) - 1; i >= 0 && i >= len(earlier)-maxRunsSearchedForJoin; i-- {
@@ -82,10 +82,10 @@ func (g lineGlyph) middle() float64 { return (g.u0 + g.u1) / 2 }
 
 func compareByMiddle(a, b lineGlyph) int { return cmp.Compare(a.middle(), b.middle()) }
 
-// isSorted reports whether the file order of the glyphs matches their position.
+// isSorted reports whether the run's glyphs are stored in the order in which they appear along the line.
 func (p *textRun) isSorted() bool { return slices.IsSortedFunc(p.glyphs, compareByMiddle) }
 
-// merge adds the glyphs of other in position order.
+// merge adds the glyphs of the given run to p, ordered by their position along the line.
 func (p *textRun) merge(other *textRun) {
 	behind := other.u0 >= p.lastGlyph().middle()
 	sorted := p.isSorted() && other.isSorted()
@@ -131,8 +131,9 @@ func (g lineGlyph) spacePosition() (u, v float64) {
 	return at.u0, at.v0
 }
 
-// isRightAfterPoint reports whether the glyph is directly after the point (u, v) on the page. File order is not
-// enough: in the file, a space at the end of a line comes directly before the next line.
+// isRightAfterPoint reports whether the glyph is directly after the point (u, v) on the page. It compares positions
+// because the order in the file can mislead: a space at the end of one line is stored directly before the first glyph
+// of the next line.
 func (g lineGlyph) isRightAfterPoint(u, v float64) bool {
 	return u < g.u0 && g.u0-u < maxGapWithinLine*(g.v1-g.v0) && v > g.v0 && v < g.v1
 }

@@ -32,8 +32,8 @@ const (
 	classGlyph
 )
 
-// classify returns the character class of a UTF-16 or UTF-32 code unit. high holds the first half of a surrogate pair
-// between calls.
+// classify returns the character class of a UTF-16 or UTF-32 code unit. Between calls, it stores the first half of a
+// surrogate pair in *high.
 func classify(r rune, high *rune) (charClass, rune) {
 	before := *high
 	*high = 0
@@ -158,13 +158,13 @@ func continuesRun(last, next lineGlyph) bool {
 	return gap >= -maxKerningOverlap*height && gap <= maxGapWithinLine*height
 }
 
-// isLigature reports whether two characters are drawn as one.
+// isLigature reports whether two consecutive characters are drawn as a single glyph, such as "fi".
 func isLigature(last, next lineGlyph) bool {
 	return last.box == next.box && last.index+1 == next.index
 }
 
-// gapBetweenGlyphs is the gap between two glyphs in reading direction, which is mirrored for scripts written from
-// right to left.
+// gapBetweenGlyphs returns the distance between two glyphs in reading direction. For scripts written from right to
+// left, the distance is measured from right to left.
 func gapBetweenGlyphs(last, next lineGlyph) float64 {
 	if unicode.In(next.char, unicode.Hebrew, unicode.Arabic) && unicode.In(last.char, unicode.Hebrew, unicode.Arabic) {
 		return last.u0 - next.u1

@@ -23,7 +23,8 @@ const maxLineWidth = 100
 
 func (l linePath) width() float64 { return min(max(l.Width, 0), maxLineWidth) }
 
-// arrowSize returns the length of an arrowhead, which the PDF standard leaves to the viewer.
+// arrowSize returns the length of an arrowhead. The PDF standard does not define this length, so each viewer chooses
+// one.
 func (l linePath) arrowSize() float64 { return 4 + 5*l.width() }
 
 // padding returns how far the drawing can extend beyond its points.
@@ -59,8 +60,8 @@ func (s vec) rotated(degrees float64) vec {
 	return vec{s.x*cos - s.y*sin, s.x*sin + s.y*cos}
 }
 
-// lineEnding returns the operators for a line ending (ISO 32000-1, table 176). back is where the line must stop so
-// that it does not show inside the ending.
+// lineEnding returns the PDF operators that draw a line ending, such as an arrowhead (ISO 32000-1, table 176). The
+// second result tells where the line must stop, so that the line is not visible inside the ending.
 func (l linePath) lineEnding(endingName string, at, from vec) (drawn string, back vec) {
 	long := math.Hypot(at.x-from.x, at.y-from.y)
 	if long == 0 {
@@ -94,7 +95,7 @@ func (l linePath) lineEnding(endingName string, at, from vec) (drawn string, bac
 	return "", at
 }
 
-// regularPolygon returns evenly spaced corners on a circle of the given radius around at.
+// regularPolygon returns the corners of a regular polygon with the given centre (at) and radius.
 func regularPolygon(at, first vec, radius float64, corners int) []vec {
 	out := make([]vec, corners)
 	for i := range out {

@@ -98,8 +98,8 @@ func (o *openFile) destinationPage(dest references.FPDF_DEST) (int, error) {
 	return at.Index + 1, nil
 }
 
-// ignoreUnlessWasmTrap returns err if it is a WebAssembly trap (a crash of pdfium). It returns nil for other errors,
-// which a damaged file causes.
+// ignoreUnlessWasmTrap returns err if it is a WebAssembly trap (a crash of pdfium). Any other error only means that the
+// file is damaged, so the function returns nil for it.
 func ignoreUnlessWasmTrap(err error) error {
 	if isWasmTrap(err) {
 		return err

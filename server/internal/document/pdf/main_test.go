@@ -36,11 +36,12 @@ func TestMain(m *testing.M) {
 	os.Exit(code)
 }
 
-// workerCommand returns the command for test workers; nil means the test binary.
+// workerCommand returns the command that starts a worker process in tests. A nil command means that the test binary
+// acts as the worker.
 var workerCommand func() ([]string, error)
 
-// buildWorkerWithoutRace builds a separate worker binary if the tests run with the race detector, because a worker with
-// the detector takes seconds to start. The tests of other packages still run workers with the detector.
+// buildWorkerWithoutRace builds a worker binary without the race detector, if the tests run with the detector. A worker
+// that has the detector takes seconds to start. The tests of other packages still run workers with the detector.
 func buildWorkerWithoutRace(folder string) ([]string, error) {
 	info, _ := debug.ReadBuildInfo()
 	if info == nil || !slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
@@ -108,8 +109,8 @@ func textPDF(t testing.TB, pages int) string {
 	return path
 }
 
-// corpusFiles returns the PDF files of the folder named by PHONGHOP_CORPUS, or of a folder beside the repository, or
-// skips the test.
+// corpusFiles returns the sample PDF files in the directory that the environment variable PHONGHOP_CORPUS specifies.
+// The default is a directory beside the repository. If there are no files, it skips the test.
 func corpusFiles(t testing.TB) []string {
 	t.Helper()
 	dir := os.Getenv("PHONGHOP_CORPUS")

@@ -8,8 +8,9 @@ import (
 
 const wasmPageSize = 64 << 10
 
-// memoryBudget allocates pdfium's WebAssembly memory up to a limit, and records whether the limit was reached. A failed
-// allocation causes a crash or an incomplete image, which would otherwise look like a damaged file.
+// memoryBudget allocates pdfium's WebAssembly memory up to a limit, and records whether the limit was reached. When an
+// allocation fails, pdfium crashes or draws an incomplete image. Without this record, the worker would wrongly report
+// the file as damaged.
 type memoryBudget struct {
 	limitBytes uint64
 	limitHit   bool

@@ -8,8 +8,8 @@ import (
 	"github.com/tetratelabs/wazero/experimental"
 )
 
-// linearMemory maps address space for the whole limit at once, so it grows without copying. The OS commits only
-// touched pages, and gets all of them back on Free.
+// linearMemory is WebAssembly memory that grows without copying, because it reserves address space for its maximum size
+// in advance. The OS allocates physical memory only for the pages that are used. Free returns all pages to the OS.
 type linearMemory struct {
 	budget *memoryBudget
 	mem    []byte

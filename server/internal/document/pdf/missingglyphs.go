@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	// glyphCheckTimeout limits the search for missing glyphs, because the uploader waits for it. Most documents take a
-	// second.
+	// glyphCheckTimeout limits how long a document is searched for missing glyphs, because the user who uploads the
+	// document waits for the result. The search takes about a second for most documents.
 	glyphCheckTimeout = 5 * time.Second
 	// maxFormXObjectDepth limits how deeply nested form XObjects are searched.
 	maxFormXObjectDepth = 4
@@ -132,7 +132,8 @@ func (o *openFile) unembeddedFontName(text references.FPDF_PAGEOBJECT) (string, 
 	return name.BaseFontName, nil
 }
 
-// pageHasMissingGlyphs reports whether the page uses one of the named fonts for a letter that the fallback font lacks.
+// pageHasMissingGlyphs reports whether the page has a letter that cannot be drawn. Such a letter uses a font from the
+// given set of unembedded fonts, and is missing from the fallback font.
 func (o *openFile) pageHasMissingGlyphs(page requests.Page, named map[string]bool) (missing bool, err error) {
 	loaded, err := o.pdfium.FPDFText_LoadPage(&requests.FPDFText_LoadPage{Page: page})
 	if err != nil {

@@ -16,10 +16,11 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// The corner colours of an upright image, in reading order.
+// cornerColors lists the colours of the upright test image's corners: top left, top right, bottom left and bottom
+// right.
 var cornerColors = [4]color.RGBA{{220, 30, 30, 255}, {30, 170, 30, 255}, {30, 30, 220, 255}, {20, 20, 20, 255}}
 
-// orientedImage returns the test image as stored for EXIF orientation 1 to 8.
+// orientedImage returns the test image as a camera would store it with the given EXIF orientation (1 to 8).
 func orientedImage(orientation, w, h int) *image.RGBA {
 	size := image.Rect(0, 0, w, h)
 	if orientation >= 5 {
@@ -165,7 +166,8 @@ func asTIFF(pages ...tiffPage) []byte {
 	return out
 }
 
-// Pages are uncompressed, or JPEG strips with shared tables. A thumbnail is not a page.
+// The pages of a TIFF file are converted both when they are uncompressed and when they are JPEG strips with shared
+// tables. A thumbnail in the file does not become a page.
 func TestMultiPageTIFF(t *testing.T) {
 	const w, h = 800, 1120
 	whole := orientedImage(1, w, h)

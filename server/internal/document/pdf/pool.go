@@ -26,7 +26,7 @@ type Config struct {
 	// Workers is the number of processes. Default 2.
 	Workers int
 	// MemoryLimitBytes limits pdfium's memory per document, in bytes. On Linux, a worker is killed if its resident
-	// memory grows by 256 MiB more than this. Default 512 MiB, at most 3 GiB.
+	// memory grows by more than MemoryLimitBytes plus 256 MiB. The default is 512 MiB and the maximum is 3 GiB.
 	MemoryLimitBytes int64
 	// TrustedCADir is the directory of CA certificates trusted for signatures. It need not exist.
 	TrustedCADir string
@@ -70,7 +70,8 @@ func (c Config) withDefaults() (Config, error) {
 	return c, nil
 }
 
-// memoryOverhead is the memory allowed beyond pdfium's own, in bytes. Encoding holds two copies of the pixels.
+// memoryOverhead is how many bytes a worker may use in addition to pdfium's memory limit. The worker needs them to
+// encode an image, which takes two copies of the pixels.
 const memoryOverhead = 256 << 20
 
 // Pool renders and reads PDF files in worker processes. It implements document.Renderer and is safe for concurrent
@@ -91,7 +92,8 @@ type Pool struct {
 	waiters []*slotWaiter
 }
 
-// workerSlot holds one worker. Its fields are owned by the goroutine that acquired it.
+// workerSlot is a place in the pool for one worker process. Only the goroutine that acquired the slot may use its
+// fields.
 type workerSlot struct {
 	process  *workerProcess // nil: not running
 	file     string         // the file that the worker has open
@@ -221,8 +223,8 @@ func (p *Pool) call(ctx context.Context, req request) (response, []byte, error) 
 	}
 }
 
-// run sends a request to the worker in slot s. If the worker dies, run retries once, because the cause may be unrelated
-// to the file.
+// run sends a request to the worker in slot s. If the worker dies, run retries once with a new worker, because the file
+// may not have caused the crash.
 func (p *Pool) run(s *workerSlot, req request) (response, []byte, error) {
 	var res response
 	var body []byte
@@ -252,7 +254,8 @@ func (p *Pool) run(s *workerSlot, req request) (response, []byte, error) {
 	return res, body, nil
 }
 
-// workerError converts a worker error that the document did not cause. It preserves fs.ErrNotExist across the pipe.
+// workerError converts a worker's error text to an error, for failures that the document did not cause. If the worker
+// reported a missing file, the result matches fs.ErrNotExist.
 func (p *Pool) workerError(req request, text string) error {
 	if _, err := os.Stat(req.File); errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("PDF worker: %w", err)
@@ -305,7 +308,8 @@ func (p *Pool) startWorker(s *workerSlot) error {
 	set := workerSettings{CacheDir: p.config.CacheDir, MemoryLimitBytes: p.config.MemoryLimitBytes, MaxPages: p.config.MaxPages}
 	if err := started.sendSettings(set, p.limitsWithTimeout(p.config.StartTimeout)); err != nil {
 		p.setProcess(s, nil)
-		// The error is not wrapped, because callers treat errWorkerDied and similar errors as a fault of the document.
+		// Do not wrap err. If callers found errWorkerDied or a similar error in the chain, they would blame the
+		// document for this startup failure.
 		return errors.New("start a PDF worker: " + err.Error() + ": " + started.stderr.String())
 	}
 	return nil

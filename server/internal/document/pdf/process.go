@@ -11,7 +11,8 @@ import (
 	"time"
 )
 
-// Reasons why a worker ended. errWorkerDied means that the pool did not kill it.
+// These errors tell why a worker process ended. errWorkerDied means that the worker exited without being killed by the
+// pool.
 var (
 	errTimeout    = errors.New("time limit exceeded")
 	errMemory     = errors.New("memory limit exceeded")
@@ -34,7 +35,7 @@ type processLimits struct {
 	pollInterval     time.Duration
 }
 
-// startWorkerProcess starts a worker process. Call prepare before sending requests.
+// startWorkerProcess starts a worker process. The caller must call sendSettings before it sends any request.
 func startWorkerProcess(command []string) (*workerProcess, error) {
 	p := &workerProcess{cmd: exec.Command(command[0], command[1:]...)} //nolint:gosec,noctx // runs our own binary, which outlives the call
 	p.cmd.Env = environment()
@@ -141,7 +142,8 @@ type watchdog struct {
 	killReason error
 }
 
-// stop stops the watchdog and returns why it killed the process, or nil.
+// stop stops the watchdog. It returns the reason why the watchdog killed the worker process, or nil if the process was
+// not killed.
 func (g *watchdog) stop() error {
 	close(g.done)
 	g.wg.Wait()

@@ -18,8 +18,8 @@ const (
 	maxUpscaleFactor = 2
 )
 
-// maxUsefulWidth returns the largest width in pixels worth rendering: twice the image resolution for a scan, and
-// MaxWidth otherwise. It is at least protocol.TileWidthXL.
+// maxUsefulWidth returns the largest width in pixels at which a page is worth rendering. For a scanned page, this is
+// twice the resolution of its image. For other pages, it is MaxWidth. The result is at least protocol.TileWidthXL.
 func (o *openFile) maxUsefulWidth(number int, size document.Size) (int, error) {
 	if w, ok := o.maxWidthByPage[number]; ok {
 		return w, nil
@@ -39,8 +39,8 @@ func (o *openFile) maxUsefulWidth(number int, size document.Size) (int, error) {
 	return w, nil
 }
 
-// maxImageDensity returns the highest image resolution on a page in pixels per point, or 0 if the page has other
-// visible content.
+// maxImageDensity returns the highest resolution of the images on a page, in pixels per point. It returns 0 if the page
+// has visible content that is not an image.
 func (o *openFile) maxImageDensity(number int) (float64, error) {
 	page, err := o.pageRef(number)
 	if err != nil {
@@ -69,7 +69,8 @@ func (o *openFile) maxImageDensity(number int) (float64, error) {
 	return maxDensity, nil
 }
 
-// imageDensity returns an image's pixels per point, or 0 for invisible text. other is true for any other object.
+// imageDensity returns the resolution of an image object in pixels per point. For invisible text, it returns 0. The
+// boolean result is true if the object is neither an image nor invisible text.
 func (o *openFile) imageDensity(object references.FPDF_PAGEOBJECT) (density float64, other bool, err error) {
 	kind, err := o.pdfium.FPDFPageObj_GetType(&requests.FPDFPageObj_GetType{PageObject: object})
 	if err != nil {

@@ -33,7 +33,8 @@ func surveyDrawingPDF(t testing.TB, width, height float64, parcels int) string {
 	return onePageFile(t, fmt.Sprintf("/MediaBox[0 0 %g %g]", width, height), out.String())
 }
 
-// The page is a narrow strip with the width of A0. It is small enough to be rendered as one image for comparison.
+// The test page is a narrow strip as wide as an A0 sheet. It is small enough to be rendered as one image, which the
+// test compares with the tiles.
 func TestHighResolutionTilesMatchWholePage(t *testing.T) {
 	t.Parallel()
 	p, file := newPool(t, nil), surveyDrawingPDF(t, a0Width, 60, 400)
@@ -56,8 +57,9 @@ func TestHighResolutionTilesMatchWholePage(t *testing.T) {
 	}
 }
 
-// compareTileWithPage returns the largest pixel difference (0 to 255) and the fraction of pixels that differ. pdfium
-// rounds positions to 1/256 px from the bitmap's corner, so an edge pixel can be one gray level off.
+// compareTileWithPage compares a tile with the matching area of the whole page. It returns the largest pixel difference
+// (0 to 255) and the fraction of pixels that differ. pdfium rounds positions to 1/256 px from the bitmap's corner, so a
+// pixel at the edge of a shape can differ by one gray level.
 func compareTileWithPage(part, whole image.Image, tile document.Rect) (maxDiff int, diffRatio float64) {
 	other := 0
 	for y := range tile.H {
@@ -90,7 +92,8 @@ func scannedPagePDF(t testing.TB, width, height float64, pixels int, extra strin
 	))
 }
 
-// A scan is rendered at up to twice its resolution, unless it also has visible text or lines.
+// A scanned page is rendered at no more than twice the resolution of its image. This limit does not apply if the page
+// also has visible text or lines.
 func TestScanResolutionLimit(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
@@ -122,7 +125,8 @@ func TestScanResolutionLimit(t *testing.T) {
 	}
 }
 
-// BenchmarkDrawingTile renders tiles of a dense A0 drawing, as a ratio to the lowest zoom level in the same run.
+// BenchmarkDrawingTile renders tiles of a dense A0 drawing at several zoom levels. It reports each time as a ratio to
+// the time for the lowest zoom level.
 func BenchmarkDrawingTile(b *testing.B) {
 	p, file := newPool(b, func(c *Config) { c.Workers = 1 }), surveyDrawingPDF(b, a0Width, a0Height, 20_000)
 	per := func(width, tiles int) time.Duration {

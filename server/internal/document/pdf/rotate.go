@@ -16,9 +16,10 @@ import (
 	"phonghop/server/internal/document/annotate"
 )
 
-// Rotate writes a copy of file to outFile, overwriting it, with the given 1-based pages (all, if empty) rotated clockwise
-// by a multiple of 90 degrees. Only the pages' /Rotate entries change. It uses pdfium, so it accepts the files that
-// can be rendered. It returns a *document.Refusal if the file cannot be rewritten.
+// Rotate writes a copy of file to outFile, with the given pages rotated clockwise by a multiple of 90 degrees. Page
+// numbers start at 1, and an empty list means all pages. An existing outFile is overwritten. Only the pages' /Rotate
+// entries change. Rotate uses pdfium, so it accepts any file that can be rendered. It returns a *document.Refusal if
+// the file cannot be rewritten.
 func (p *Pool) Rotate(ctx context.Context, file, outFile string, pages []int, degrees int) error {
 	outFile, err := filepath.Abs(outFile)
 	if err != nil {

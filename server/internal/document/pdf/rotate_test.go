@@ -10,7 +10,8 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// Rotation swaps the page's sides and moves the word boxes; four rotations restore the page.
+// Rotating a page by 90 degrees swaps its width and height and moves the bounding boxes of its words. Four such
+// rotations restore the original page.
 func TestRotate(t *testing.T) {
 	p := newPool(t, nil)
 	file := textPDF(t, 3)
@@ -56,7 +57,7 @@ func TestRotate(t *testing.T) {
 	if _, info := turn(file, nil, 270); info.PageSizes[0].W != before.PageSizes[0].H || info.PageSizes[2].W != before.PageSizes[2].H {
 		t.Errorf("after rotating all pages: %v", info.PageSizes)
 	}
-	// The worker must not reuse the rotated pages for the original file.
+	// The worker rotated the pages in its memory. A later request for the original file must still see unrotated pages.
 	if again, err := p.Inspect(testContext(t), file); err != nil || again.PageSizes[1] != before.PageSizes[1] {
 		t.Errorf("the file itself is %v now, %v", again.PageSizes, err)
 	}

@@ -6,11 +6,11 @@ import (
 	"time"
 )
 
-// maxWaiterSkips limits how often a waiting call is skipped in favour of later calls whose file a worker already has
-// open.
+// maxWaiterSkips limits how many times later calls may overtake a call that waits for a worker. A later call goes first
+// if the free worker already has that call's file open.
 const maxWaiterSkips = 8
 
-// acquire returns a slot for file, waiting if all are busy, and adds the call to p.calls.
+// acquire reserves a worker slot for a call on file, and waits if all slots are busy. It also adds the call to p.calls.
 func (p *Pool) acquire(ctx context.Context, file string) (*workerSlot, error) {
 	p.mu.Lock()
 	if p.closed {
@@ -99,7 +99,8 @@ func (p *Pool) release(s *workerSlot) {
 	w.grantedSlot <- s
 }
 
-// stopIdleWorkers stops idle workers, because each holds a document in memory and its file open.
+// stopIdleWorkers stops the worker processes that are idle. Even an idle worker keeps a document in memory and keeps
+// the document's file open.
 func (p *Pool) stopIdleWorkers() {
 	tick := time.NewTicker(max(p.config.IdleTimeout/2, time.Millisecond))
 	defer tick.Stop()

@@ -13,8 +13,8 @@ import (
 	"phonghop/server/internal/document/annotate"
 )
 
-// addShapeAppearances generates appearance streams for line and polygon annotations that have none. pdfium does this
-// only for other types.
+// addShapeAppearances generates appearance streams for line and polygon annotations that have none. pdfium generates
+// missing appearance streams for other annotation types, but not for lines and polygons.
 func (o *openFile) addShapeAppearances(page requests.Page) error {
 	number := page.ByIndex.Index
 	if o.pagesWithShapesAdded[number] {
@@ -47,8 +47,8 @@ func (o *openFile) addShapeAppearances(page requests.Page) error {
 	return nil
 }
 
-// maxLineStyleFileSize is the largest file, in bytes, that is parsed again for line widths and endings, which pdfium
-// does not expose.
+// maxLineStyleFileSize is the size in bytes of the largest file whose line widths and line endings are read. pdfium
+// does not expose these values, so reading them means parsing the file a second time.
 const maxLineStyleFileSize = 64 << 20
 
 // readLineStyles returns the line styles of a page by annotation index, or nil if they cannot be read.

@@ -10,7 +10,8 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// stubArg makes the test binary act as a worker that misbehaves according to the file name.
+// stubArg is the command-line argument that makes the test binary act as a faulty worker. The file name in each request
+// selects how the worker fails.
 const stubArg = "stub-worker"
 
 func stubWorker() int {

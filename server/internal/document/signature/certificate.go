@@ -14,7 +14,8 @@ import (
 	"github.com/pdfcpu/pdfcpu/pkg/pdfcpu/types"
 )
 
-// signerCert is a signer's certificate, with the other embedded certificates and the signed signing time.
+// signerCert contains a signer's certificate, the other certificates embedded in the signature, and the signing time
+// that the signature covers.
 type signerCert struct {
 	*x509.Certificate
 	otherCerts []*x509.Certificate
@@ -98,8 +99,8 @@ func LoadTrustedCAs(folder fs.FS) *x509.CertPool {
 		if err != nil {
 			continue
 		}
-		// Some programs append a newline. Use the ASN.1 length instead of trimming whitespace, because DER can end in
-		// any byte.
+		// Some programs append a newline to a DER certificate. Find the certificate's end from its ASN.1 length.
+		// Trimming white space is unsafe, because the last byte of DER data can have any value.
 		var der asn1.RawValue
 		if _, err := asn1.Unmarshal(data, &der); err == nil {
 			if one, err := x509.ParseCertificate(der.FullBytes); err == nil {

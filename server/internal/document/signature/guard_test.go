@@ -8,8 +8,8 @@ import (
 	"phonghop/server/internal/document/signature/signaturetest"
 )
 
-// An object in the page tree, or one that covers a page, is a change even if it claims to be a signature field. All
-// added fields here are unsigned.
+// An object added after signing counts as a change if it is in the page tree or covers a page. This is true even if the
+// object is declared as a signature field. All fields that this test adds are unsigned.
 func TestFakeSignatureFieldCannotHideChanges(t *testing.T) {
 	root := signaturetest.NewCA(t, "CA")
 	an := root.Issue(t, "An", "", 2024, 2029)

@@ -32,8 +32,8 @@ type signatureField struct {
 	coveredArea         float64    // of the largest widget, in square points; 0 if invisible
 }
 
-// maxSealArea is the area that a later signature may cover, in square points: an eighth of A4. A larger or unsigned
-// widget could hide signed content.
+// maxSealArea is the largest page area, in square points, that the seal of a later signature may cover. It is an eighth
+// of an A4 page. A larger seal, or a widget without a signature, could hide content that was signed earlier.
 const maxSealArea = 595 * 842 / 8
 
 // isHarmless reports whether adding this field leaves earlier signatures valid.
@@ -125,7 +125,8 @@ func (r *revision) collectFields(list types.Object, kind types.Object, seen map[
 	}
 }
 
-// isFieldOrWidget reports whether d is only a field or a widget. A page object could claim to be a field.
+// isFieldOrWidget reports whether d is a form field or a widget and nothing else. In a forged file, a page object could
+// also be listed as a field.
 func isFieldOrWidget(d types.Dict) bool {
 	kind, subtype := d["Type"], d["Subtype"]
 	return d != nil && (kind == nil || kind == types.Name("Annot")) && (subtype == nil || subtype == types.Name("Widget"))
@@ -185,11 +186,12 @@ func (r *revision) signedFields() map[int]bool {
 	return out
 }
 
-// objectHashes maps object numbers to hashes for all visible content of a revision. The root has number 0.
+// objectHashes maps each PDF object number to the hash of that object. It covers all visible content of one revision of
+// the file. The root object has number 0.
 type objectHashes map[int][sha256.Size]byte
 
-// harmlessAdditions returns the object numbers of the added signature fields that leave earlier signatures valid.
-// Fields in signedBefore are not included.
+// harmlessAdditions returns the object numbers of the newly added signature fields that do not invalidate earlier
+// signatures. It omits the fields in signedBefore, which were already signed.
 func (r *revision) harmlessAdditions(signedBefore map[int]bool) map[int]bool {
 	out := map[int]bool{}
 	for number, f := range r.fieldsByObjectNumber {
@@ -344,8 +346,8 @@ func (w *objectHasher) printf(format string, args ...any) {
 	_, _ = fmt.Fprintf(w.hash, format+"\n", args...)
 }
 
-// compareRevisions compares each signed revision with the next, up to the current file. The returned function gives
-// the final state of a signature.
+// compareRevisions checks whether the file changed after each signature. It compares each signed revision with the next
+// one, and the last with the current file. The returned function gives the resulting state of a signature.
 func compareRevisions(file io.ReaderAt, size int64, all []*foundSignature) (func(*foundSignature) document.SignatureState, error) {
 	var ends []int64
 	for _, s := range all {
@@ -390,9 +392,9 @@ func compareRevisions(file io.ReaderAt, size int64, all []*foundSignature) (func
 	}, nil
 }
 
-// isUnchanged reports whether current has the same content as the revision that ends at byte offset earlier. The
-// allowed additions depend on current, so the earlier revision is parsed again. Keeping it parsed would double the
-// memory use.
+// isUnchanged reports whether the current revision has the same content as an earlier revision, which ends at the given
+// byte offset. Which additions are allowed depends on the current revision, so the earlier revision must be parsed
+// again. Keeping both revisions parsed would double the memory use.
 func isUnchanged(file io.ReaderAt, earlier int64, current *revision, signedBefore map[int]bool) (bool, error) {
 	excluded := current.harmlessAdditions(signedBefore)
 	after, err := current.hashObjects(signedBefore, excluded)

@@ -24,8 +24,8 @@ import (
 // MaxBytes is the size of the largest file that is verified.
 const MaxBytes = 100 << 20
 
-// noDeadline is the context that pdfcpu gets. It needs no deadline, because the server kills a worker process that
-// takes too long.
+// noDeadline is the context passed to the pdfcpu library. The context needs no deadline: this code runs in a worker
+// process, and the server kills a worker that takes too long.
 var noDeadline = context.Background()
 
 // Verify verifies up to document.MaxSignatures signatures of a file, earliest first. authorities holds the trusted
@@ -105,8 +105,8 @@ var errInvalidByteRange = errors.New("signatures: signature does not cover the w
 // trailerPattern matches the end of every saved revision (ISO 32000-1, 7.5.5).
 var trailerPattern = regexp.MustCompile(`startxref\s+\d+\s+%%EOF\s*$`)
 
-// signedRangeEnd returns the end of the signed bytes. They must span from the start of the file to the end of a
-// revision, except for the signature value.
+// signedRangeEnd returns the file offset at which the signed bytes end. A valid signature covers all bytes from the
+// start of the file to the end of a revision, except for the signature value.
 func signedRangeEnd(file io.ReaderAt, size int64, value types.Dict) (end int64, err error) {
 	list := value.ArrayEntry("ByteRange")
 	if len(list) != 4 {
@@ -134,7 +134,8 @@ func signedRangeEnd(file io.ReaderAt, size int64, value types.Dict) (end int64, 
 	return end, nil
 }
 
-// hexStringPattern matches the only content allowed in the unsigned gap: the signature value.
+// hexStringPattern matches a signature value, which is a PDF hex string. The gap between the two signed byte ranges
+// must contain nothing else.
 var hexStringPattern = regexp.MustCompile(`^<[0-9A-Fa-f\s]*>$`)
 
 // readRange reads the bytes in [from, to).
@@ -144,7 +145,8 @@ func readRange(file io.ReaderAt, from, to int64) ([]byte, error) {
 	return out, err
 }
 
-// verify fills in the signer and checks the signature against its bytes. A state that is already set is kept.
+// verify fills in the signer's details and checks the signature against the bytes that it covers. If the signature's
+// state is already set, verify does not change it.
 func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value types.Dict, authorities *x509.CertPool) {
 	presetState := s.State
 	s.State = document.SignatureUnchecked
@@ -170,7 +172,7 @@ func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value type
 	s.Trusted = s.Trusted && authentic // anyone can embed someone else's certificate
 }
 
-// stateFromEvidence maps pdfcpu's evidence for one signer to a state.
+// stateFromEvidence converts pdfcpu's validation result for one signer to a document.SignatureState.
 func stateFromEvidence(e model.SignerValidationEvidence) document.SignatureState {
 	switch {
 	case e.DigestVerified == model.False:

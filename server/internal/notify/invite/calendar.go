@@ -16,8 +16,9 @@ func (inv Invitation) Calendar() ([]byte, error) {
 	return inv.buildCalendarFor(mail.Address{}, mail.Address{}, inv.Previous, inv.Revision.Cancelled)
 }
 
-// buildCalendarFor returns the iCalendar entry for one person. All revisions share one UID, so each replaces the
-// earlier ones. Times are in UTC; calendars show them in their own zone.
+// buildCalendarFor returns the iCalendar entry for one person. All versions of a meeting's invitation have one UID, so
+// a calendar replaces the old entry with the new one. Times are in UTC, and each calendar program converts them to its
+// user's time zone.
 func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision, withdrawn bool) ([]byte, error) {
 	revision := inv.Revision
 	if withdrawn {
@@ -74,11 +75,12 @@ func itipMethod(to mail.Address, withdrawn bool) string {
 	return string(ics.MethodRequest)
 }
 
-// sanitizeText returns valid UTF-8 without carriage returns, which the library needs to fold lines.
+// sanitizeText returns s as valid UTF-8 without carriage returns. The iCalendar library can fold long lines correctly
+// only for such text.
 func sanitizeText(s string) string { return strings.ToValidUTF8(strings.ReplaceAll(s, "\r", ""), "?") }
 
-// sanitizeParam replaces parameter delimiters in a name with spaces, because calendars differ in how they read
-// escapes.
+// sanitizeParam replaces the iCalendar parameter delimiters in a name with spaces. It does not escape them, because
+// calendar programs interpret escapes differently.
 func sanitizeParam(s string) string {
 	return strings.Join(strings.FieldsFunc(sanitizeText(s), func(r rune) bool { return r <= ' ' || strings.ContainsRune(`,;:"'\`, r) }), " ")
 }

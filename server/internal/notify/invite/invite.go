@@ -25,8 +25,8 @@ type Revision struct {
 	Cancelled bool      `json:"cancelled,omitempty"`
 }
 
-// Next returns the revision that follows e. Before the first invitation, e is the zero Revision. Sequence stays the
-// same if nothing changed.
+// Next returns the revision that follows e, given the meeting's current details. Before the first invitation, e is the
+// zero Revision. If the details did not change, the result has the same Sequence as e.
 func (e Revision) Next(m meeting.Description, cancelled bool) Revision {
 	out := Revision{Sequence: e.Sequence, Starts: m.Starts, Ends: m.Ends, Place: m.Place, Cancelled: cancelled}
 	if !e.Starts.Equal(out.Starts) || !e.Ends.Equal(out.Ends) || e.Place != out.Place || e.Cancelled != cancelled {
@@ -41,7 +41,7 @@ type Invitation struct {
 	// to which agenda items.
 	Data  report.MeetingData
 	State meeting.State
-	// Edits holds manual edits to the invitation, by passage ID.
+	// Edits maps the ID of a passage in the invitation to the text that a user entered to replace that passage.
 	Edits    map[string]string
 	Meeting  string // meeting ID, used in the calendar UID
 	Revision Revision
@@ -69,8 +69,8 @@ func (inv Invitation) BuildPDFAttachment() (mailqueue.Attachment, error) {
 	return mailqueue.Attachment{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: b.Bytes()}, nil
 }
 
-// BuildEmail returns the e-mail for a current or former participant. Someone who is no longer invited gets a
-// withdrawal.
+// BuildEmail returns the e-mail for a current or former participant. A person who is no longer invited gets an e-mail
+// that withdraws the invitation.
 func (inv Invitation) BuildEmail(from mail.Address, recipient Recipient) (mailqueue.Email, error) {
 	withdrawn := inv.isWithdrawnFor(recipient.Person)
 	to := mail.Address{Name: recipient.Name, Address: recipient.Address}
@@ -103,7 +103,8 @@ func (inv Invitation) subject(lastSent Revision, withdrawn bool) string {
 	return "Giấy mời: " + title
 }
 
-// emailBody returns the plain text, which is complete without the attachments.
+// emailBody returns the plain text of the e-mail. The recipient can understand the text without opening the
+// attachments.
 func (inv Invitation) emailBody(recipient Recipient, withdrawn bool) string {
 	m, issuer := inv.Data.Meeting, inv.Data.Issuer()
 	out := []string{"Kính gửi: " + nameWithPosition(recipient.Participant), ""}
@@ -172,8 +173,8 @@ func (inv Invitation) agendaLines() (out []string) {
 	return out
 }
 
-// guestItemLines lists the items that a guest is invited to, or nil for other participants. Restricted items show only
-// their number.
+// guestItemLines returns one line for each agenda item that a guest is invited to. It returns nil if the recipient is
+// not a guest. The line for a restricted item shows only the item's number.
 func guestItemLines(m meeting.State, recipient meeting.Participant) (out []string) {
 	if !recipient.HasRole(meeting.Guest) {
 		return nil

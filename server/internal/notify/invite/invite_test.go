@@ -156,14 +156,15 @@ func TestEmailAnnouncesChanges(t *testing.T) {
 	if _, value := parseEvent(t, moved.Calendar); value(ics.ComponentPropertySequence) != "2" || value(ics.ComponentPropertyUniqueId) != "m@phonghop" {
 		t.Errorf("moved.Calendar = %s", moved.Calendar)
 	}
-	// A new recipient gets a plain invitation, not a change notice.
+	// A person who was not invited before gets a normal invitation, not a notice that the meeting has changed.
 	newcomer, err := inv.BuildEmail(sender, recipient(m, "moi", Revision{}))
 	if err != nil || !strings.HasPrefix(newcomer.Subject, "Giấy mời: ") || strings.Contains(newcomer.Text, "thay đổi") {
 		t.Errorf("%v, %s\n%s", err, newcomer.Subject, newcomer.Text)
 	}
 }
 
-// The withdrawal cancels the calendar entry, and uses the meeting time that was last sent to the recipient.
+// The e-mail that withdraws an invitation cancels the recipient's calendar entry. It states the meeting time that was
+// last sent to that recipient.
 func TestWithdrawalCancelsCalendarEntry(t *testing.T) {
 	m := sampleMeeting()
 	first := Revision{}.Next(m.Description, false)

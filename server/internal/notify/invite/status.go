@@ -29,8 +29,8 @@ type emailMetadata struct {
 	OnlyThisPerson bool `json:"alone,omitempty"` // withdrawn for this person only
 }
 
-// Statuses returns the status of all invitees in order of precedence, followed by former invitees. last is the latest
-// revision that was sent.
+// Statuses returns the invitation status of all invitees in order of precedence, followed by that of former invitees.
+// The last argument is the latest version of the invitation that was sent.
 func Statuses(m meeting.State, contacts map[roster.PersonID]roster.Contact, deliveries []mailqueue.Delivery) (all []Status, last Revision, err error) {
 	byPerson := map[roster.PersonID]*Status{}
 	for _, delivery := range deliveries {
@@ -78,14 +78,15 @@ func Statuses(m meeting.State, contacts map[roster.PersonID]roster.Contact, deli
 	return all, last, nil
 }
 
-// HasValidInvitation reports whether the person has a valid invitation, or one is queued. If a newer e-mail was
-// refused, the earlier invitation still counts.
+// HasValidInvitation reports whether a valid invitation was sent to the person or is queued for sending. If the mail
+// server refused a newer e-mail, the earlier invitation is still treated as valid.
 func (s Status) HasValidInvitation() bool {
 	return !s.LastRevision.Cancelled && (s.LastDelivery.State == mailqueue.Pending || s.LastSent.Sequence > 0 && !s.LastSent.Cancelled)
 }
 
-// AddressFor returns the address for an e-mail about a revision, or "". A withdrawal goes to the address that got the
-// invitation, even if the person's address has changed.
+// AddressFor returns the address to which the e-mail about this revision of the invitation goes, or "" if there is
+// none. An e-mail that withdraws an invitation goes to the address that received the invitation, even if the person's
+// address has changed.
 func (s Status) AddressFor(revision Revision) string {
 	if revision.Cancelled || !s.OnGuestList {
 		return cmp.Or(s.deliveredToAddress, s.LastDelivery.Address)
@@ -93,7 +94,8 @@ func (s Status) AddressFor(revision Revision) string {
 	return s.Address
 }
 
-// NeedsEmail reports whether the person must be e-mailed about a revision, including after an address change.
+// NeedsEmail reports whether the person must get an e-mail about this revision of the invitation. An e-mail is also
+// needed if the person's address has changed.
 func (s Status) NeedsEmail(revision Revision) bool {
 	switch {
 	case revision.Cancelled, !s.OnGuestList:
@@ -104,7 +106,7 @@ func (s Status) NeedsEmail(revision Revision) bool {
 	return s.LastDelivery.State == "" || s.LastRevision.Cancelled || s.LastRevision.Sequence != revision.Sequence || s.LastDelivery.Address != s.Address
 }
 
-// defaultEmailExpiry is how long e-mails are retried if the meeting has no start time or has started.
+// defaultEmailExpiry is how long the queue retries an e-mail if the meeting has no start time or has already started.
 const defaultEmailExpiry = 48 * time.Hour
 
 // BuildMailing builds the mailing for the given recipients.

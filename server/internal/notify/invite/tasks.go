@@ -11,9 +11,9 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-// DeadlineCalendar returns an iCalendar feed with the due dates of a person's open tasks. Each task keeps its UID, and
-// its SEQUENCE increases with every step of the task. External calendar programs read the feed, so it omits the content
-// of tasks.
+// DeadlineCalendar returns an iCalendar file with the due dates of a person's open tasks. A task's UID never changes,
+// and its SEQUENCE increases with every step in the task's history. The file omits the content of the tasks, because
+// external calendar programs read it.
 func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task) ([]byte, error) {
 	calendar := ics.NewCalendar()
 	calendar.SetProductId("-//phonghop//phonghop//VI")
@@ -41,7 +41,7 @@ func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task) ([]b
 	return b.Bytes(), nil
 }
 
-// describeTaskSource describes the source of a task without revealing its content.
+// describeTaskSource describes where a task comes from, without revealing what the task is about.
 func describeTaskSource(t task.Task) string {
 	if t.Source.Paper != "" {
 		return t.Source.Paper

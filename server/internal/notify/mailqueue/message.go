@@ -1,5 +1,5 @@
-// Package mailqueue is a persistent queue for outgoing e-mail. [Service] retries each e-mail, also across restarts,
-// until the SMTP server accepts or rejects it or it expires.
+// Package mailqueue is a persistent queue for outgoing e-mail. [Service] retries each e-mail until the SMTP server
+// accepts or rejects the e-mail, or until the e-mail expires. Retries continue after a restart.
 package mailqueue
 
 import (
@@ -58,8 +58,8 @@ func (m Message) Write(w io.Writer) error {
 	return err
 }
 
-// attachmentHeaders encodes non-ASCII file names as in RFC 2231. Only some mail clients understand go-mail's own
-// encoding.
+// attachmentHeaders encodes non-ASCII file names as RFC 2231 specifies. The go-mail library uses a different encoding
+// by default, which only some mail clients understand.
 func attachmentHeaders(f Attachment) gomail.FileOption {
 	disposition := mime.FormatMediaType("attachment", map[string]string{"filename": sanitizeHeader(f.Name)})
 	return func(out *gomail.File) {
@@ -74,7 +74,8 @@ func sanitizeAddress(a mail.Address) mail.Address {
 	return mail.Address{Name: sanitizeHeader(strings.ReplaceAll(a.Name, `\`, " ")), Address: sanitizeHeader(a.Address)}
 }
 
-// sanitizeHeader prevents header injection, and prevents the text from being decoded as an encoded word.
+// sanitizeHeader makes text safe to use as a header value. The result cannot inject further headers, and mail clients
+// do not mistake it for an RFC 2047 encoded word.
 func sanitizeHeader(s string) string {
 	words := strings.FieldsFunc(strings.ToValidUTF8(s, "?"), func(r rune) bool { return r == 0x7f || !unicode.IsGraphic(r) || unicode.IsSpace(r) })
 	return strings.ReplaceAll(strings.Join(words, " "), "=?", "= ?")

@@ -56,7 +56,7 @@ func TestMessageRoundTrip(t *testing.T) {
 	first := nextPart(t, mixed)
 	alternatives := multipartReader(t, first.Header.Get("Content-Type"), first, "multipart/alternative")
 	text := nextPart(t, alternatives)
-	// NextRawPart does not decode the body.
+	// NextRawPart returns the body still in quoted-printable encoding, so decode it here.
 	decoded, err := io.ReadAll(quotedprintable.NewReader(text))
 	if err != nil || strings.ReplaceAll(string(decoded), "\r\n", "\n") != m.Text {
 		t.Errorf("the text is %q, %v", decoded, err)
@@ -104,7 +104,7 @@ func decodeBase64(t *testing.T, p io.Reader) []byte {
 	return data
 }
 
-// Old servers cut long lines and support only ASCII.
+// A message must consist of short ASCII lines, because old mail servers truncate long lines and support only ASCII.
 func TestMessageLinesAreShortASCII(t *testing.T) {
 	raw := encodeMessage(t, sampleMessage())
 	for line := range strings.SplitSeq(strings.TrimSuffix(string(raw), "\r\n"), "\r\n") {

@@ -21,7 +21,7 @@ type Failure struct {
 	ServerReply string
 	// Temporary means that a retry may succeed.
 	Temporary bool
-	// AffectsAllEmails means that the failure is not specific to this e-mail: none can be sent now.
+	// AffectsAllEmails means that the failure is not specific to one e-mail, so no e-mail can be sent at the moment.
 	AffectsAllEmails bool
 }
 
@@ -58,9 +58,9 @@ type Config struct {
 	Log       *slog.Logger
 }
 
-// Service sends the e-mails in its store. It sends an e-mail twice only if, after a crash or a broken connection, it
-// cannot know whether the mail server accepted it. Both copies have the same Message-ID, so mailboxes can drop the
-// duplicate. Service is safe for concurrent use.
+// Service sends the e-mails in its store. After a crash or a broken connection, the service may not know whether the
+// mail server accepted an e-mail. Only then does it send that e-mail a second time. Both copies have one Message-ID, so
+// mailboxes can drop the duplicate. Service is safe for concurrent use.
 type Service struct {
 	Config
 	wakeUpSignal chan struct{}
@@ -103,7 +103,8 @@ func (s *Service) Send(ctx context.Context, m Mailing) error {
 	return nil
 }
 
-// Deliveries is like Store.Deliveries, but adds the last failure to pending e-mails.
+// Deliveries returns the delivery status of all e-mails about a meeting, as Store.Deliveries does. For each pending
+// e-mail, it also reports why the last attempt failed.
 func (s *Service) Deliveries(ctx context.Context, meeting string) ([]Delivery, error) {
 	all, err := s.Store.Deliveries(ctx, meeting)
 	s.mu.Lock()
@@ -130,7 +131,7 @@ func (s *Service) lastFailure(k emailKey) *Failure {
 	return nil
 }
 
-// Run sends e-mails until ctx is done. An e-mail in transit then gets a few seconds to finish.
+// Run sends e-mails until ctx is done. An e-mail that is being sent at that moment gets a few more seconds to finish.
 func (s *Service) Run(ctx context.Context) {
 	if !s.Enabled() {
 		return
@@ -296,8 +297,8 @@ func (s *Service) expiryFailure(k emailKey) *Failure {
 	return &Failure{Code: protocol.MailNoServer}
 }
 
-// saveOutcome saves the outcome of an e-mail. It retries until the store succeeds, because the e-mail would otherwise
-// be sent again.
+// saveOutcome stores whether an e-mail was sent or failed. It retries until the store succeeds, because an e-mail
+// without a stored outcome stays pending and would be sent again.
 func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *Failure) {
 	delivery := Delivery{MailingID: d.emailKey.mailingID, Person: d.person, State: Sent, At: s.Now()}
 	if f != nil {

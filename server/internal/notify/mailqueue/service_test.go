@@ -37,7 +37,7 @@ func newFixture(t *testing.T) *fixture {
 	return fx
 }
 
-// start starts a new Service on the same store.
+// start starts a new Service that uses the fixture's existing store, as after a server restart.
 func (fx *fixture) start() {
 	fx.Service = mailqueue.New(mailqueue.Config{Store: fx.store, Transport: &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: fx.mail.Dial},
 		From: mail.Address{Name: "Văn phòng", Address: "vanphong@hailam.gov.vn"}, Now: time.Now, Log: slog.New(slog.NewTextHandler(&fx.log, nil))})
@@ -45,14 +45,14 @@ func (fx *fixture) start() {
 	ended := make(chan struct{})
 	go func() { fx.Run(ctx); close(ended) }()
 	fx.stop = func() { cancel(); <-ended }
-	// Wait until the service is idle. Otherwise it could send a new mailing before it receives the wake-up signal, and
-	// the signal would start a second attempt.
+	// Wait until the service is idle. A busy service could pick up a new mailing before it receives that mailing's
+	// wake-up signal. The late signal would then cause a second attempt to send the mailing.
 	synctest.Wait()
 }
 
 func address(n int) string { return "p" + strconv.Itoa(n) + "@hailam.gov.vn" }
 
-// enqueue queues an e-mail to each of the first n people, expiring in two days.
+// enqueue queues one e-mail to each of the first n test recipients. The e-mails expire in two days.
 func (fx *fixture) enqueue(id string, n int) {
 	fx.t.Helper()
 	m := mailqueue.Mailing{ID: id, MeetingID: "m", QueuedAt: time.Now(), Expires: time.Now().Add(48 * time.Hour),
@@ -98,7 +98,8 @@ func (fx *fixture) wantRecipients(want ...string) {
 	}
 }
 
-// Each rejection is recorded for its recipient, and the others get one e-mail each.
+// The mail server rejects some recipients. The queue records the rejection for each of them, and every remaining
+// recipient gets exactly one e-mail.
 func TestSomeRecipientsAreRefused(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
@@ -120,7 +121,8 @@ func TestSomeRecipientsAreRefused(t *testing.T) {
 	})
 }
 
-// The log, which administrators may share, must not name any recipient.
+// When the mail server closes the connection, the logged error must not identify any recipient, because administrators
+// may share the log.
 func TestServerClosesConnection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
@@ -153,7 +155,8 @@ func TestGreylistedEmailIsRetried(t *testing.T) {
 	})
 }
 
-// The mail server is down overnight and across a restart. All e-mails wait and are sent once.
+// The mail server is down overnight, and the service restarts during that time. All e-mails stay queued, and each is
+// sent exactly once when the mail server is back.
 func TestEmailsWaitForMailServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
@@ -184,8 +187,8 @@ func TestExpiredEmailIsNotSent(t *testing.T) {
 	})
 }
 
-// An e-mail whose reply was lost is sent again with the same ID. One that always breaks the connection does not block
-// the others.
+// If the mail server's reply is lost, the e-mail is sent again with its original Message-ID. An e-mail that always
+// breaks the connection does not block the rest of the queue.
 func TestBrokenConnection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
@@ -209,7 +212,7 @@ func TestBrokenConnection(t *testing.T) {
 	})
 }
 
-// On shutdown, the e-mail in transit completes. The rest are sent after the restart.
+// On shutdown, the service finishes the e-mail that it is sending. The remaining e-mails are sent after the restart.
 func TestRestartDuringSending(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
@@ -249,7 +252,8 @@ func TestSlowMailServer(t *testing.T) {
 	})
 }
 
-// After a crash between sending and saving the outcome, the e-mail is sent again with the same ID.
+// The service crashes after it sends an e-mail but before it records that. After the restart, it sends the e-mail again
+// with the original Message-ID.
 func TestCrashBeforeSavingOutcome(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)
@@ -271,7 +275,7 @@ func TestCrashBeforeSavingOutcome(t *testing.T) {
 	})
 }
 
-// flakyStore fails a number of times, like a temporarily full disk.
+// flakyStore is a Store that fails a set number of times and then works again, as when the disk is full for a while.
 type flakyStore struct {
 	mailqueue.Store
 	mu           sync.Mutex
@@ -314,8 +318,8 @@ func TestNewerEmailReplacesPendingOne(t *testing.T) {
 	})
 }
 
-// An e-mail that is replaced while the queue is being sent is skipped. If it is already being transmitted, it is
-// recorded as sent.
+// A newer e-mail to a person replaces a pending one while the service works through the queue. The replaced e-mail is
+// skipped. If its transmission has already begun, it is recorded as sent.
 func TestEmailReplacedDuringRound(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fx := newFixture(t)

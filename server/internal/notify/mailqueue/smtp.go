@@ -29,13 +29,14 @@ type SMTP struct {
 // implicitTLSPort is the port that uses TLS from the start instead of STARTTLS.
 const implicitTLSPort = "465"
 
-// SMTP timeouts. shutdownGrace applies once the context is done.
+// These are the timeouts for SMTP operations. After the context is done, an operation in progress has only
+// shutdownGrace to finish.
 const (
 	connectTimeout = 30 * time.Second
 	sendTimeout    = 2 * time.Minute // a few megabytes on a slow link
 	shutdownGrace  = 3 * time.Second
-	// Some servers scan for viruses before they accept a message. Giving up early would send it twice. RFC 5321,
-	// 4.5.3.2.6, specifies ten minutes.
+	// Some mail servers scan a message for viruses before they confirm it. If the client gave up too early, it would
+	// retry, and the message would arrive twice. RFC 5321, 4.5.3.2.6, specifies a timeout of ten minutes.
 	messageAcceptTimeout = 10 * time.Minute
 )
 

@@ -30,7 +30,7 @@ type Email struct {
 	// Calendar is an iCalendar object, and CalendarMethod is its iTIP method.
 	Calendar       []byte `json:"calendar,omitempty"`
 	CalendarMethod string `json:"method,omitempty"`
-	// NoAttachments omits the mailing's files.
+	// NoAttachments means that this e-mail is sent without the attachments of its Mailing.
 	NoAttachments bool `json:"bare,omitempty"`
 	// Metadata is opaque caller data, returned in the Delivery.
 	Metadata json.RawMessage `json:"-"`
@@ -53,7 +53,7 @@ type Delivery struct {
 	Person    roster.PersonID
 	Address   string
 	State     State
-	// At is when the state was reached, or when a pending e-mail was queued.
+	// At is when the e-mail entered its current delivery state. For a pending e-mail, it is when the e-mail was queued.
 	At time.Time
 	// Code is the reason why the e-mail was refused or is still pending; see package protocol. ServerReply is the mail
 	// server's response text.
@@ -63,15 +63,18 @@ type Delivery struct {
 
 // Store persists mailings and contact details. Writes are durable when they return.
 type Store interface {
-	// Add saves a mailing with all its e-mails pending. It does nothing if the ID exists. Pending e-mails about the
-	// same meeting to the same people become Replaced.
+	// Add saves a mailing and marks all its e-mails as pending. It does nothing if a mailing with this ID exists. If a
+	// recipient still has an older pending e-mail about the mailing's meeting, the older e-mail gets the state
+	// Replaced.
 	Add(ctx context.Context, m Mailing) error
-	// ListPending returns the mailings that have pending e-mails, with only those e-mails, oldest first.
+	// ListPending returns the mailings that have pending e-mails, oldest first. Each returned mailing contains only its
+	// pending e-mails.
 	ListPending(ctx context.Context) ([]Mailing, error)
 	// IsPending reports whether a person's e-mail in a mailing is still pending.
 	IsPending(ctx context.Context, mailing string, person roster.PersonID) (bool, error)
-	// SaveOutcome records the outcome of a pending e-mail. It can also record that a replaced e-mail had already been
-	// sent. It deletes the e-mail's text. After the last e-mail of a mailing, it deletes the attachments too.
+	// SaveOutcome records the outcome of a pending e-mail and deletes the e-mail's text. It can also record that an
+	// e-mail was sent before a newer one replaced it. When a mailing has no pending e-mails left, SaveOutcome also
+	// deletes the mailing's attachments.
 	SaveOutcome(ctx context.Context, r Delivery) error
 	// Deliveries returns the status of all e-mails about a meeting, oldest mailing first and then by person.
 	Deliveries(ctx context.Context, meeting string) ([]Delivery, error)

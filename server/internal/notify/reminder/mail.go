@@ -24,8 +24,8 @@ type MailQueue interface {
 	Send(ctx context.Context, batch mailqueue.Mailing) error
 }
 
-// EmailNotifier sends reminders by e-mail. E-mail leaves the system, so it omits task content and gives only counts,
-// due dates and source documents.
+// EmailNotifier sends task reminders by e-mail. E-mails pass through external servers, so the reminders omit the
+// content of tasks. They give only the number of tasks, the due dates and the documents that the tasks come from.
 type EmailNotifier struct {
 	Queue MailQueue
 	// Roster returns the roster, for names.
@@ -80,7 +80,7 @@ func formatBody(room string, to roster.Person, batch Batch, digest task.Reminder
 	return strings.Join(append(out, "", "Nội dung từng việc có trong ứng dụng Phòng họp không giấy.", "", room), "\n")
 }
 
-// formatReminder describes the action that a task needs.
+// formatReminder returns the reminder text for one task. The text says what the recipient needs to do.
 func formatReminder(t task.Task, r task.Reminder) string {
 	due := "Việc không có hạn"
 	if day, err := time.Parse(time.DateOnly, t.Due); err == nil {

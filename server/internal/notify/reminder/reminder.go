@@ -16,19 +16,19 @@ import (
 // TimeOfDay is when reminders are sent, as an offset from midnight.
 const TimeOfDay = 7*time.Hour + 30*time.Minute
 
-// pollInterval is how often the time is checked. A single long timer would not do, because the clock may jump and the
-// machine may sleep.
+// pollInterval is how often the service checks whether it is time to send reminders. One long timer could fire at the
+// wrong time, because the clock may jump and the machine may sleep.
 const pollInterval = 5 * time.Minute
 
-// progressSettingPrefix starts the names of the progress settings. The value is the time up to which reminders were
-// sent, followed by the end of the batch in progress, if any.
+// progressSettingPrefix is the name prefix of the settings in which each Service saves its progress. A setting's value
+// is the time up to which reminders were sent. If a batch is being sent, the end time of that batch follows.
 const progressSettingPrefix = "reminded"
 
 // Tasks provides the tenant's tasks.
 type Tasks interface {
 	// ListOpen returns the unfinished tasks, possibly without their steps.
 	ListOpen(ctx context.Context) ([]task.Task, error)
-	// DaysOff returns the calendar from the yearly holiday decrees.
+	// DaysOff returns the calendar of non-working days, which the government's yearly holiday decrees define.
 	DaysOff() workday.Calendar
 }
 
@@ -40,7 +40,7 @@ type Settings interface {
 
 // Batch holds the reminders of one morning.
 type Batch struct {
-	// ID stays the same when a batch is repeated after a crash.
+	// ID identifies the batch. A batch that is sent again after a crash keeps its ID.
 	ID      string
 	At      time.Time
 	Digests []task.ReminderDigest // one per person
@@ -52,8 +52,9 @@ type Notifier interface {
 	Remind(ctx context.Context, batch Batch) error
 }
 
-// Service sends reminders through one Notifier. Each notifier has its own Service, so that notifiers do not block each
-// other. All fields except Name are required. Name distinguishes the saved progress of several services.
+// Service sends reminders through one Notifier. Each notifier has a separate Service, so that notifiers do not block
+// each other. All fields except Name are required. Services with different names save their progress in separate
+// settings.
 type Service struct {
 	Tasks    Tasks
 	Settings Settings
@@ -78,9 +79,9 @@ func (s *Service) Run(ctx context.Context) {
 	}
 }
 
-// SendDue sends reminders if a workday morning has passed since the last batch. It repeats an unfinished batch
-// unchanged, with two exceptions: another morning has passed, or the clock was days ahead when the batch started. In
-// these cases it sends one new batch for the current tasks.
+// SendDue sends a batch of reminders if a workday morning has passed since the last batch. If the last batch was
+// interrupted, SendDue normally sends that batch again unchanged. It sends one new batch for the current tasks instead
+// if another morning has passed, or if the clock was days ahead when the interrupted batch started.
 func (s *Service) SendDue(ctx context.Context) error {
 	saved, _, err := s.Settings.Setting(ctx, progressSettingPrefix+s.Name)
 	if err != nil {

@@ -67,7 +67,8 @@ func (fx *fixture) service() *Service {
 	return &Service{Tasks: fx, Settings: fx, Notifier: fx, Now: func() time.Time { return time.Now().Add(fx.clockOffset) }, Log: slog.New(slog.DiscardHandler)}
 }
 
-// withFixture runs a test from noon on Monday, 4 January 2027, with a task due the next week.
+// withFixture runs a test with a fake clock that starts at noon on Monday, 4 January 2027. The fixture has one task,
+// which is due the following week.
 func withFixture(t *testing.T, f func(t *testing.T, fx *fixture)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
@@ -114,7 +115,8 @@ func TestServerDownAcrossDeadline(t *testing.T) {
 	})
 }
 
-// People are reminded once despite a crash at any write, or a notifier that fails for days.
+// Each person gets a reminder exactly once, even if the server crashes during any write or the notifier fails for
+// several days.
 func TestNoDuplicateAfterCrash(t *testing.T) {
 	for name, injectFault := range map[string]func(fx *fixture){
 		"crash before the batch started": func(fx *fixture) { fx.nextWriteErr = errors.New("killed") },
@@ -153,8 +155,8 @@ func TestClockSetBackByAYear(t *testing.T) {
 	})
 }
 
-// After a wrong time zone is corrected, this morning's reminders are not repeated. A batch started for a future day is
-// started again.
+// The clock moves back by hours, as when a wrong time zone is corrected. The reminders already sent this morning are
+// not repeated. If a batch was started for a day that is now in the future, a new batch replaces it.
 func TestClockSetBackByHours(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.runForDays(1)

@@ -21,8 +21,9 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// Webhook sends reminders to the institution's messaging service: one signed POST per person, following Standard
-// Webhooks. A retry after a lost reply or a restart has the same webhook-id.
+// Webhook sends reminders to the institution's messaging service. It sends one signed POST request per person,
+// following the Standard Webhooks specification. A retry after a lost reply or a restart reuses the webhook-id header
+// of the first attempt.
 type Webhook struct {
 	URL    string
 	Secret []byte // signing key
@@ -79,9 +80,9 @@ type webhookPayload struct {
 	} `json:"data"`
 }
 
-// Remind implements Notifier. If the messaging service is down, the next call continues with the people who have not
-// received their message. If a single message fails, the other messages are still sent, and only the failed one is
-// retried until it expires.
+// Remind implements Notifier. If the messaging service is down, the next call to Remind continues with the people who
+// have not received their message. If only one message fails, Remind still sends the remaining messages. Later calls
+// retry only the failed message, until it expires.
 func (w *Webhook) Remind(ctx context.Context, m Batch) error {
 	contacts, err := w.Contacts(ctx)
 	if err != nil {

@@ -40,7 +40,7 @@ func TestNewWebhookRejectsInvalidSettings(t *testing.T) {
 	}
 }
 
-// fakeMessagingService answers each message with the next status code.
+// fakeMessagingService answers each incoming message with the next HTTP status code from a list that the test provides.
 type fakeMessagingService struct {
 	responseStatuses []int
 	webhookIDs       []string // all received
@@ -71,7 +71,8 @@ func (s *fakeMessagingService) ServeHTTP(w http.ResponseWriter, r *http.Request)
 	w.WriteHeader(status)
 }
 
-// setupWebhook returns a Webhook constructor for the service and a batch for three people.
+// setupWebhook returns a function that creates a Webhook connected to the fake service. It also returns a batch of
+// reminders for three people.
 func setupWebhook(t *testing.T, service *fakeMessagingService) (newWebhook func() *Webhook, batch Batch) {
 	t.Helper()
 	server := httptest.NewServer(service)
@@ -112,7 +113,8 @@ func TestFailingMessageDoesNotBlockOthers(t *testing.T) {
 	}
 }
 
-// Many services put their key in the URL. It must not reach the log, which secretaries can read.
+// Many messaging services have an API key in the webhook URL. Errors must therefore omit the URL, because they are
+// written to a log that secretaries can read.
 func TestErrorOmitsWebhookURL(t *testing.T) {
 	newWebhook, batch := setupWebhook(t, &fakeMessagingService{})
 	w := newWebhook()

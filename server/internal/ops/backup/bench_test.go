@@ -49,7 +49,7 @@ func measureDuration(do func()) time.Duration {
 	return time.Since(start)
 }
 
-// pageOfText returns 390 words from a vocabulary the size of Vietnamese.
+// pageOfText returns a page of 390 words. The words come from a vocabulary about as large as that of Vietnamese.
 func pageOfText() (text document.Text) {
 	for range 30 {
 		var line document.Line

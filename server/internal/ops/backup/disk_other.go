@@ -8,8 +8,8 @@ func chownToDataDirOwner(_, _ string) error { return nil }
 // syncDir does nothing: directories cannot be synced on this system.
 func syncDir(string) error { return nil }
 
-// deviceOf always returns false on this system. The device is not needed: a missing disk has no drive letter, so it
-// cannot be mistaken for an empty folder.
+// deviceOf always returns false on this platform. The device number is only needed to tell a disconnected disk from an
+// empty folder. Here a disconnected disk has no drive letter, so the two cannot be confused.
 func deviceOf(string) (uint64, bool) { return 0, false }
 
 func isReadOnlyFS(error) bool { return false }

@@ -10,8 +10,9 @@ import (
 	"syscall"
 )
 
-// chownToDataDirOwner makes the owner of the data folder the owner of all files below root. The service runs as its
-// own user, but administrators run commands as the superuser.
+// chownToDataDirOwner gives all files below root to the user who owns the data folder. The service runs as that user,
+// but administrators run commands as the superuser. Without this step, the service could not read the files that those
+// commands create.
 func chownToDataDirOwner(dataDir, root string) error {
 	info, err := os.Stat(dataDir)
 	if err != nil {

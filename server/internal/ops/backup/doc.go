@@ -19,8 +19,8 @@ package backup
 import "errors"
 
 var (
-	// ErrExists means that the file to be written exists, or that the folder to be
-	// restored into already holds a room.
+	// ErrExists means that the output file already exists, or that the target folder of a restore already contains a
+	// room's data.
 	ErrExists = errors.New("it already exists")
 	// ErrDamaged means that a backup is incomplete, corrupt or forged.
 	ErrDamaged = errors.New("the backup is damaged")
@@ -28,6 +28,6 @@ var (
 	ErrDocumentDamaged = errors.New("a document cannot be read")
 	// ErrKeyRequired means that the operation needs the RecoveryKey.
 	ErrKeyRequired = errors.New("the backup is encrypted")
-	// ErrWrongKey means that a backup was not signed by the owner of the RecoveryKey.
+	// ErrWrongKey means that a backup was not signed with the signing key that belongs to the given RecoveryKey.
 	ErrWrongKey = errors.New("the backup was made for another recovery key, or is forged")
 )

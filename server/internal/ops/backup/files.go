@@ -88,15 +88,15 @@ func (r contextReader) Read(p []byte) (int, error) {
 	return r.r.Read(p)
 }
 
-// encryptedFile is a file that was just encrypted. Its file key stays in memory only until the file has been read
-// back.
+// encryptedFile is a file that was just encrypted. It keeps the file's symmetric age key in memory, but only until the
+// file has been read back for verification.
 type encryptedFile struct {
 	fileInfo
 	fileKey []byte
 }
 
-// fileKeyRecorder remembers the file key that age generates, which lets the server test-decrypt its output without the
-// recovery key.
+// fileKeyRecorder records the symmetric key that the age library generates for one file. With this key, the server can
+// decrypt the file as a check, without having the recovery key.
 type fileKeyRecorder struct {
 	age.Recipient
 	fileKey []byte
@@ -130,7 +130,8 @@ func (f *encryptedFile) encrypt(key serverKey, plain contentWriter) contentWrite
 	}
 }
 
-// readBack decrypts the stored file to its end and compares its hash.
+// readBack checks a file that was just written. It decrypts the whole stored file and compares the file's hash with the
+// expected hash.
 func (f *encryptedFile) readBack(ctx context.Context, fsys fs.FS) error {
 	return readVerified(ctx, fsys, f.fileInfo, func(r io.Reader) error {
 		plain, err := age.Decrypt(r, age.NewInjectedFileKeyIdentity(f.fileKey))
@@ -141,8 +142,8 @@ func (f *encryptedFile) readBack(ctx context.Context, fsys fs.FS) error {
 	})
 }
 
-// readVerified passes a file to use, which may be nil, and then compares the hash of
-// the whole file. The error wraps ErrDamaged if the file is missing or differs.
+// readVerified passes a file's content to the use callback, which may be nil. It then compares the hash of the whole
+// file with the hash in want. The error wraps ErrDamaged if the file is missing or the hashes differ.
 func readVerified(ctx context.Context, fsys fs.FS, want fileInfo, use func(io.Reader) error) error {
 	if _, err := statAndCheckSize(fsys, want); err != nil {
 		return err
@@ -179,8 +180,8 @@ func statAndCheckSize(fsys fs.FS, want fileInfo) (fs.FileInfo, error) {
 	return info, nil
 }
 
-// verifyAgain verifies a file that was written earlier, and updates f.ModTimeNanos. Unless full is set, it reads the
-// file only if its modification time has changed.
+// verifyAgain checks the hash of a file that was written earlier, and updates f.ModTimeNanos. If full is false, it
+// reads the file only when the file's modification time has changed.
 func (f *fileInfo) verifyAgain(ctx context.Context, fsys fs.FS, full bool) error {
 	info, err := statAndCheckSize(fsys, *f)
 	if err != nil {

@@ -56,7 +56,8 @@ func openRoom(t testing.TB, data string) *testRoom {
 	return r
 }
 
-// newRoom returns a room with one event, one document and a confirmed key.
+// newRoom returns a room with one event, one document and a recovery key that is confirmed as stored outside the
+// server.
 func newRoom(t testing.TB) *testRoom {
 	t.Helper()
 	r := openRoom(t, filepath.Join(t.TempDir(), "data"))
@@ -144,8 +145,8 @@ func readTree(t testing.TB, root string) map[string][]byte {
 	return files
 }
 
-// flipByte corrupts a file without changing its size. With silent it keeps the
-// modification time too, as a failing disk does.
+// flipByte corrupts a file without changing its size. If silent is true, the modification time does not change either,
+// as when a failing disk corrupts the file.
 func flipByte(t testing.TB, path string, silent bool) {
 	t.Helper()
 	modified, content := must(os.Stat(path)).ModTime(), must(os.ReadFile(path))

@@ -31,7 +31,8 @@ const (
 var (
 	// ErrKeyNotOnServer means that the server does not hold a recovery key.
 	ErrKeyNotOnServer = errors.New("the server does not hold a recovery key: it is only on the recovery sheet")
-	// ErrWrongCode means that the text given to Confirm is not the end of the key.
+	// ErrWrongCode means that the confirmation code given to ConfirmKeyStored does not match the last characters of the
+	// recovery key.
 	ErrWrongCode = errors.New("these are not the last 6 characters of the recovery key")
 )
 
@@ -83,17 +84,16 @@ func normalizeKeyText(text string) string {
 	return strings.NewReplacer("O", "0", "B", "8").Replace(strings.ToUpper(strings.Join(strings.Fields(text), "")))
 }
 
-// Sheet returns the recovery sheet for this key and the named room.
+// Sheet returns the printable recovery sheet, which shows this key and the given room name.
 func (k *RecoveryKey) Sheet(room string) *sheet.Sheet {
 	return &sheet.Sheet{Room: room, Key: k.identity.String(), KeyID: keyID(k.serverKey().signerPublicKeyHex())}
 }
 
-// serverKey is what the server needs to write and verify backups. It cannot
-// decrypt them.
+// serverKey contains the keys that the server needs to write and verify backups. These keys cannot decrypt a backup.
 type serverKey struct {
 	Recipient string `json:"recipient"` // the age public key
-	// SigningSeed is derived one-way from the recovery key. The recovery sheet alone is therefore enough to
-	// authenticate a manifest on a new machine.
+	// SigningSeed is the seed of the key that signs manifests. It is derived from the recovery key with a one-way
+	// function. On a new machine, the printed recovery key is therefore enough to check a manifest's signature.
 	SigningSeed []byte `json:"signing_seed"`
 }
 
@@ -116,7 +116,8 @@ func (k serverKey) signerPublicKeyHex() string {
 	return hex.EncodeToString(k.signingKey()[ed25519.SeedSize:])
 }
 
-// keyID returns a short form of the signer's public key. A person uses it to find the recovery sheet for a backup.
+// keyID returns a short form of the public key that signed a backup. The ID is printed on the recovery sheet, so an
+// administrator can find the sheet that belongs to a backup.
 func keyID(signer string) string { return strings.ToUpper(signer[:8]) }
 
 // documentFileName returns the backup file name for the document with this SHA-256. The name is an HMAC, so someone
@@ -126,14 +127,15 @@ func (k serverKey) documentFileName(hash string) string {
 	return "documents/" + id[:2] + "/" + id + ".age"
 }
 
-// IsKeyUnconfirmed reports whether the recovery key is still in the data folder.
+// IsKeyUnconfirmed reports whether the recovery key is still in the data folder. The key stays there until an
+// administrator confirms that it is stored elsewhere.
 func IsKeyUnconfirmed(dataDir string) bool {
 	_, err := os.Lstat(filepath.Join(dataDir, StateDir, unconfirmedKeyFileName))
 	return err == nil
 }
 
-// LoadUnconfirmedKey returns the recovery key of a data folder. It returns ErrKeyNotOnServer after Confirm, and if no
-// key has been created yet.
+// LoadUnconfirmedKey returns the recovery key that is still in a data folder. It returns ErrKeyNotOnServer if no key
+// has been created yet, or if ConfirmKeyStored has deleted the key.
 func LoadUnconfirmedKey(dataDir string) (*RecoveryKey, error) {
 	key, err := ReadKey(filepath.Join(dataDir, StateDir, unconfirmedKeyFileName))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -202,8 +204,9 @@ func currentKey(dataDir string) (serverKey, error) {
 	return loadKey(dataDir)
 }
 
-// ReplaceKey creates a new, unconfirmed key pair for all later backups. Existing backups still need the previous key.
-// ReplaceKey fails if the current key is unconfirmed, because the server may hold its only copy.
+// ReplaceKey creates a new key pair for all later backups. Existing backups still need the previous key. The new key is
+// unconfirmed until an administrator confirms storing it elsewhere. ReplaceKey fails if the current key is unconfirmed,
+// because the server may have the only copy of that key.
 func ReplaceKey(dataDir string) (*RecoveryKey, error) {
 	keyMu.Lock()
 	defer keyMu.Unlock()
@@ -225,9 +228,9 @@ func createKey(dataDir string) (*RecoveryKey, error) {
 	return key, nil
 }
 
-// ConfirmKeyStored deletes the recovery key from the data folder. code must be at least the last
-// sheet.ConfirmationCodeLength characters of the key, which shows that the caller has the current sheet. It returns
-// ErrWrongCode or ErrKeyNotOnServer otherwise.
+// ConfirmKeyStored deletes the recovery key from the data folder. The code must match the end of the key and have at
+// least sheet.ConfirmationCodeLength characters. This proves that the caller has the current recovery sheet. A wrong
+// code gives ErrWrongCode, and a missing key gives ErrKeyNotOnServer.
 func ConfirmKeyStored(dataDir, code string) error {
 	keyMu.Lock()
 	defer keyMu.Unlock()
@@ -280,7 +283,8 @@ func saveState(dataDir, name string, content []byte) error {
 	if err != nil {
 		return err
 	}
-	// A running server must never see a file that only root can read.
+	// The command may be running as root. Change the owner now, so that a running server never finds a file that only
+	// root can read.
 	if err := chownToDataDirOwner(dataDir, dir); err != nil {
 		return errors.Join(err, os.Remove(part))
 	}

@@ -16,7 +16,8 @@ const (
 	snapshotSuffix   = ".tar.gz.age"
 	maxManifestBytes = 64 << 20 // bytes; enough for about 300,000 documents
 
-	// signatureContext separates manifest signatures from any other use of the key.
+	// signatureContext is signed together with each manifest. A manifest signature is therefore not valid for any other
+	// kind of data signed with that key.
 	signatureContext = "phonghop backup manifest\n"
 )
 
@@ -51,11 +52,11 @@ type fileInfo struct {
 	Name   string `json:"name"` // relative to the manifest, with slashes
 	Size   int64  `json:"size"`
 	SHA256 string `json:"sha256"` // hash of the ciphertext, hex
-	// ModTimeNanos is the modification time, in Unix nanoseconds, at which the hash was last seen to match.
+	// ModTimeNanos is the modification time, in Unix nanoseconds, that the file had when its hash was last verified.
 	ModTimeNanos int64 `json:"modified,omitempty"`
 }
 
-// sign returns the contents of the manifest file.
+// sign signs the manifest with key and returns the contents of the manifest file.
 func (m *manifest) sign(key serverKey) ([]byte, error) {
 	m.FormatVersion, m.SignerPublicKey = formatVersion, key.signerPublicKeyHex()
 	body, err := json.MarshalIndent(m, "", " ")
@@ -66,9 +67,8 @@ func (m *manifest) sign(key serverKey) ([]byte, error) {
 	return fmt.Appendf(nil, "{\"signature\": \"%x\", \"manifest\": %s}\n", signature, body), nil
 }
 
-// readManifest reads a manifest and checks that its SignerPublicKey signed it. The caller
-// must decide whether it trusts that key. The error wraps ErrDamaged unless the
-// file cannot be read.
+// readManifest reads a manifest and verifies its signature with the SignerPublicKey stored in the manifest. The caller
+// must decide whether to trust that key. If the file can be read but is invalid, the error wraps ErrDamaged.
 func readManifest(fsys fs.FS, name string) (*manifest, error) {
 	info, err := fs.Stat(fsys, name)
 	if err != nil {

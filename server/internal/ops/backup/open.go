@@ -15,15 +15,15 @@ import (
 type Backup struct {
 	Path   string // path of the manifest or archive
 	RoomID string // the room's ID; for the old format it is set by Verify
-	// Created is when the backup was started. The old format does not store this time, so Verify sets it to the time of
-	// the last event.
+	// Created is when the backup was started. Backups in the old format do not store this time. For them, Verify sets
+	// Created to the time of the last event in the backup.
 	Created time.Time
-	// KeyID is printed on the matching recovery sheet. It is empty for the old,
-	// unencrypted format.
+	// KeyID identifies the backup's recovery key and is printed on that key's recovery sheet. It is empty for a backup
+	// in the old, unencrypted format.
 	KeyID string
 
-	// SkipDamagedDocuments makes Verify and Restore leave out documents of an encrypted backup that cannot be read,
-	// instead of failing. They are then listed in Skipped.
+	// SkipDamagedDocuments makes Verify and Restore skip the unreadable documents of an encrypted backup instead of
+	// failing. The skipped documents are listed in Skipped.
 	SkipDamagedDocuments bool
 	SkippedDocuments     []string
 
@@ -92,7 +92,8 @@ func (b *Backup) Close() error {
 	return b.zip.Close()
 }
 
-// findNewest returns the path of the newest manifest in dir or in its one series.
+// findNewest returns the path of the newest backup manifest in dir. If dir instead has one subdirectory with a series
+// of backups, findNewest looks in that subdirectory.
 func findNewest(dir string, key *RecoveryKey) (string, error) {
 	signer := ""
 	if key != nil {

@@ -120,7 +120,8 @@ func (b *Backup) saveKey(dataDir string) error {
 }
 
 func moveInto(temp, dataDir string) error {
-	// Trusted roots that the operator has already put in place take precedence.
+	// If the operator has already put trusted root certificates into the data folder, they are kept instead of the
+	// certificates from the backup.
 	if _, err := os.Lstat(filepath.Join(dataDir, "authorities")); err != nil {
 		if err := os.Rename(filepath.Join(temp, "authorities"), filepath.Join(dataDir, "authorities")); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
@@ -209,8 +210,9 @@ func (b *Backup) extractSnapshot(r io.Reader, out extractTarget) error {
 	}
 }
 
-// extractDocument extracts a document and authenticates it by its file name, which is an HMAC of its hash. The hash in
-// the manifest can be outdated, because a later backup may have replaced a damaged file with a newly encrypted one.
+// extractDocument extracts a document and checks that its file name is the HMAC of the document's hash. It does not
+// rely on the file hash in the manifest. That hash can be outdated, because a later backup may have replaced a damaged
+// file with a newly encrypted one.
 func (b *Backup) extractDocument(ctx context.Context, name string, out extractTarget) error {
 	damaged := func(err error) error { return fmt.Errorf("%w: %w: %s: %w", ErrDamaged, ErrDocumentDamaged, name, err) }
 	f, err := b.fsys.Open(name)
@@ -264,8 +266,8 @@ func (b *Backup) verifyHashes(ctx context.Context) error {
 	return nil
 }
 
-// newestManifest returns the last backup of a series by the given signer, or by any
-// signer if that is empty. It returns nil if there is none.
+// newestManifest returns the manifest of the newest backup in fsys that signer signed. An empty signer matches any
+// signer. The result is nil if no backup matches.
 func newestManifest(fsys fs.FS, signer string) (newest *manifest) {
 	entries, _ := fs.ReadDir(fsys, ".") // an unreadable directory has none
 	for _, e := range entries {

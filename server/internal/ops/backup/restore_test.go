@@ -111,7 +111,7 @@ func TestBackupsContainNoPlaintext(t *testing.T) {
 	}
 }
 
-// The commands are taken from the manual, so that they are known to work.
+// The test runs the recovery commands that the manual gives, to prove that those commands work.
 func TestManualRecoveryWithAge(t *testing.T) {
 	prereq.RequirePrograms(t, "age", "tar", "sha256sum", "sh")
 	manual := must(os.ReadFile("../../../../docs/admin/backup.md"))

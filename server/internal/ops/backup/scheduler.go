@@ -31,8 +31,8 @@ const (
 	stallTimeout          = 10 * time.Minute // without any file being finished
 	lateBackupGracePeriod = 30 * time.Minute // after a start or a clock jump, before Late is reported
 
-	// If the disk is full, up to maxEvictedOnFullDisk old backups are deleted, once until a backup succeeds again. The
-	// newest minKeptOnFullDisk backups are never deleted.
+	// If the disk is full, up to maxEvictedOnFullDisk old backups are deleted to free space. This deletion is not
+	// repeated until a backup has succeeded. The newest minKeptOnFullDisk backups are never deleted.
 	maxEvictedOnFullDisk = 2
 	minKeptOnFullDisk    = 3
 )
@@ -135,8 +135,8 @@ func runPeriodically(ctx context.Context, do func()) {
 	}
 }
 
-// updateLateness returns the current problem. It also starts or ends the grace period after which an overdue backup is
-// reported as late.
+// updateLateness returns the current backup problem. An overdue backup is reported as late only after a grace period,
+// and this method also starts and ends that period.
 func (s *Scheduler) updateLateness() (Problem, error) {
 	s.mu.Lock()
 	if !IsOverdue(s.lastBackup, s.now()) {
@@ -162,7 +162,7 @@ func (s *Scheduler) setLastBackupTime(last time.Time) {
 	s.lastBackup = last
 }
 
-// runAndRecordResult runs do and records its result. A panic counts as a failed attempt.
+// runAndRecordResult calls the function do and records its result. A panic in do is recorded as a failed attempt.
 func (s *Scheduler) runAndRecordResult(ctx context.Context, do func(context.Context) error) {
 	var err error
 	defer func() {
@@ -208,7 +208,7 @@ func (s *Scheduler) start(ctx context.Context) error {
 	return nil
 }
 
-// runDueWork does whatever is due.
+// runDueWork runs the scheduled backup tasks whose time has come.
 func (s *Scheduler) runDueWork(ctx context.Context) {
 	s.observeSittings()
 	now := time.Now()
@@ -266,7 +266,8 @@ func (s *Scheduler) observeSittings() {
 		s.backupDue, s.nextAttemptAt = true, time.Time{}
 	}
 	s.sittingActive, s.lastBreakCount = sitting, breaks
-	// The pending backup is saved, so that it runs at the next start if the machine is switched off first.
+	// Record on disk that a backup is pending. If the machine is switched off before the backup runs, the backup then
+	// runs at the next start.
 	if saved := s.series.state; (sitting || s.backupDue) && !saved.SittingBackupPending {
 		saved.SittingBackupPending = true
 		_ = saved.save(s.DataDir) // the backup saves the state too, and reports the error
@@ -304,7 +305,7 @@ func (s *Scheduler) openSeries() (err error) {
 	return err
 }
 
-// verifyNewestBackup verifies the newest backup, and asks for a new one if it is gone or damaged.
+// verifyNewestBackup verifies the newest backup. If that backup is missing or damaged, it schedules a new backup.
 func (s *Scheduler) verifyNewestBackup(ctx context.Context) error {
 	if err := s.openSeries(); err != nil {
 		return err
@@ -355,7 +356,7 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 		s.series.state.VerifiedAt = now
 	}
 	s.logReport(r)
-	// The backup is good even if old ones cannot be deleted.
+	// A failure to delete old backups does not make the new backup invalid.
 	if err := s.deleteOldBackups(ctx, full); err != nil {
 		s.Log.Warn("cannot delete old backups", "folder", s.series.dir(), "err", err)
 	}
@@ -404,7 +405,7 @@ func (s *Scheduler) deleteOldBackups(ctx context.Context, full bool) error {
 	return errors.Join(s.series.collectGarbage(), s.removeStaleTemp())
 }
 
-// removeStaleTemp deletes the database copies of manual backups that were killed.
+// removeStaleTemp deletes the temporary database copies that remain when a manual backup process is killed.
 func (s *Scheduler) removeStaleTemp() error {
 	entries, err := os.ReadDir(s.DataDir)
 	for _, e := range entries {

@@ -73,7 +73,7 @@ const (
 	day      = 24 * time.Hour
 )
 
-// wantStatus checks how many backups the room has written so far, and the problem.
+// wantStatus checks the number of backups written so far and the Problem that the scheduler reports.
 func (s *testScheduler) wantStatus(t *testing.T, when string, written uint64, problem Problem) {
 	t.Helper()
 	if _, got := s.Status(); loadState(s.DataDir).Seq != written || got != problem {

@@ -25,8 +25,8 @@ const (
 	checkpointBytes = 64 << 20
 )
 
-// scheduleState is what the schedule remembers across restarts. It is not part of a backup, so a restored room starts
-// a series of its own.
+// scheduleState is the state that the Scheduler saves across restarts. Backups do not include this state, so a restored
+// server writes its backups to a new directory.
 type scheduleState struct {
 	Series string `json:"series"` // the directory name
 	Signer string `json:"signer"` // a new key starts a new series
@@ -42,8 +42,8 @@ type scheduleState struct {
 	StartsSinceCheck     int       `json:"starts,omitempty"`  // server starts since the last completed check
 }
 
-// loadState returns the zero state if the file is missing or corrupt. The only cost
-// of that is a new series.
+// loadState reads the scheduler's saved state. It returns the zero state if the file is missing or corrupt. The only
+// consequence is that later backups go to a new directory.
 func loadState(dataDir string) *scheduleState {
 	s := &scheduleState{}
 	text, err := os.ReadFile(filepath.Join(dataDir, StateDir, stateFile)) //nolint:gosec // in the data folder
@@ -148,7 +148,8 @@ func (s *backupSeries) readHeader(e fs.DirEntry) (cachedHeader, error) {
 	return cachedHeader{m.manifestHeader, info.Size(), info.ModTime()}, nil
 }
 
-// readOwnManifest reads a manifest that this room signed for this directory and name.
+// readOwnManifest reads the manifest with the given name. It accepts the manifest only if this room's server signed it
+// for this backup directory and this name.
 func (s *backupSeries) readOwnManifest(name string) (*manifest, error) {
 	s.onProgress()
 	m, err := readManifest(s.fs(), name+manifestSuffix)
@@ -197,7 +198,8 @@ func (s *backupSeries) write(ctx context.Context, now time.Time, full bool) (r R
 	return j.report, s.writeManifest(m)
 }
 
-// writeManifest writes the manifest, which turns the stored files into a backup.
+// writeManifest writes the manifest, which lists the files of a backup. The stored files count as a backup only after
+// the manifest exists.
 func (s *backupSeries) writeManifest(m *manifest) error {
 	text, err := m.sign(s.key)
 	if err != nil {
@@ -282,15 +284,16 @@ func mkdirAllBelowRoot(root, dir string) error {
 	return syncDir(filepath.Dir(dir))
 }
 
-// These limits define which backups are kept. They count only the hours and days that have a backup, so a clock change
-// or a long shutdown cannot make all backups expire.
+// These limits define which backups are kept. Hours and days without a backup do not count towards the limits. A clock
+// change or a long shutdown therefore cannot make all backups expire.
 const (
 	latestBackupsKept = 8
 	hourlyBackupsKept = 24
 	dailyBackupsKept  = 30
 )
 
-// expiredBackups returns the backups that retention drops. all is ordered newest first.
+// expiredBackups returns the backups that the retention rules no longer keep. The slice all must be ordered newest
+// first.
 func expiredBackups(all []manifestHeader, zone *time.Location) (drop []manifestHeader) {
 	hours, days := map[string]bool{}, map[string]bool{}
 	newestOf := func(seen map[string]bool, period string, limit int) bool {

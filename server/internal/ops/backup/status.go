@@ -117,11 +117,13 @@ func AreOnSameDisk(a, b string) bool {
 
 var errNoFolder = errors.New("the backup folder is missing")
 
-// separateDiskMarkerFile is the name of a file in the data folder. It records that the backup folder was found on a
-// separate disk. If that disk is later missing, its empty mount point is not mistaken for the disk.
+// separateDiskMarkerFile is the name of a file in the data folder. The file records that the backup folder was once on
+// a separate disk. With this record, the server does not mistake the empty mount point for the backup disk when that
+// disk is not mounted.
 const separateDiskMarkerFile = "backups-on-another-disk"
 
-// prepareFolder creates the backup folder, but not its parents, which may be a mount point.
+// prepareFolder creates the backup folder. It does not create parent directories, because a missing parent may be the
+// mount point of an absent disk.
 func (s *Scheduler) prepareFolder() error {
 	if info, err := os.Stat(s.BackupDir); err == nil && !info.IsDir() {
 		return fmt.Errorf("%w: %s is a file", errNoFolder, s.BackupDir)

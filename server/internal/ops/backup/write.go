@@ -44,7 +44,7 @@ type Report struct {
 
 // destination stores the encrypted files of a backup.
 type destination interface {
-	// put stores what write produces as f.Name. write fills in the rest of f.
+	// put calls write and stores its output in a file named f.Name. The write function sets the other fields of f.
 	put(ctx context.Context, f *encryptedFile, write contentWriter) error
 	// findReusableDocument returns a document that an earlier backup stored, if it is intact.
 	findReusableDocument(ctx context.Context, name string) (fileInfo, bool)
@@ -55,8 +55,8 @@ type backupJob struct {
 	dataDir string
 	key     serverKey
 	dest    destination
-	// fullCheck adds the slow checks: SQLite's integrity check, and hashing the source of documents that are already
-	// stored.
+	// fullCheck enables two slow checks. SQLite checks the integrity of the database, and documents in the data folder
+	// are hashed even if an earlier backup already stored them.
 	fullCheck bool
 
 	manifest manifest
@@ -76,7 +76,8 @@ func (j *backupJob) run(ctx context.Context, temp string) error {
 	if err != nil {
 		return err
 	}
-	// A document that has vanished from the data folder keeps its stored copy.
+	// If a document has disappeared from the data folder, the new backup still includes the copy that an earlier backup
+	// stored.
 	hashes = append(hashes, contents.DocumentHashes...)
 	slices.Sort(hashes)
 	for _, hash := range slices.Compact(hashes) {
@@ -91,7 +92,7 @@ func (j *backupJob) run(ctx context.Context, temp string) error {
 
 func (j *backupJob) copyDatabases(ctx context.Context, temp string) (c sqlite.Contents, err error) {
 	if info, err := os.Stat(filepath.Join(j.dataDir, sqlite.FileName)); err == nil {
-		// The copy must not take the space that the running meeting needs.
+		// The temporary copy of the database must leave enough free disk space for a meeting in progress.
 		if free, _, known := blob.DiskSpace(temp); !blob.HasFreeSpace(temp) || known && free < 2*uint64(info.Size()) { //nolint:gosec // not negative
 			return c, fmt.Errorf("copy the database within %s: %w", j.dataDir, blob.ErrNoSpace)
 		}

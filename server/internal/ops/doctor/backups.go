@@ -45,7 +45,8 @@ func checkBackups(s backupState) Finding {
 	return okFinding(id, "apart", s.lastBackup, s.folder)
 }
 
-// readBackupState asks the running scheduler, or else verifies the newest backup itself.
+// readBackupState gets the backup status from the running scheduler. If no scheduler is available, it verifies the
+// newest backup on disk.
 func (c Config) readBackupState(ctx context.Context) (s backupState) {
 	s.folder, s.usesPostgres = c.BackupDir, c.usesPostgres()
 	if s.folder == "" || s.usesPostgres {

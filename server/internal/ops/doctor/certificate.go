@@ -14,8 +14,8 @@ import (
 	"phonghop/server/internal/auth/pki"
 )
 
-// checkCertificate checks the validity period and names of the server's TLS certificate. own means the room's own
-// certificate, which is renewed automatically.
+// checkCertificate checks the validity period and names of the server's TLS certificate. The parameter own is true for
+// the certificate that the server generates and renews automatically.
 func checkCertificate(chain []*x509.Certificate, own bool, err error, names []string, now time.Time) Finding {
 	const id = "certificate"
 	switch {

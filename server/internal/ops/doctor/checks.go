@@ -73,8 +73,8 @@ func (c Config) countDamagedDocuments() int {
 }
 
 func (c Config) checkCertificate(probe portProbe) Finding {
-	// If the institution has its own certificate, report that one. The room's own certificate is renewed automatically
-	// and needs no attention.
+	// If the institution has provided a certificate, check the institution's certificate. The certificate that the
+	// server generates is renewed automatically and needs no attention.
 	if chain, source := c.institutionCertChain(); len(chain) > 0 {
 		f := checkCertificate(chain, false, nil, nil, c.Now())
 		f.variant = source
@@ -87,8 +87,9 @@ func (c Config) checkCertificate(probe portProbe) Finding {
 	return checkCertificate(chain, c.CertFile == "", err, c.HostNames, c.Now())
 }
 
-// institutionCertChain returns the institution's certificate that is served in addition to the room's own, and its
-// source ("uploaded" or "renewed"). The running server takes precedence over the file, which may be stale.
+// institutionCertChain returns the certificate chain that the institution provided, and its source ("uploaded" or
+// "renewed"). The server presents this chain in addition to its generated certificate. The chain is taken from the
+// running server if possible, because the file on disk may be outdated.
 func (c Config) institutionCertChain() (chain []*x509.Certificate, source string) {
 	if c.CertFile != "" {
 		return nil, ""

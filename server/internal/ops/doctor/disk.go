@@ -43,8 +43,8 @@ const (
 	writeSamples       = 3
 )
 
-// checkWriteLatency evaluates the result of measureWrite. inServer means that it ran in the server, which must have
-// write access.
+// checkWriteLatency evaluates the result of measureWrite. inServer is true if the measurement ran inside the server
+// process, which must have write access.
 func checkWriteLatency(latency time.Duration, err error, inServer bool) Finding {
 	const id = "writing"
 	switch {

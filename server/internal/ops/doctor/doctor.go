@@ -45,8 +45,8 @@ type LiveState struct {
 	OfficeCapabilities func() office.Capabilities
 	PingDB             func(context.Context) error
 	DamagedDocuments   func() int
-	// InstitutionCert returns the institution's certificate, or nil if there is none, and whether it is renewed
-	// automatically. The function is nil if this is unknown.
+	// InstitutionCert returns the institution's certificate (nil if there is none) and whether that certificate is
+	// renewed automatically. The field is nil if this information is not available.
 	InstitutionCert func() (cert *x509.Certificate, renews bool)
 	HasRemoteClient func() bool // whether another machine has connected since startup
 }

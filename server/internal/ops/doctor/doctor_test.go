@@ -177,7 +177,8 @@ func TestReadDBState(t *testing.T) {
 	}
 }
 
-// The check must not create the backup folder, because the folder would have the wrong owner.
+// The backup check must not create the backup folder. The check may run as a different OS user than the server, and
+// that user would then own the folder.
 func TestBackupCheckCreatesNoFolder(t *testing.T) {
 	dir := t.TempDir()
 	c := Config{DataDir: dir, BackupDir: filepath.Join(dir, "backups"), Now: func() time.Time { return today }}

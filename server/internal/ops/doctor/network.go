@@ -32,7 +32,8 @@ func checkNetwork(addrs []pki.LocalAddr, isDHCP func(netip.Addr) bool) Finding {
 	return okFinding(id, "fixed", out[0])
 }
 
-// checkWiFi always reports "unknown", because Wi-Fi client isolation cannot be detected from a wired host.
+// checkWiFi always reports "unknown". A server on a wired connection cannot detect whether the Wi-Fi access point
+// blocks traffic between its clients (client isolation).
 func checkWiFi() Finding { return unknownFinding("wifi", "unknown") }
 
 // canDiscoverRoom reports whether this host receives the room's mDNS announcement before ctx is done.

@@ -13,8 +13,8 @@ import (
 // own port and version.
 var alwaysLocalChecks = []string{"port", "version"}
 
-// Diagnose checks a server from a separate process on its host. It uses the running server's own results where they
-// are conclusive, and runs the other checks locally.
+// Diagnose checks a server from a separate process on the server's host. It first asks the running server for its check
+// results and uses the conclusive ones. It runs the remaining checks in the calling process.
 func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthReport, error) {
 	remote := fetchServerChecks(ctx, c.ListenAddr, lang)
 	all := c.checks()
@@ -47,7 +47,8 @@ func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthRepo
 	return out, nil
 }
 
-// fetchServerChecks returns the local server's own results by check ID, or nil if no server runs or it is too old.
+// fetchServerChecks asks the server on this host for its check results and returns them by check ID. It returns nil if
+// no server is running or the server's version is too old to provide results.
 func fetchServerChecks(ctx context.Context, listen string, lang Language) map[string]protocol.HealthCheck {
 	addr, err := localAddr(listen)
 	if err != nil {

@@ -134,8 +134,8 @@ func (b *buffer) add(entry protocol.LogEntry) {
 	b.entries = append(b.entries, entry)
 }
 
-// dropExcessSimilarEntries drops the oldest entry with the same message if there are too many, so that variants of one
-// error do not evict the others.
+// dropExcessSimilarEntries limits the number of buffered entries that have the same message text as entry, by dropping
+// the oldest of them. Many variants of one error therefore cannot push unrelated errors out of the buffer.
 func (b *buffer) dropExcessSimilarEntries(entry protocol.LogEntry) {
 	oldest, n := 0, 0
 	for i, l := range slices.Backward(b.entries) {

@@ -11,16 +11,14 @@ import (
 	"phonghop/server/internal/store/codec"
 )
 
-// recordsPerBaselineEntry is the number of record digests in one entry of the baseline stream. Such an entry has about
-// 150 kB.
+// recordsPerBaselineEntry is the number of record digests that EnsureBaseline writes into one event log entry. Such an
+// entry is about 150 kB.
 const recordsPerBaselineEntry = 1000
 
-// EnsureBaseline makes the hash chain cover a room's records; later calls do nothing. It rebuilds the
-// meeting and task lists from the events, because earlier versions wrote fewer fields,
-// and logs the digest of every record as it is now. Nothing else may write meanwhile.
-//
-// A new room gets an empty baseline. Otherwise a row inserted later would be adopted
-// at the next start.
+// EnsureBaseline writes the digest of every existing database record to the hash-chained event log, so that later
+// changes can be detected. Later calls do nothing. It also rebuilds the meeting and task lists from the events, because
+// earlier versions wrote fewer fields. Nothing else may write during the call. A new room gets an empty baseline;
+// otherwise the next start would accept a row inserted in the meantime as genuine.
 func EnsureBaseline(ctx context.Context, query codec.Query, log engine.Log) error {
 	baselines, err := queryColumn(query, `SELECT s.name FROM owner o JOIN stream s ON s.owner = o.id JOIN entry e ON e.stream = s.id
 		WHERE o.name = $1 AND s.name = $2 AND e.seq = 1`, codec.RecordsOwner, codec.BaselineStream)

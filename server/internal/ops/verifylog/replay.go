@@ -39,8 +39,8 @@ func readSummaries(query codec.Query) (map[string]engine.Summary, error) {
 	return out, err
 }
 
-// checkAllStreamOwners replays the roster, every meeting and every stream of tasks, one at a time so that memory use
-// does not grow with the room's history.
+// checkAllStreamOwners replays and checks the events of the roster, of every meeting and of every group of tasks. It
+// handles one at a time, so that memory use does not grow with the room's history.
 func (a *verifier) checkAllStreamOwners() error {
 	summaries, err := readSummaries(a.Query)
 	if err != nil {
@@ -150,7 +150,8 @@ func (a *verifier) checkTasks(r *engine.TasksReplay, unchecked uncheckedListRows
 	return err
 }
 
-// checkBallots recounts the list of ballots that is served for each announced secret vote.
+// checkBallots recounts each secret vote whose result was announced. It counts the list of ballots that the server
+// gives to clients.
 func (a *verifier) checkBallots(r *engine.MeetingReplay) {
 	for _, item := range slices.Sorted(maps.Keys(r.State.Contents)) {
 		for _, v := range r.State.Contents[item].Votes {

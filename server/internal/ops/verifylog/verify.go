@@ -33,9 +33,9 @@ type verifier struct {
 	Report
 }
 
-// Verify compares the contents of a database with its events. The caller must have
-// found the chain intact. The document files are left to Report.CheckFiles.
-// The error is non-nil only if something cannot be read; findings are in the report.
+// Verify compares the contents of a database with its event log. The caller must first verify the log's hash chain.
+// Verify does not check document files; Report.CheckFiles does. Differences are listed in the report, and the error is
+// non-nil only if something cannot be read.
 func Verify(view codec.View) (Report, error) {
 	a := &verifier{View: view}
 	for _, step := range []func() error{a.checkAllStreamOwners, a.checkNotes, a.reportSkippedSnapshots, a.checkRecords, a.checkIndexes, a.listFiles} {
@@ -50,8 +50,8 @@ func (r *Report) addProblem(format string, args ...any) {
 	r.Problems = append(r.Problems, fmt.Sprintf(format, args...))
 }
 
-// reportSkippedSnapshots reports snapshots that this version ignores, because a server of another version may still be
-// using them.
+// reportSkippedSnapshots adds to the report the snapshots that this program version ignores. They are worth reporting
+// because a server of another version may still load them.
 func (a *verifier) reportSkippedSnapshots() error {
 	return a.Query(`SELECT (SELECT count(*) FROM snapshot) + (SELECT count(*) FROM note_snapshot)`, nil, func(scan codec.ScanFunc) error {
 		var stored int
@@ -69,7 +69,8 @@ func (a *verifier) checkIndexes() error {
 	return err
 }
 
-// checkRecords compares the records with the digests in the log, in both directions.
+// checkRecords checks that every database record has a matching digest in the event log, and that every digest in the
+// log has a matching record.
 func (a *verifier) checkRecords() error {
 	logged, covered := codec.RecordDigests{}, false
 	err := forEachEntry(a.Query, codec.RecordsOwner, func(e engine.Entry) error {
@@ -156,7 +157,7 @@ func queryColumn(query codec.Query, sql string, args ...any) (out []string, err 
 	return out, err
 }
 
-// forEachEntry streams the entries of an owner in log order.
+// forEachEntry calls the function do for each event log entry of owner (for example a meeting), in log order.
 func forEachEntry(query codec.Query, owner string, do func(engine.Entry) error) error {
 	const sql = `SELECT s.name, e.seq, e.at, e.by, e."for", e.body
 		FROM owner o JOIN stream s ON s.owner = o.id JOIN entry e ON e.stream = s.id WHERE o.name = $1 ORDER BY e.id`

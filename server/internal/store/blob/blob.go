@@ -114,7 +114,7 @@ func (s *Store) commitFile(temp string, info Info) error {
 	return nil
 }
 
-// writerOnly hides all methods except Write, so that io.Copy cannot bypass it.
+// writerOnly hides all methods of a writer except Write. io.Copy must then call Write and cannot use ReadFrom instead.
 type writerOnly struct{ io.Writer }
 
 // contextReader is a reader that fails once its context is done.

@@ -18,8 +18,8 @@ import (
 // Remote is the durable store behind a Cache. It is only given valid hashes. Implementations must be safe for
 // concurrent use.
 type Remote interface {
-	// Put stores the content of f, which info describes, and replaces a damaged copy.
-	// It returns nil only once the content is durable. A full store is ErrNoSpace.
+	// Put stores the content of f, whose hash and size are in info. It replaces a damaged stored copy. It returns nil
+	// only once the content is durable, and ErrNoSpace if the store is full.
 	Put(ctx context.Context, f *os.File, info Info) error
 	// Get opens a file; the caller closes it. A missing file is fs.ErrNotExist.
 	Get(ctx context.Context, hash string) (io.ReadCloser, error)
@@ -34,11 +34,9 @@ const (
 	deleteTimeout = 30 * time.Second
 )
 
-// Cache has the methods of Store, for files in a Remote. It keeps up to 20 GiB of
-// uploaded and read files in a local folder, so that they stay readable while the
-// Remote is unreachable. The folder may be emptied while no Cache uses it.
-//
-// It is safe for concurrent use. Only one Cache may use a folder at a time.
+// Cache stores files in a Remote and offers the same methods as Store. It keeps up to 20 GiB of uploaded and downloaded
+// files in a local folder, so that these files stay readable while the Remote is unreachable. The folder may be emptied
+// while no Cache uses it. A Cache is safe for concurrent use, but only one Cache may use a folder at a time.
 type Cache struct {
 	local    *Store
 	remote   Remote
@@ -125,7 +123,7 @@ func (c *Cache) add(info Info) {
 	c.entries[info.Hash] = &cacheEntry{info.SizeBytes, time.Now()}
 }
 
-// RemoveLocalCopy removes the local copy of a file. The Remote keeps its own.
+// RemoveLocalCopy removes a file from the local cache folder. The file remains in the Remote.
 func (c *Cache) RemoveLocalCopy(hash string) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -194,7 +192,7 @@ func (c *Cache) Check(ctx context.Context, hash string) error {
 	return body.Close()
 }
 
-// fetch downloads a file once for all concurrent callers.
+// fetch downloads a file from the Remote. Concurrent calls for one hash share a single download.
 func (c *Cache) fetch(hash string) error {
 	joined, err := c.joinOrDownload(hash)
 	if joined && err != nil { // that download began before this call, perhaps during an outage that is over
@@ -203,7 +201,7 @@ func (c *Cache) fetch(hash string) error {
 	return err
 }
 
-// joinOrDownload waits for the running download of a file, or else runs one.
+// joinOrDownload waits for the download of a file if one is already in progress. Otherwise it downloads the file.
 func (c *Cache) joinOrDownload(hash string) (joined bool, err error) {
 	c.mu.Lock()
 	f, running := c.downloadsByHash[hash]

@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// folderRemote is a Remote in a folder that counts its downloads.
+// folderRemote is a Remote that stores its files in a folder. It records the number of downloads.
 type folderRemote struct {
 	store     *Store
 	downloads int

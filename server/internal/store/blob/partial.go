@@ -40,7 +40,7 @@ type activeUpload struct {
 	done chan struct{}
 }
 
-// errSuperseded cancels a request whose upload another request has resumed.
+// errSuperseded is the reason for cancelling an upload request when a newer request resumes the same upload.
 var errSuperseded = errors.New("upload was resumed by another request")
 
 func (s *Store) partialPath(key string) string {
@@ -48,8 +48,8 @@ func (s *Store) partialPath(key string) string {
 	return filepath.Join(s.partialDir, hex.EncodeToString(sum[:16])+".part")
 }
 
-// UploadProgress returns the size and SHA-256 of the bytes received so far; the size is 0 for an unknown upload. The
-// sender chooses key freely, and the upload is accessible only with it.
+// UploadProgress returns the size and SHA-256 of the bytes received so far; the size is 0 for an unknown upload. key is
+// an identifier that the sender chooses. An upload cannot be accessed without its key.
 func (s *Store) UploadProgress(ctx context.Context, key string) (Info, error) {
 	unlock, err := s.lockUpload(ctx, key, nil)
 	if err != nil {
@@ -166,7 +166,8 @@ func (s *Store) AbortUpload(ctx context.Context, key string) error {
 	return nil
 }
 
-// lockUpload gets exclusive use of an upload. It asks the current holder to stop and waits for it.
+// lockUpload locks the upload with the given key. If another request holds the lock, lockUpload asks that request to
+// stop and waits until the lock is released.
 func (s *Store) lockUpload(ctx context.Context, key string, stop func()) (unlock func(), err error) {
 	if stop == nil {
 		stop = func() {}
@@ -198,8 +199,8 @@ func (s *Store) lockUpload(ctx context.Context, key string, stop func()) (unlock
 	}
 }
 
-// removeStalePartials removes expired partial uploads, and the oldest ones beyond maxPartialUploads. Active uploads
-// and the path keep are spared.
+// removeStalePartials removes expired partial uploads. If more than maxPartialUploads remain, it also removes the
+// oldest. It never removes an active upload or the file whose path is in the parameter keep.
 func (s *Store) removeStalePartials(keep string) {
 	s.partialUploadLocks.mu.Lock()
 	defer s.partialUploadLocks.mu.Unlock()

@@ -5,15 +5,17 @@ import (
 	"io"
 )
 
-// Disk space reserved for the event log, which shares the disk: reserveBytes, or 1/smallDiskReserveDivisor of a small
-// disk. An upload can be repeated later, but a live meeting cannot.
+// These constants set the disk space that uploads must leave free for the event log: reserveBytes, or
+// 1/smallDiskReserveDivisor of a small disk. The log has priority because an upload can be repeated later, but a live
+// meeting cannot.
 const (
 	reserveBytes            = 256 << 20
 	smallDiskReserveDivisor = 20
 	bytesBetweenSpaceChecks = 8 << 20 // bytes written between two checks of free space
 )
 
-// HasFreeSpace reports whether a directory's disk has more than the reserve free. It returns true if that is unknown.
+// HasFreeSpace reports whether the disk of dir has more free space than is reserved for the event log. It returns true
+// if the free space is unknown.
 func HasFreeSpace(dir string) bool {
 	free, total, ok := diskSpace(dir)
 	return !ok || free > min(reserveBytes, total/smallDiskReserveDivisor)
@@ -23,8 +25,9 @@ func HasFreeSpace(dir string) bool {
 // are unknown.
 func DiskSpace(dir string) (free, total uint64, ok bool) { return diskSpace(dir) }
 
-// NewSpaceGuard returns a writer that discards its input and fails with ErrNoSpace once only the reserve is free on a
-// directory's disk. Use it in an io.MultiWriter to stop a copy in time.
+// NewSpaceGuard returns a writer that discards its input. The writer fails with ErrNoSpace when the free space on the
+// disk of dir falls to the amount reserved for the event log. Use it in an io.MultiWriter to stop a copy before the
+// disk is full.
 func NewSpaceGuard(dir string) io.Writer {
 	return &spaceGuard{hasFreeSpace: func() bool { return HasFreeSpace(dir) }}
 }

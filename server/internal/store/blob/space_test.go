@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// A large upload fails before it uses the reserve, and leaves no file.
+// A large upload fails before it uses the disk space reserved for the event log. The failed upload leaves no file.
 func TestDiskReserveIsPreserved(t *testing.T) {
 	s, err := Open(t.TempDir())
 	if err != nil {

@@ -12,8 +12,9 @@ import (
 	"phonghop/shared/domain/poll"
 )
 
-// BallotBlock is the storage layout of secret ballots; its value is the record size in bytes. Records are sorted by
-// token and followed by zeros, so the bytes do not reveal the order of casting.
+// BallotBlock describes how secret ballots are stored as fixed-size records; its value is the record size in bytes. The
+// records are sorted by ballot token, and unused space is filled with zeros. The stored bytes therefore do not reveal
+// the order in which ballots were cast.
 type BallotBlock int
 
 // signatureSize is the size of a ballot signature in bytes.
@@ -44,8 +45,9 @@ func (block BallotBlock) find(data []byte, token []byte) (n int, found bool) {
 	return sort.Find(block.Len(data), func(n int) int { return bytes.Compare(token, block.token(block.recordAt(data, n))) })
 }
 
-// CheckDuplicate looks for b's token in data. rejection is nil if it is new, ballotbox.ErrDuplicate if it is stored with
-// the same marks, and ballotbox.ErrTokenUsed if the marks differ.
+// CheckDuplicate looks for the token of ballot b among the ballots in data. rejection is nil if the token is not found.
+// It is ballotbox.ErrDuplicate if the stored ballot has the same marks as b, and ballotbox.ErrTokenUsed if the marks
+// differ.
 func (block BallotBlock) CheckDuplicate(data []byte, b ballotbox.Ballot) (rejection, err error) {
 	n, found := block.find(data, b.Token[:])
 	if !found {

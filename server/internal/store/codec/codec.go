@@ -9,7 +9,8 @@ import (
 	"phonghop/server/internal/engine"
 )
 
-// refusal is stored instead of the positions when a command was refused.
+// refusal is the stored result of a refused command. An accepted command stores the log positions of its events
+// instead.
 type refusal struct {
 	Code string `json:"code"`
 	What string `json:"what,omitempty"`

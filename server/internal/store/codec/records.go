@@ -32,8 +32,8 @@ const (
 // ScanFunc copies the columns of the current row, as sql.Rows.Scan does.
 type ScanFunc func(dest ...any) error
 
-// Query runs a SELECT with $1-style parameters and calls row for each result. The SQL
-// must be valid in SQLite and PostgreSQL. row must not run another query.
+// Query runs a SELECT with $1-style parameters and calls the callback row for each result row. The SQL must be valid in
+// both SQLite and PostgreSQL. The callback must not run another query.
 type Query func(sql string, args []any, row func(ScanFunc) error) error
 
 // RecordSelector selects a set of records.
@@ -91,7 +91,7 @@ func DocumentRecords(hash string) []RecordSelector {
 // RecordDigests maps the key of a record, such as "drawer/form/minutes", to the SHA-256 of its content in hexadecimal.
 type RecordDigests map[string]string
 
-// ReadDigests returns the digests of the records in the scopes.
+// ReadDigests returns the digests of the records that the selectors in scopes match.
 func ReadDigests(query Query, scopes []RecordSelector) (RecordDigests, error) {
 	out := RecordDigests{}
 	for _, s := range scopes {
@@ -112,8 +112,8 @@ func ReadDigests(query Query, scopes []RecordSelector) (RecordDigests, error) {
 	return out, nil
 }
 
-// digest hashes column values so that both databases give the same result: a room
-// keeps its chain when it moves from SQLite to PostgreSQL.
+// digest hashes the column values of a row. The result is identical for SQLite and PostgreSQL, so a room's hash chain
+// stays valid when the room moves from SQLite to PostgreSQL.
 func digest(values []any) string {
 	sum := sha256.New()
 	for _, v := range values {
@@ -136,8 +136,8 @@ func digest(values []any) string {
 // RecordChange is one change of a record. An empty digest means that the record is absent.
 type RecordChange struct {
 	Key string `json:"key"`
-	// OldDigest is the digest of the row that was overwritten. It reveals tampering even if a user later edits the
-	// tampered row normally.
+	// OldDigest is the digest of the row before this change. If someone tampered with the row, OldDigest differs from
+	// the previously logged digest. Tampering is thus detected even after a normal edit has overwritten the row.
 	OldDigest string `json:"old,omitempty"`
 	NewDigest string `json:"new,omitempty"`
 }
@@ -154,8 +154,8 @@ func Diff(before, after RecordDigests) (out []RecordChange) {
 	return out
 }
 
-// TrackRecordChanges runs write and returns how it changed the records in the scopes. query must read inside write's
-// transaction.
+// TrackRecordChanges calls the function write and returns its changes to the records that scopes selects. The functions
+// query and write must use one transaction.
 func TrackRecordChanges(query Query, scopes []RecordSelector, write func() error) ([]RecordChange, error) {
 	before, err := ReadDigests(query, scopes)
 	if err != nil {

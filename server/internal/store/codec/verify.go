@@ -17,8 +17,8 @@ type ChainReport struct {
 	LegacyEntries int
 	HeadHash      string // hash of the last entry; "" if there is none
 	FirstBreak    *ChainBreak
-	// EntryCountByFoundHead maps each requested head hash that was found in the chain to the number of entries up to
-	// that hash.
+	// EntryCountByFoundHead has a key for each hash that was passed to NewVerifier and found in the chain. The value is
+	// the number of log entries up to that hash.
 	EntryCountByFoundHead map[string]int
 }
 
@@ -49,7 +49,8 @@ type Verifier struct {
 // chain; the verifier looks for them.
 func NewVerifier(knownHeads []string) *Verifier { return &Verifier{knownHeads: knownHeads} }
 
-// StartAfter starts the chain after the given hash of a pruned entry. Nil starts it at the first entry.
+// StartAfter is for a log whose oldest entries were deleted. prunedHash is the hash of the last deleted entry, and
+// verification continues from that hash. If prunedHash is nil, verification starts at the beginning of the chain.
 func (v *Verifier) StartAfter(prunedHash []byte) {
 	copy(v.lastHash[:], prunedHash)
 	v.chainStarted = true

@@ -10,7 +10,7 @@ import (
 type View struct {
 	Chains ChainReports
 	Query  Query
-	// LoadSnapshots returns the snapshots of an owner exactly as engine.Log.Load does.
+	// LoadSnapshots returns the snapshots of a stream owner, such as a meeting, exactly as engine.Log.Load does.
 	LoadSnapshots func(owner string, reducer int) ([]engine.Snapshot, error)
 	// Tasks returns every row of the task list.
 	Tasks func() ([]engine.TaskRow, error)

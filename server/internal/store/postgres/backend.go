@@ -43,7 +43,7 @@ func (db *DB) Query(ctx context.Context) codec.Query {
 	return sqlcommon.QueryFunc(querier{ctx, db.reader}.Query)
 }
 
-// mappedRows converts the error of its rows to one of this package's errors.
+// mappedRows wraps a query result and converts its database error to one of this package's errors.
 type mappedRows struct {
 	pgx.Rows
 	mapError func(error) error
@@ -51,7 +51,7 @@ type mappedRows struct {
 
 func (r mappedRows) Err() error { return r.mapError(r.Rows.Err()) }
 
-// queryable is the reader or a transaction.
+// queryable is a value that can run a query: either the pool of read connections or a transaction.
 type queryable interface {
 	Query(ctx context.Context, query string, args ...any) (pgx.Rows, error)
 }

@@ -59,7 +59,8 @@ type rowQuerier interface {
 	QueryRow(ctx context.Context, query string, args ...any) pgx.Row
 }
 
-// keyWaitTimeout is how long a newly started node waits for keys from the other nodes.
+// keyWaitTimeout is how long a newly started cluster node waits for the other nodes to send the encryption keys of open
+// secret votes.
 const keyWaitTimeout = 3 * time.Second
 
 // WaitForKeys waits up to keyWaitTimeout for the keys of all open votes.
@@ -74,7 +75,7 @@ func (s *BallotStore) WaitForKeys(ctx context.Context) error {
 	return s.db.mapError(err)
 }
 
-// find reads a box. It includes the ballots only if ballots is set.
+// find reads the ballot box of a vote. The result includes the ballots only if the parameter ballots is true.
 func (s *BallotStore) find(ctx context.Context, q rowQuerier, vote string, ballots bool) (ballotBoxRow, error) {
 	b, err := findBox(ctx, q, vote, ballots)
 	return b, s.db.mapError(err)
@@ -236,7 +237,7 @@ type loadedBallotBox struct {
 	changed bool
 }
 
-// ballotBatchWriter adds one batch of ballots within a transaction.
+// ballotBatchWriter adds one batch of secret ballots to their ballot boxes within a single transaction.
 type ballotBatchWriter struct {
 	store *BallotStore
 	tx    pgx.Tx
@@ -356,7 +357,7 @@ func readBallotsOfClosedVote(ctx context.Context, q rowQuerier, vote string) ([]
 	return b.decodeBallots()
 }
 
-// Discard implements ballotbox.Store. It needs no key.
+// Discard implements ballotbox.Store. It works without the vote's encryption key.
 func (s *BallotStore) Discard(ctx context.Context, vote string) error {
 	var name string
 	err := s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {

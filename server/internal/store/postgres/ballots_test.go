@@ -42,7 +42,8 @@ func startKeyring(t *testing.T, url, dir string) (r *keyring.Ring, stop func()) 
 	return r, stop
 }
 
-// openInCluster opens a cluster room, taking it from its current owner.
+// openInCluster opens a room's database as a cluster node. It takes the room over from the node that currently serves
+// the room.
 func openInCluster(t *testing.T, url, name string) *postgres.DB {
 	t.Helper()
 	db, err := postgres.Room{Schema: postgres.SchemaOf(name), Claim: pgtest.AcquireRoom(t, url, name)}.Open(t.Context(), url)
@@ -64,8 +65,9 @@ func TestBallots(t *testing.T) {
 	})
 }
 
-// A node fails during a secret vote. The new owner has all acknowledged ballots and gives the same answers, and the
-// old node's writes are rejected. After the vote no node has the key.
+// A cluster node fails during a secret vote. The node that takes over the room has all acknowledged ballots and answers
+// repeated requests as the failed node did. Writes of the failed node are rejected. After the vote, no node has the
+// vote's encryption key.
 func TestBallotsSurviveNodeFailure(t *testing.T) {
 	server := pgtest.Start(t)
 	url, firstDir, secondDir := server.Database(t), t.TempDir(), t.TempDir()

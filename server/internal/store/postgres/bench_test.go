@@ -14,8 +14,8 @@ import (
 	"phonghop/server/internal/store/sqlite"
 )
 
-// BenchmarkAppend has several meetings write concurrently, one event per commit, alternating between PostgreSQL and
-// SQLite on the same disk. x-sqlite is PostgreSQL's throughput relative to SQLite's.
+// BenchmarkAppend measures concurrent writes of several meetings, with one event per commit. It alternates between
+// PostgreSQL and SQLite, which use one disk. The metric x-sqlite is PostgreSQL's throughput divided by SQLite's.
 func BenchmarkAppend(b *testing.B) {
 	for _, meetings := range []int{1, 20} {
 		b.Run(fmt.Sprint(meetings), func(b *testing.B) {

@@ -18,8 +18,9 @@ import (
 	"phonghop/server/internal/store/blob"
 )
 
-// chunkBytes is the size of one row of blob_chunk. Each chunk is a separate write, so a meeting's commands wait for at
-// most one chunk per upload. The size must never change, because a repeated upload replaces chunks by their offsets.
+// chunkBytes is the number of file bytes in one row of the table blob_chunk. Each chunk is written separately, so an
+// upload delays a meeting command by at most one chunk write. The size must never change, because a repeated upload
+// overwrites existing chunks at the same byte offsets.
 const chunkBytes = 256 << 10
 
 var errDeletedConcurrently = errors.New("the document was deleted during its upload; upload it again")
@@ -112,8 +113,8 @@ func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.Info) error {
 	})
 }
 
-// Get implements blob.Remote. A missing chunk is blob.ErrDamaged. No connection is
-// held between two chunks.
+// Get implements blob.Remote. A missing chunk causes blob.ErrDamaged. The returned reader releases its database
+// connection after each chunk.
 func (b *Blobs) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
 	r := &chunkReader{ctx: ctx, db: b.db, hash: hash}
 	err := b.db.reader.QueryRow(ctx, `SELECT bytes FROM blob WHERE hash = $1 AND complete`, hash).Scan(&r.size)

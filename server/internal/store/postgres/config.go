@@ -15,8 +15,8 @@ const (
 	// connectTimeout is the default and the maximum of the URL's connect_timeout. It
 	// covers one attempt at one host, including TLS and authentication.
 	connectTimeout = 5 * time.Second
-	// dialTimeout limits the TCP handshake. The kernel retransmits at growing intervals, so a new attempt reaches a
-	// recovered host sooner than a long wait does.
+	// dialTimeout limits the TCP handshake. The kernel retries a handshake at growing intervals. When a host comes
+	// back, a new connection attempt therefore reaches it sooner than an old attempt that is still waiting.
 	dialTimeout = 2 * time.Second
 	// unresponsivePeerTimeout is how long a peer may send no TCP acknowledgement before the connection fails.
 	unresponsivePeerTimeout = 5 * time.Second
@@ -47,7 +47,8 @@ const sessionSettingsSQL = `
 // all earlier commits.
 const replicationBarrierSQL = `SELECT pg_logical_emit_message(true, 'phonghop', '')`
 
-// parseConfig parses a database URL. Every connection must be made from its result.
+// parseConfig parses a database URL into a connection configuration. All database connections must use a configuration
+// from this function.
 func parseConfig(url string) (*pgxpool.Config, error) {
 	config, err := pgxpool.ParseConfig(url)
 	if err != nil {

@@ -75,8 +75,8 @@ func (w *writer) connect(ctx context.Context) error {
 	return nil
 }
 
-// resumeOwnership checks that this server still owns the room. It also terminates the PostgreSQL process of the
-// previous connection, which may not have noticed the disconnect.
+// resumeOwnership checks after a reconnect that this server still owns the room. It also terminates the PostgreSQL
+// process that served the lost connection, because that process may not have noticed the disconnect.
 func (w *writer) resumeOwnership(ctx context.Context, conn *pgx.Conn) error {
 	var holder string
 	if err := conn.QueryRow(ctx, `SELECT holder FROM hold`).Scan(&holder); err != nil {
@@ -96,12 +96,12 @@ const terminateLockHolderSQL = `SELECT pg_terminate_backend(pid) FROM pg_locks W
 	AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
 	AND (classid::bigint << 32 | objid::bigint) = $1 AND pid <> pg_backend_pid()`
 
-// lockRoomRegistryRowSQL locks the room's registry row if the room has not changed owner (same owner and same term
-// number).
+// lockRoomRegistryRowSQL locks the room's row in the cluster registry. It matches the row only if the owning node and
+// the term number are still the expected ones, which means that no other node has taken over the room.
 const lockRoomRegistryRowSQL = `SELECT true FROM ` + registrySchema + `.room WHERE name = $1 AND owner = $2 AND term = $3 FOR SHARE`
 
-// fencePreviousOwner makes all later writes of the room's previous owner fail. That node may be paused in the middle of
-// a write. No other node can take the room while this function runs.
+// fencePreviousOwner makes all later writes fail on the cluster node that served the room before this node. The
+// previous node may be paused in the middle of a write. No third node can take over the room while this function runs.
 func (w *writer) fencePreviousOwner(ctx context.Context, conn *pgx.Conn) error {
 	return pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
 		var claimValid, hasTables bool

@@ -30,8 +30,8 @@ const ownershipCheckInterval = 5 * time.Second
 type Room struct {
 	// Schema is the room's schema, which must exist. If empty, the URL's default schema is used.
 	Schema string
-	// Claim is the registry entry with which this node acquired the room. Writes of any previous owner then fail. If
-	// Claim is nil, Open fails when another server owns the room.
+	// Claim is the cluster registry entry that assigned the room to this node. If Claim is set, Open makes the writes
+	// of nodes that served the room earlier fail. If Claim is nil, Open fails when another server has the room open.
 	Claim *cluster.Room
 	// SharedDirectory is the cluster's shared directory, or nil for a standalone room.
 	SharedDirectory *SharedDirectory
@@ -63,8 +63,9 @@ type DB struct {
 // tables, ErrNewerSchema if a newer version wrote it, and ErrUnavailable if it is unreachable.
 func Open(ctx context.Context, url string) (*DB, error) { return Room{}.Open(ctx, url) }
 
-// configureClusterNode configures the connections of a cluster node. The timeout keeps a node that is paused inside a
-// transaction from blocking the takeover of its rooms.
+// configureClusterNode configures the database connections of a cluster node, including a timeout for idle
+// transactions. Without the timeout, a node that is paused inside a transaction would keep its locks, and no other node
+// could take over its rooms.
 func configureClusterNode(config *pgxpool.Config, schema string) {
 	config.ConnConfig.RuntimeParams["search_path"] = schema
 	config.ConnConfig.RuntimeParams["idle_in_transaction_session_timeout"] = "3s"
@@ -74,7 +75,7 @@ func configureClusterNode(config *pgxpool.Config, schema string) {
 // connection limit.
 const maxClusterReaders = 2
 
-// Open opens the room r; see the function Open.
+// Open is like the package-level function Open, but opens the room that r selects.
 func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 	config, err := parseConfig(url)
 	if err != nil {
@@ -136,7 +137,8 @@ func (db *DB) initSettings(ctx context.Context, instance string) error {
 	return db.SetSetting(ctx, settingInstanceFingerprint, instance)
 }
 
-// setReadOnly makes a pooled connection read-only, with one snapshot per transaction.
+// setReadOnly makes a pooled connection read-only. All queries of one transaction then see one consistent snapshot of
+// the database.
 func setReadOnly(ctx context.Context, conn *pgx.Conn) error {
 	_, err := conn.Exec(ctx, `SET default_transaction_read_only = on; SET default_transaction_isolation = 'repeatable read'`)
 	return err
@@ -192,8 +194,8 @@ func (db *DB) view(ctx context.Context, f func(ctx context.Context, tx pgx.Tx) e
 	}))
 }
 
-// update runs f atomically and commits. On error nothing is saved, unless the error is ErrOutcomeUnknown or
-// ErrOwnershipLost. ctx limits only the wait for the writer; f gets its own context.
+// update runs f in a transaction and commits it. On error nothing is saved, unless the error is ErrOutcomeUnknown or
+// ErrOwnershipLost. ctx limits only the wait for the single write connection; f receives a separate context.
 func (db *DB) update(ctx context.Context, f func(ctx context.Context, tx pgx.Tx) error) error {
 	return db.submitWrite(ctx, func(c *txn) error { return f(c.ctx, c.tx) })
 }

@@ -30,10 +30,11 @@ func (db *DB) ShowSetting(ctx context.Context, name string) (value string, err e
 	return value, err
 }
 
-// SetCheckInterval sets how often Monitor checks ownership.
+// SetCheckInterval sets how often Monitor checks that no other server has taken over the room.
 func (db *DB) SetCheckInterval(d time.Duration) { db.ownershipCheckInterval = d }
 
-// BeginHeartbeat sends a heartbeat that is not committed until commit is called.
+// BeginHeartbeat writes a node's heartbeat in a transaction that stays open until the test calls the returned commit
+// function.
 func (r *Registry) BeginHeartbeat(ctx context.Context, m cluster.Member) (commit func() error, err error) {
 	tx, err := r.pool.Begin(ctx)
 	if err == nil {
@@ -51,7 +52,8 @@ func (db *DB) BackendPID(ctx context.Context) (pid uint32, err error) {
 	return pid, err
 }
 
-// DropConnection closes the write connection and records pid as its backend.
+// DropConnection closes the write connection. It records pid as the ID of the PostgreSQL process that served the closed
+// connection.
 func (db *DB) DropConnection(ctx context.Context, pid uint32) error {
 	return db.submitWrite(ctx, func(c *txn) error {
 		c.writer.pid = pid

@@ -38,8 +38,8 @@ func startPair(t *testing.T) replicatedPair {
 
 const waitingCommitsSQL = ` FROM pg_stat_activity WHERE wait_event = 'SyncRep'`
 
-// interruptWaitingCommit waits for a commit that hangs, and ends its wait with pg_cancel_backend or
-// pg_terminate_backend. The commit is then visible on the primary only.
+// interruptWaitingCommit waits until a commit is blocked waiting for the standby. It then interrupts the commit with
+// pg_cancel_backend or pg_terminate_backend. The committed data is then visible only on the primary.
 func (p replicatedPair) interruptWaitingCommit(t *testing.T, function string) {
 	t.Helper()
 	p.primary.WaitUntilTrue(t, `(SELECT count(`+function+`(pid)) > 0`+waitingCommitsSQL+`)`)
@@ -145,7 +145,7 @@ func TestTimedOutCommitWaitsForStandby(t *testing.T) {
 	}
 }
 
-// While a commit waits for the standby, everything confirmed earlier stays readable.
+// While a commit waits for the standby, data from earlier acknowledged commits stays readable.
 func TestReadsContinueWithoutStandby(t *testing.T) {
 	p := startPair(t)
 	l := openAt(t, p.multiHostURL).Log()
@@ -162,8 +162,8 @@ func TestReadsContinueWithoutStandby(t *testing.T) {
 	}
 }
 
-// A server that opens a room could read commits of the previous owner that are not replicated. So it waits until its
-// own first commit is replicated.
+// A server that opens a room could read data that the room's previous server committed but the standby has not
+// received. To prevent this, Open makes a commit and waits until the standby has it, and with it all earlier commits.
 func TestOpenWaitsForStandby(t *testing.T) {
 	p := startPair(t)
 	if err := openAt(t, p.primaryURL).Close(); err != nil {
@@ -185,8 +185,9 @@ func TestOpenWaitsForStandby(t *testing.T) {
 	}
 }
 
-// In a cluster, PINs and sessions are written without the room's writer. A commit that was cancelled while waiting for
-// the standby is not acknowledged. Its retry is not acknowledged either, although it has nothing left to write.
+// In a cluster, PINs and sessions are not written through the room's write connection. If such a commit is cancelled
+// while it waits for the standby, it must not be reported as successful. A retry must not succeed without the standby
+// either, even though the primary already has the data.
 func TestSharedWritesWaitForStandby(t *testing.T) {
 	p := startPair(t)
 	registry, err := postgres.OpenRegistry(t.Context(), p.primaryURL)
@@ -258,8 +259,8 @@ func TestSynchronousCommitCannotBeWeakened(t *testing.T) {
 	}
 }
 
-// The old primary still runs and comes first in the URL, but its standby was
-// promoted. The hanging write ends, and writes and reads move to the new primary.
+// The standby was promoted to primary, but the old primary still runs and is the first host in the URL. A write that is
+// blocked on the old primary must return. Later writes and reads must go to the new primary.
 func TestWritesLeaveIsolatedPrimary(t *testing.T) {
 	p := startPair(t)
 	db := openAt(t, p.multiHostURL)

@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// ImportSource is the database that a room is imported from. Its tables and columns match ours except as described in
-// importTables.
+// ImportSource is the database that a room is imported from. It has the same tables and columns as the PostgreSQL
+// schema, except for the differences described in importTables.
 type ImportSource interface {
 	ExportRows(ctx context.Context, table string, columns []string, each func(row []any) error) error
 }
@@ -115,8 +115,8 @@ const (
 	importBatchBytes = 4 << 20
 )
 
-// Import copies a whole room, including its ID, people and sessions, into a database that has none. It may be repeated
-// until FinishImport is called. Afterwards the database must be closed and reopened.
+// Import copies a whole room, including its ID, people and sessions, into a database that does not contain a room yet.
+// Import may be repeated until FinishImport is called. After the import, the database must be closed and reopened.
 func (db *DB) Import(ctx context.Context, from ImportSource) error {
 	if err := db.update(ctx, prepareImport); err != nil {
 		return fmt.Errorf("import room: %w", err)
@@ -143,7 +143,8 @@ func (db *DB) Import(ctx context.Context, from ImportSource) error {
 	return nil
 }
 
-// FinishImport marks the import as complete. Call it once the data outside the source database has been copied too.
+// FinishImport marks the import as complete. Call it after Import, and after the room's data that is stored outside the
+// source database has also been copied.
 func (db *DB) FinishImport(ctx context.Context) error {
 	err := db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(ctx, `DELETE FROM setting WHERE name = $1`, settingImporting)

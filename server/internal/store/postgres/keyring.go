@@ -42,7 +42,8 @@ func (e *KeyExchange) ensureConnected(ctx context.Context) error {
 	return nil
 }
 
-// Announce implements keyring.KeyExchange. A node that has been silent for 3 seconds is left out.
+// Announce implements keyring.KeyExchange. The result omits nodes that have not announced themselves in the last 3
+// seconds.
 func (e *KeyExchange) Announce(ctx context.Context, self keyring.Node) (nodes []keyring.Node, copies []keyring.EncryptedKeyCopy, err error) {
 	if err := e.ensureConnected(ctx); err != nil {
 		return nil, nil, err
@@ -88,8 +89,8 @@ func (e *KeyExchange) applyAndNotify(ctx context.Context, copies []keyring.Encry
 	return e.conn.SendBatch(ctx, &batch).Close()
 }
 
-// KeysInUse implements keyring.KeyExchange. The commit that ended a vote may be visible without being replicated, and
-// the vote would then be open again after a failover.
+// KeysInUse implements keyring.KeyExchange. It must allow for a vote whose end is committed on the primary but not yet
+// replicated. After a failover, such a vote would be open again and would still need its key.
 func (e *KeyExchange) KeysInUse(ctx context.Context, room string, held []string) ([]string, error) {
 	if err := e.ensureConnected(ctx); err != nil {
 		return nil, err

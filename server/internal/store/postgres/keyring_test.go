@@ -15,9 +15,8 @@ import (
 	"phonghop/server/internal/vote/keyring"
 )
 
-// One host runs the primary and the node that owns the room, and fails during a secret
-// vote. The other node continues with every acknowledged ballot. The key was never
-// replicated by PostgreSQL.
+// One host runs both the primary database and the node that serves the room. This host fails during a secret vote. The
+// second node continues the vote with every acknowledged ballot, although PostgreSQL never replicated the vote's key.
 func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 	p := startPair(t)
 	keys, stopOwner := startKeyring(t, p.multiHostURL, t.TempDir())
@@ -67,8 +66,8 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 	}
 }
 
-// The end of a vote is committed on the primary only. No node may destroy the key:
-// after the failover the vote is open again.
+// The end of a vote is committed on the primary but does not reach the standby. After a failover the vote is open
+// again, so no node may have destroyed the vote's encryption key.
 func TestKeyOutlivesUnreplicatedEndOfVote(t *testing.T) {
 	p := startPair(t)
 	keys, _ := startKeyring(t, p.multiHostURL, t.TempDir())
@@ -91,7 +90,8 @@ func TestKeyOutlivesUnreplicatedEndOfVote(t *testing.T) {
 	}
 }
 
-// With a synchronous standby, a vote does not begin while only one node has its key.
+// In a cluster with a synchronous standby, a secret vote must not open while only one node has the vote's encryption
+// key.
 func TestNoSecretVoteOnOneNodeOfReplicatedCluster(t *testing.T) {
 	p := startPair(t)
 	keys, _ := startKeyring(t, p.multiHostURL, t.TempDir())

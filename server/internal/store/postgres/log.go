@@ -16,8 +16,9 @@ import (
 	"phonghop/server/internal/store/sqlcommon"
 )
 
-// Log implements engine.Log. In addition to that contract, it rejects a second receipt for the same command with
-// engine.ErrConflict, and rejects snapshots that are ahead of their stream. Entries are never deleted.
+// Log implements engine.Log and adds two checks. It returns engine.ErrConflict for a second receipt (stored result) of
+// one command. It also rejects a snapshot whose sequence number is beyond the last entry of its stream. Entries are
+// never deleted.
 type Log struct {
 	sqlcommon.Log
 	db *DB
@@ -155,7 +156,7 @@ func (c *txn) ownerID(name string) (id int64, err error) {
 	return id, err
 }
 
-// streamHead returns the head of a stream, inserting the stream if needed.
+// streamHead returns the current end of an event stream. It creates the stream's row if the row does not exist.
 func (c *txn) streamHead(owner, name string) (*streamHead, error) {
 	key := streamKey{owner, name}
 	if s, ok := c.writer.headByStream[key]; ok {
@@ -218,7 +219,8 @@ const loadSnapshotsSQL = `
 	FROM owner o JOIN stream s ON s.owner = o.id JOIN snapshot p ON p.stream = s.id
 	WHERE o.name = $1 AND p.reducer = $2 ORDER BY s.id`
 
-// loadEntriesSQL reads each stream separately, so that its cost does not depend on other owners' history.
+// loadEntriesSQL reads the log entries of one owner, such as a meeting. It reads each of the owner's streams
+// separately, so that the query time does not grow with the number of entries of other owners.
 const loadEntriesSQL = `
 	SELECT s.name, e.seq, e.command, e.at, e.by, e."for", e.body
 	FROM owner o JOIN stream s ON s.owner = o.id

@@ -26,7 +26,8 @@ func openAt(t testing.TB, url string) *postgres.DB {
 	return db
 }
 
-// newReopener returns a function that opens a new database, and closes and opens it again each time it is called.
+// newReopener returns a function that opens a test database. The first call opens a new database. Each later call
+// closes that database and opens it again.
 func newReopener(t *testing.T) func() *postgres.DB {
 	url := pgtest.Database(t)
 	var db *postgres.DB

@@ -11,7 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// queueIndexUpdate adds a meeting to the cross-room meeting index, or removes it once it has ended.
+// queueIndexUpdate queues the SQL that adds a meeting to the meeting index shared by all rooms. If the meeting has
+// ended, the SQL removes the meeting from the index.
 func (c *SharedDirectory) queueIndexUpdate(out *pgx.Batch, s engine.Summary) error {
 	listing, err := engine.ParseMeetingListEntry(s)
 	if err != nil {
@@ -27,8 +28,8 @@ func (c *SharedDirectory) queueIndexUpdate(out *pgx.Batch, s engine.Summary) err
 	return nil
 }
 
-// rebuildMeetingIndex rewrites this room's part of the cross-room meeting index, because the room may have been
-// imported.
+// rebuildMeetingIndex rewrites this room's rows in the meeting index shared by all rooms. This is needed because the
+// meetings of a newly imported room are not in the index yet.
 func (db *DB) rebuildMeetingIndex(ctx context.Context) error {
 	summaries, err := db.Log().Summaries(ctx)
 	if err != nil {

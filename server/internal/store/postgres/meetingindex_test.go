@@ -8,7 +8,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A meeting is listed for people who belong to both rooms, until it ends.
+// A meeting in one room is listed in a second room for participants who belong to both rooms. The meeting is no longer
+// listed after it ends.
 func TestCrossRoomMeetingIndex(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
 	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")

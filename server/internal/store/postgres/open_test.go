@@ -62,8 +62,8 @@ func TestMultiHostURL(t *testing.T) {
 	}
 }
 
-// A restored database keeps its room ID but gets a new epoch (history ID). It records up to which position the previous
-// history is still valid.
+// A restored database keeps its room ID but gets a new epoch (history ID). The database records the last log position
+// that the old and the new history have in common.
 func TestRestoreStartsNewEpoch(t *testing.T) {
 	server := pgtest.Start(t)
 	address := server.Database(t)

@@ -29,7 +29,8 @@ func singleEntryBatch(owner string, seq uint64) engine.Batch {
 	}
 }
 
-// countEntries returns the number of an owner's entries and checks that they have no gaps.
+// countEntries returns the number of log entries of owner (for example a meeting). It also checks that their sequence
+// numbers have no gaps.
 func countEntries(t *testing.T, l engine.Log, owner string) uint64 {
 	t.Helper()
 	saved, err := l.Load(t.Context(), owner, 1)
@@ -257,7 +258,7 @@ func TestFencedServerCannotWrite(t *testing.T) {
 	if err := second.Log().Append(t.Context(), singleEntryBatch("meeting/m", 3)); err != nil {
 		t.Fatal(err)
 	}
-	// An idle server detects the takeover too.
+	// A server that is not writing must also detect that another server has taken over its room.
 	server.Exec(t, "postgres", cutOff)
 	openAt(t, address)
 	second.SetCheckInterval(time.Millisecond)

@@ -18,8 +18,8 @@ import (
 const (
 	// probeInterval is the pause between two probes of a host.
 	probeInterval = 250 * time.Millisecond
-	// slowHostGracePeriod is how long the tracker waits at startup for slower hosts after it has found a primary. A
-	// slower host may be a newer primary.
+	// slowHostGracePeriod is how long the tracker waits at startup for the remaining hosts to answer after it has found
+	// a primary. A host that answers later may have been promoted to replace the primary found first.
 	slowHostGracePeriod = 500 * time.Millisecond
 	// probeIdleTimeout is how long probing continues after the last connection has closed.
 	probeIdleTimeout = 3 * time.Second
@@ -89,8 +89,8 @@ func primaryTrackerFor(url string, c *pgconn.Config) *primaryTracker {
 	return shared.(*primaryTracker) //nolint:errcheck // the map holds nothing else
 }
 
-// dial is a pgconn.DialFunc that refuses every address but the current primary's.
-// The connection is closed as soon as another host becomes the primary.
+// dial is a pgconn.DialFunc that connects only to the current primary and refuses all other addresses. The returned
+// connection is closed as soon as another host becomes the primary.
 func (t *primaryTracker) dial(ctx context.Context, network, address string) (_ net.Conn, err error) {
 	round, release := t.keepProbing(ctx)
 	defer func() {

@@ -37,8 +37,8 @@ func (r *reader) currentReplicationState() replicationState {
 	return r.state
 }
 
-// recordReplicatedWrite records the number of the last replicated write. discarded is true if the next write was lost;
-// a query may already have seen that write.
+// recordReplicatedWrite records the sequence number of the last write that reached the standby. discarded is true if
+// the write after that one was lost. A running query may already have read data from the lost write.
 func (r *reader) recordReplicatedWrite(writes int64, discarded bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -49,8 +49,9 @@ func (r *reader) recordReplicatedWrite(writes int64, discarded bool) {
 	}
 }
 
-// acquire returns a connection and a finish function. The caller must call that function once with the error of its
-// queries. It releases the connection and returns the final error.
+// acquire returns a connection and a finish function. The caller must call the finish function exactly once and pass it
+// the error of the queries. The finish function releases the connection and returns the error that the caller must
+// report.
 func (r *reader) acquire(ctx context.Context) (*pgxpool.Conn, func(error) error, error) {
 	atStart := r.currentReplicationState()
 	conn, err := r.pool.Acquire(ctx)
@@ -98,7 +99,7 @@ func (r *reader) waitUntilReplicated(ctx context.Context, atStart replicationSta
 	}
 }
 
-// withConn runs f on one connection. What f has read may be used only if do returns nil.
+// withConn runs f on one connection. The data that f has read may be used only if withConn returns nil.
 func (r *reader) withConn(ctx context.Context, f func(*pgxpool.Conn) error) error {
 	conn, finish, err := r.acquire(ctx)
 	if err != nil {
@@ -119,8 +120,8 @@ type scanFunc func(dest ...any) error
 // Scan implements pgx.Row.
 func (f scanFunc) Scan(dest ...any) error { return f(dest...) }
 
-// Query is like pgxpool.Pool.Query. The rows may be used only if their Err is nil
-// after the last one.
+// Query is like pgxpool.Pool.Query. The caller must read all rows and then check Err. The values read may be used only
+// if Err returns nil.
 func (r *reader) Query(ctx context.Context, query string, args ...any) (pgx.Rows, error) {
 	conn, finish, err := r.acquire(ctx)
 	if err != nil {

@@ -77,8 +77,8 @@ func OpenRegistry(ctx context.Context, url string) (*Registry, error) {
 	return r, nil
 }
 
-// registryConfig makes every call one round trip, also on a new connection, so that a
-// slow link does not exceed the call's deadline.
+// registryConfig returns connection settings with which every registry call needs only one network round trip, even on
+// a new connection. Calls then meet their deadlines even on a slow network.
 func registryConfig(base *pgxpool.Config) *pgxpool.Config {
 	config := base.Copy()
 	config.MaxConns, config.MaxConnIdleTime = maxRegistryConns, time.Minute
@@ -94,9 +94,9 @@ func (r *Registry) Close() {
 	r.sharedPool.Close()
 }
 
-// lockMemberSQL takes an advisory lock on a node, so that its heartbeat cannot run while another node acquires its
-// rooms. A row lock is not enough, because the node's row may not exist. The lock is taken in a batch that the database
-// commits by itself, so a paused node never holds it.
+// lockMemberSQL takes an advisory lock for a cluster node. The lock prevents that node's heartbeat from running while a
+// second node takes over its rooms. A row lock is not enough, because the node's row may not exist. The lock is taken
+// in a batch that the database commits without waiting for the client, so a paused node cannot keep the lock.
 const lockMemberSQL = `SELECT pg_advisory_xact_lock(2, hashtext($1))`
 
 const upsertMemberSQL = `INSERT INTO server (address, run, beats, ending, lease) VALUES ($1, $2, $3, $4, $5)
@@ -155,7 +155,7 @@ func (r *Registry) Release(ctx context.Context, room cluster.Room) error {
 	return err
 }
 
-// Deregister implements cluster.Registry. It also removes nodes that have been silent for a day.
+// Deregister implements cluster.Registry. It also removes all nodes that have sent no heartbeat for a day.
 func (r *Registry) Deregister(ctx context.Context, m cluster.Member) error {
 	_, err := r.pool.Exec(ctx, `DELETE FROM server WHERE address = $1 AND run = $2 OR at < now() - interval '1 day'`, m.Address, m.RunID)
 	return err
@@ -191,8 +191,9 @@ func (r *Registry) AddRoom(ctx context.Context, room cluster.Room) error {
 	return mapPgError(err)
 }
 
-// roomExistsError waits until the conflicting row is replicated, and then returns ErrRoomExists. The row may come from
-// an earlier attempt of the same caller, and a failover could otherwise still lose it.
+// roomExistsError waits until the existing room's row has reached the standby, and then returns ErrRoomExists. The row
+// may come from the caller's earlier attempt to add the room. Without the wait, a failover could lose a room that was
+// reported to exist.
 func (r *Registry) roomExistsError(ctx context.Context, name string) error {
 	if _, err := r.pool.Exec(ctx, replicationBarrierSQL); err != nil {
 		return mapPgError(err)
@@ -200,8 +201,8 @@ func (r *Registry) roomExistsError(ctx context.Context, name string) error {
 	return fmt.Errorf("%w: %s", ErrRoomExists, name)
 }
 
-// SetHost changes a room's host name; "" removes it from a room that has a dedicated port. The error wraps
-// ErrInvalidRoomAddress, ErrRoomExists or ErrNoSuchRoom.
+// SetHost changes a room's host name. An empty host removes the host name, which is allowed only if the room has a
+// dedicated port. The error wraps ErrInvalidRoomAddress, ErrRoomExists or ErrNoSuchRoom.
 func (r *Registry) SetHost(ctx context.Context, room, host string) error {
 	if !validHost(host) {
 		return fmt.Errorf("%w: %.100q", ErrInvalidRoomAddress, host)

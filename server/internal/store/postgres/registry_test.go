@@ -106,7 +106,8 @@ func TestNewHeartbeatPreventsAcquisition(t *testing.T) {
 	}
 }
 
-// The owning node has no registry row yet, so a row lock could not make the other node wait.
+// A node that takes over a room must wait for a running heartbeat of the node that serves the room. Here the serving
+// node has no registry row yet, so a row lock alone would not cause this wait.
 func TestAcquisitionWaitsForARunningHeartbeat(t *testing.T) {
 	r, a := openRegistry(t, pgtest.Database(t)), newClusterMember(1)
 	seen := a
@@ -123,7 +124,8 @@ func TestAcquisitionWaitsForARunningHeartbeat(t *testing.T) {
 	_ = commit() // the database may have timed the transaction out
 }
 
-// A release that timed out may still arrive after the node has acquired the room again.
+// A node's request to release a room times out, and the node then acquires the room again. If the old request reaches
+// the database later, it must have no effect.
 func TestLateReleaseIsIgnored(t *testing.T) {
 	r, a := openRegistry(t, pgtest.Database(t)), newClusterMember(1)
 	acquire(t, r, cluster.Member{}, &a)
@@ -137,7 +139,8 @@ func TestLateReleaseIsIgnored(t *testing.T) {
 	}
 }
 
-// A former primary still accepts statements after a failover, but has no synchronous standby.
+// After a failover, the former primary still accepts statements but has no synchronous standby. A heartbeat sent to
+// that database must fail.
 func TestHeartbeatFailsWithoutSynchronousStandby(t *testing.T) {
 	server := pgtest.Start(t)
 	r, a := openRegistry(t, server.Database(t)), newClusterMember(1)
@@ -209,7 +212,8 @@ func TestRoomHostNames(t *testing.T) {
 	}
 }
 
-// A node is paused during a write while another takes its room. When it resumes, its write is rejected.
+// One node is paused during a write, and a second node takes over its room. When the first node resumes, its write must
+// be rejected.
 func TestTakeoverFencesPausedWriter(t *testing.T) {
 	url := pgtest.Database(t)
 	openRegistry(t, url)

@@ -41,7 +41,8 @@ func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, plain stri
 	return err
 }
 
-// matchCondition returns the SQL condition for pages f that contain the phrase $1, whose index tokens are $2.
+// matchCondition returns the SQL condition that matches pages containing the search phrase. In the SQL, f is the alias
+// of the page table, $1 is the phrase, and $2 holds the phrase's index tokens.
 func matchCondition(q text.Query) (condition string, args []any) {
 	column := "folded"
 	if q.IsAccentSensitive() {
@@ -53,8 +54,8 @@ func matchCondition(q text.Query) (condition string, args []any) {
 // searchBatchSize is the number of matching pages read per query.
 const searchBatchSize = 20
 
-// Search implements document.Store. It finds all matching pages first, then reads them in batches until found returns
-// false.
+// Search implements document.Store. It first lists all matching pages. It then reads those pages in batches and passes
+// each to the callback found, until the callback returns false.
 func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text document.Text) bool) error {
 	type pageRef struct {
 		document int64
@@ -91,7 +92,7 @@ func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, s
 	return nil
 }
 
-// SearchAll implements document.Store. No page is read.
+// SearchAll implements document.Store. It uses only the search index and does not load the stored pages.
 func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int, error) {
 	condition, args := matchCondition(q)
 	type row struct {

@@ -18,7 +18,8 @@ import (
 // ErrOtherRoom means that the person belongs to another room, and only that room may change them.
 var ErrOtherRoom = errors.New("the person belongs to another room")
 
-// SharedAccounts implements account.Store for one room on the secrets and sessions shared by all rooms.
+// SharedAccounts implements account.Store for one room of a cluster. It uses the tables of secrets and sessions that
+// all rooms share.
 type SharedAccounts struct{ *SharedDirectory }
 
 // Accounts returns the store for password hashes and sessions.
@@ -31,7 +32,8 @@ const inOtherRoomSQL = `EXISTS (SELECT FROM person WHERE id = $1 AND room <> $2)
 const accessibleSecretSQL = ` FROM secret WHERE person = $1 AND (NOT ` + inOtherRoomSQL + ` OR EXISTS (SELECT FROM member WHERE person = $1 AND room = $2))`
 
 // Secret implements account.Store. It returns no secret for a person who is not in this room. It waits until the secret
-// is replicated, because a repeated PIN change is acknowledged based on this value.
+// has reached the standby, because the caller uses the secret to confirm that a repeated PIN change request has already
+// been saved.
 func (a SharedAccounts) Secret(ctx context.Context, person roster.PersonID) (string, error) {
 	var secret string
 	err := a.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) error {
@@ -46,7 +48,7 @@ func (a SharedAccounts) Secret(ctx context.Context, person roster.PersonID) (str
 	return secret, nil
 }
 
-// Account implements account.Store. All rooms that have the person share it.
+// Account implements account.Store. A person has one account, which all of the person's rooms share.
 func (a SharedAccounts) Account(ctx context.Context, person roster.PersonID) (out account.Account, err error) {
 	err = a.pool.QueryRow(ctx, `SELECT generation, state`+accessibleSecretSQL, person, a.room).Scan(&out.SecretGeneration, &out.State)
 	if errors.Is(err, pgx.ErrNoRows) {
@@ -141,11 +143,9 @@ func (a SharedAccounts) AddSession(ctx context.Context, r account.StoredSession,
 	})
 }
 
-// Session implements account.Store. It records that the device has used this room, so that a wipe covers this room
-// too.
-//
-// An ended session is reported only once that is replicated, because the device takes it as confirmation of its
-// sign-out and wipes its data.
+// Session implements account.Store. It records that the device has used this room, so that a later remote wipe also
+// erases this room's data on the device. It reports a session as ended only after the standby has that change, because
+// the device treats the report as confirmation of its sign-out and erases its data.
 func (a SharedAccounts) Session(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
 	var s codec.SessionRow
 	var usedHere bool
@@ -180,8 +180,8 @@ func (a SharedAccounts) Sessions(ctx context.Context, person roster.PersonID) ([
 	return sessions, nil
 }
 
-// EndSession implements account.Store. A session with a pending wipe is removed for this room only; other rooms that
-// the device used still have it.
+// EndSession implements account.Store. If the device must still erase its data (a pending wipe), the session is removed
+// only for this room. The session remains for the other rooms that the device used.
 func (a SharedAccounts) EndSession(ctx context.Context, token account.TokenHash) (account.StoredSession, error) {
 	return sqlcommon.SingleSession(a.updateSessions(ctx, "end a session", "", func(ctx context.Context, tx pgx.Tx) ([]account.StoredSession, error) {
 		ended, err := modifySessions(ctx, tx, `UPDATE session SET rooms = array_remove(rooms, $2) WHERE token = $1 AND (wipe = '' OR $2 = ANY(rooms))`, token[:], a.room)
@@ -221,7 +221,8 @@ func (a SharedAccounts) updateSessions(ctx context.Context, op string, person ro
 	return ended, nil
 }
 
-// swapSecret replaces the secret if it still equals old, and adds increment to its generation.
+// swapSecret replaces a person's stored secret if it still equals the parameter old. It also adds increment to the
+// secret's generation counter.
 func swapSecret(ctx context.Context, tx pgx.Tx, person roster.PersonID, old, secret string, increment int) error {
 	return requireAffectedRow(tx.Exec(ctx, `UPDATE secret SET hash = $1, generation = generation + $4 WHERE person = $2 AND hash = $3`, secret, person, old, increment))
 }
@@ -240,8 +241,8 @@ func endSessions(ctx context.Context, tx pgx.Tx, person roster.PersonID, keepTok
 	return modifySessions(ctx, tx, `UPDATE session SET wipe = $1 WHERE person = $2 AND token <> $3 AND wipe = ''`, protocol.WipeSynced, person, keepToken[:])
 }
 
-// modifySessions runs an UPDATE or DELETE on sessions and returns their previous state, oldest first. This works
-// because all parts of a statement see the same snapshot.
+// modifySessions runs an UPDATE or DELETE on sessions and returns the sessions as they were before the change, oldest
+// first. One SQL statement does both: its SELECT part does not see the changes that the statement makes.
 func modifySessions(ctx context.Context, tx pgx.Tx, change string, args ...any) ([]account.StoredSession, error) {
 	rows, _ := tx.Query(ctx, `WITH gone AS (`+change+` RETURNING id)
 		SELECT `+codec.SessionColumns+` FROM session WHERE id IN (SELECT id FROM gone) ORDER BY id`, args...)

@@ -46,9 +46,9 @@ func openSharedPool(ctx context.Context, config *pgxpool.Config) (*pgxpool.Pool,
 // occupy the pool for long.
 const sharedWriteTimeout = 10 * time.Second
 
-// withPersonLock runs f in a transaction that holds the person's lock. Cancelling ctx does not interrupt a transaction
-// that has begun. f may see the result of an earlier attempt that is not replicated yet. So withPersonLock always waits
-// for the standby, even if f refuses the change.
+// withPersonLock runs f in a transaction that holds the lock for one person. Cancelling ctx does not interrupt a
+// transaction that has begun. The result of f may depend on an earlier commit that has not reached the standby.
+// withPersonLock therefore always waits for the standby, even if f rejects the change.
 func (c *SharedDirectory) withPersonLock(ctx context.Context, person roster.PersonID, f func(ctx context.Context, tx pgx.Tx) error) error {
 	conn, err := c.pool.Acquire(ctx)
 	if err != nil {
@@ -77,8 +77,8 @@ func (c *SharedDirectory) withPersonLock(ctx context.Context, person roster.Pers
 	return mapPgError(err)
 }
 
-// Claim reserves a person ID for this room before the person is added. It returns false if a person of another room
-// has or had the ID.
+// Claim reserves a person ID for this room before the person is added. It returns false if the ID belongs, or once
+// belonged, to a person of another room.
 func (c *SharedDirectory) Claim(ctx context.Context, person roster.PersonID) (claimed bool, err error) {
 	err = c.withPersonLock(ctx, person, func(ctx context.Context, tx pgx.Tx) (err error) {
 		var retired bool // the room's own former ids are refused by its roster
@@ -96,8 +96,8 @@ func (c *SharedDirectory) Claim(ctx context.Context, person roster.PersonID) (cl
 	return claimed, nil
 }
 
-// claimPersonIDLocked is Claim for a caller that holds the person's lock. A new person inherits nothing from a
-// previous owner of the ID.
+// claimPersonIDLocked reserves a person ID as Claim does, but the caller must already hold the person's lock. If
+// someone else had the ID before, the new person gets none of the earlier person's data.
 func (c *SharedDirectory) claimPersonIDLocked(ctx context.Context, tx pgx.Tx, person roster.PersonID) (claimed bool, err error) {
 	var owner string
 	err = tx.QueryRow(ctx, `SELECT room FROM person WHERE id = $1`, person).Scan(&owner)
@@ -112,8 +112,9 @@ func (c *SharedDirectory) claimPersonIDLocked(ctx context.Context, tx pgx.Tx, pe
 	return true, tx.SendBatch(ctx, &batch).Close()
 }
 
-// SyncRoster makes the directory match the room's roster, importing new people with their PINs and sessions. It
-// returns the IDs that belong to people of other rooms, which happens only for an imported room.
+// SyncRoster updates the shared directory to match the room's roster, and imports new people with their PINs and
+// sessions. It returns the roster's person IDs that people of other rooms already use. Such conflicts occur only when a
+// room was imported into the cluster.
 func (c *SharedDirectory) SyncRoster(ctx context.Context, state roster.State) (conflicts []roster.PersonID, err error) {
 	ids := slices.AppendSeq([]roster.PersonID{}, maps.Keys(state.People)) // nil would be NULL
 	rows, _ := c.pool.Query(ctx, `SELECT here FROM unnest($1::text[]) here WHERE NOT EXISTS (SELECT FROM member WHERE person = here AND room = $2)`, ids, c.room)
@@ -130,8 +131,8 @@ func (c *SharedDirectory) SyncRoster(ctx context.Context, state roster.State) (c
 			conflicts = append(conflicts, id)
 		}
 	}
-	// Reserve the IDs of people who were removed before the room joined the cluster. A new person with the same ID must
-	// not get their data.
+	// Reserve the IDs of people who were removed before the room joined the cluster. Otherwise a new person could be
+	// given one of these IDs and see the removed person's data.
 	removed := slices.AppendSeq([]roster.PersonID{}, maps.Keys(state.Removed))
 	_, err = c.pool.Exec(ctx, `INSERT INTO meant SELECT $1, unnest($2::text[]), 0 ON CONFLICT DO NOTHING`, c.room, removed)
 	if err != nil {
@@ -144,7 +145,8 @@ func (c *SharedDirectory) SyncRoster(ctx context.Context, state roster.State) (c
 	return conflicts, nil
 }
 
-// importPerson claims a person's ID and copies their PIN, contact details and sessions from the room's own tables.
+// importPerson reserves a person's ID in the shared directory. It then copies the person's PIN, contact details and
+// sessions from the room's tables to the shared tables.
 func (c *SharedDirectory) importPerson(ctx context.Context, p roster.Person) (claimed bool, err error) {
 	entryJSON, searchWords, err := directoryEntry(p)
 	if err != nil {
@@ -175,7 +177,8 @@ func directoryEntry(p roster.Person) (entryJSON, searchWords string, err error) 
 	return string(body), " " + strings.Join(text.Tokens(text.Fold(p.Name+" "+p.Position+" "+p.Unit)), " "), err
 }
 
-// queueDirectoryUpdate queues the directory update for a roster event, in the same transaction.
+// queueDirectoryUpdate queues the SQL that applies a roster event to the shared directory. The SQL runs in the
+// transaction that stores the event.
 func (c *txn) queueDirectoryUpdate(batch *pgx.Batch, e engine.Entry) error {
 	shared := c.writer.db.room.SharedDirectory
 	if shared == nil || e.Stream != protocol.RoomStream {

@@ -14,7 +14,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// HomeRoom returns the display name of the room that a person belongs to, and whether that is another room.
+// HomeRoom returns the display name of the room that a person belongs to. It also reports whether that room differs
+// from the room that uses this SharedDirectory.
 func (c *SharedDirectory) HomeRoom(ctx context.Context, person roster.PersonID) (title string, isOtherRoom bool, err error) {
 	err = c.pool.QueryRow(ctx, `SELECT coalesce(r.title, ''), p.room <> $2 FROM person p LEFT JOIN room r ON r.name = p.room WHERE p.id = $1`, person, c.room).Scan(&title, &isOtherRoom)
 	if errors.Is(err, pgx.ErrNoRows) {
@@ -54,7 +55,8 @@ func (c *SharedDirectory) AdmitGuest(ctx context.Context, person roster.PersonID
 	return p, ok, nil
 }
 
-// Find returns the people for whom each of words is the prefix of a word in their name, position or unit.
+// Find searches the people in the shared directory. A person matches if every search term in words is the prefix of a
+// word in the person's name, position or unit.
 func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.DirectoryPerson, error) {
 	type row struct{ entryJSON, room string }
 	rows, _ := c.pool.Query(ctx, `SELECT p.body, coalesce(r.title, '') FROM person p LEFT JOIN room r ON r.name = p.room

@@ -86,7 +86,8 @@ func (tc *testCluster) must(err error) {
 	}
 }
 
-// After a database restart, backend PIDs can repeat. A reconnecting room must not terminate another room's connection.
+// After a database restart, PostgreSQL may reuse process IDs. A reconnecting room terminates the process of its old
+// connection, but must not terminate another room's process that now has that ID.
 func TestReusedBackendPIDIsNotTerminated(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
 	a, b := tc.openRoom("a"), tc.openRoom("b")
@@ -115,7 +116,8 @@ var (
 	personDung = roster.Person{ID: "dung", Kind: roster.KindPerson, Name: "Đỗ Thị Dung", Unit: "Văn phòng"}
 )
 
-// When several rooms claim an ID at once, one wins and the others cannot add a person with that ID.
+// When several rooms try to reserve one person ID at the same time, exactly one room succeeds. The remaining rooms
+// cannot add a person with that ID.
 func TestPersonIDIsUniqueAcrossRooms(t *testing.T) {
 	tc := newTestCluster(t, "a", "b", "c", "d")
 	var wg sync.WaitGroup
@@ -207,7 +209,8 @@ func TestOneSignInForAllRooms(t *testing.T) {
 	}
 }
 
-// A person removed from one room stays in the others; the PIN is deleted with the last membership.
+// A person who is removed from one room remains a member of their other rooms. The person's PIN is deleted only when
+// the person is removed from the last room.
 func TestPINIsDeletedWithLastMembership(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
 	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")
@@ -239,7 +242,8 @@ func TestPINIsDeletedWithLastMembership(t *testing.T) {
 	}
 }
 
-// An imported room brings its people, PINs and sessions. A conflicting ID does not take over another room's person.
+// Importing a room adds its people, PINs and sessions to the shared directory. If a person of another room already has
+// an imported ID, that existing person is not changed.
 func TestImportedRoomAddsPeopleToDirectory(t *testing.T) {
 	tc := newTestCluster(t, "a", "b")
 	a, b := tc.registry.SharedDirectory("a"), tc.registry.SharedDirectory("b")

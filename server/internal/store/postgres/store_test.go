@@ -61,7 +61,7 @@ func TestDocuments(t *testing.T) {
 	})
 }
 
-// Pruning expired rows does not break the chain; modifying a row does.
+// Deleting expired rows does not break the audit log's hash chain. Modifying a row breaks the chain.
 func TestAuditLogChain(t *testing.T) {
 	server := pgtest.Start(t)
 	address := server.Database(t)

@@ -16,8 +16,9 @@ import (
 )
 
 // VerifyChains verifies the hash chains of a room's event log and audit log. It can run while a server uses the
-// database. In a cluster, room is the name given to AddRoom. knownHeads lists previously recorded chain heads to look for.
-// Each inspect function then gets a view of the same snapshot.
+// database. In a cluster, room is the name given to AddRoom. knownHeads lists hashes that were once the last hash of a
+// chain; the report says which were found. Each inspect function is then called with a view of the database snapshot
+// that was verified.
 func VerifyChains(ctx context.Context, url, room string, knownHeads []string, inspect ...func(codec.View) error) (out codec.ChainReports, err error) {
 	conn, err := connectToRoom(ctx, url, room)
 	if err != nil {
@@ -42,13 +43,15 @@ func VerifyChains(ctx context.Context, url, room string, knownHeads []string, in
 	return out, err
 }
 
-// connectToRoom opens a connection that reads a room's tables without owning the room.
+// connectToRoom opens a connection for reading a room's tables. It does not take the room's lock, so a server can keep
+// running.
 func connectToRoom(ctx context.Context, url, room string) (*pgx.Conn, error) {
 	config, err := parseConfig(url)
 	if err != nil {
 		return nil, err
 	}
-	// Replaying a large meeting leaves the transaction idle for a while.
+	// Verification replays the events of a large meeting without querying the database for a while. PostgreSQL must not
+	// end the idle transaction during that time.
 	config.ConnConfig.RuntimeParams["idle_in_transaction_session_timeout"] = "0"
 	conn, err := pgx.ConnectConfig(ctx, config.ConnConfig)
 	if err != nil {
@@ -60,9 +63,9 @@ func connectToRoom(ctx context.Context, url, room string) (*pgx.Conn, error) {
 	return conn, nil
 }
 
-// VerifyBlobs calls use with a function that checks a stored file against its hash,
-// also while a server uses the database. That function returns fs.ErrNotExist or
-// blob.ErrDamaged if the file is missing or wrong.
+// VerifyBlobs creates a function that checks a stored file against its hash, and passes that function to the callback
+// use. The check returns fs.ErrNotExist for a missing file and blob.ErrDamaged for wrong content. VerifyBlobs can run
+// while a server uses the database.
 func VerifyBlobs(ctx context.Context, url, room string, use func(check func(hash string) error) error) error {
 	conn, err := connectToRoom(ctx, url, room)
 	if err != nil {

@@ -70,7 +70,7 @@ type txn struct {
 	writer *writer
 }
 
-// newWriter takes ownership of the room and migrates its tables.
+// newWriter takes the room's lock, which makes this server the room's only writer, and migrates the room's tables.
 func newWriter(ctx context.Context, db *DB, config *pgx.ConnConfig) (*writer, error) {
 	defer warnIfSlow().Stop()
 	w := &writer{db: db, config: config}
@@ -88,7 +88,8 @@ func (w *writer) takeRoomOwnership(ctx context.Context) error {
 	if err := roomMigrations.migrate(ctx, w.conn); err != nil {
 		return err
 	}
-	// This commit waits for the standby, so all commits of the room's previous owner are then replicated too.
+	// This commit waits for the standby. Commits are replicated in order, so afterwards the standby also has all
+	// commits of the server that served the room before.
 	err := w.conn.QueryRow(ctx, `UPDATE hold SET holder = $1 RETURNING writes`, w.db.fencingToken).Scan(&w.lastWriteNumber)
 	if err != nil {
 		return fmt.Errorf("take the room: %w", err)
@@ -129,7 +130,8 @@ func (w *writer) run() {
 	}
 }
 
-// collectWaitingJobs returns first and the jobs that are already queued, without blocking.
+// collectWaitingJobs returns the job in the parameter first, followed by the jobs that are already queued. It does not
+// block.
 func (w *writer) collectWaitingJobs(first *writeJob) []*writeJob {
 	jobs := []*writeJob{first}
 	for len(jobs) < maxJobsPerTransaction {
@@ -265,7 +267,8 @@ func (w *writer) tryBeginTx() (pgx.Tx, error) {
 	return tx, err
 }
 
-// runJob runs one job. With other jobs in the transaction it uses a savepoint.
+// runJob runs one write job. If the transaction also contains other jobs, runJob uses a savepoint, so that a failure
+// rolls back only this job.
 func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *writeJob, useSavepoint bool) (err error) {
 	before := w.tail
 	defer func() {
@@ -314,8 +317,9 @@ func (w *writer) resolveCommit(cause error) error {
 	}
 }
 
-// lastReplicatedWriteNumber reconnects and returns the number of the last write. It then waits for the standby. This
-// proves that the standby has the write too, and that this host is still the primary.
+// lastReplicatedWriteNumber reconnects, reads the number of the last write, and waits for the standby before it returns
+// the number. A successful wait proves that the standby has that write and that the connected host is still the
+// primary.
 func (w *writer) lastReplicatedWriteNumber() (int64, error) {
 	writes, err := w.reconnect()
 	if err != nil {

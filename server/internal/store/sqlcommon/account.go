@@ -166,7 +166,8 @@ func CollectSessions(rows Rows) (sessions []account.StoredSession, err error) {
 	return sessions, err
 }
 
-// SingleSession returns the first of sessions, or account.ErrNoSession if there is none. It passes err through.
+// SingleSession returns the first element of sessions, or account.ErrNoSession if the slice is empty. If err is not
+// nil, it returns err.
 func SingleSession(sessions []account.StoredSession, err error) (account.StoredSession, error) {
 	if err != nil {
 		return account.StoredSession{}, err

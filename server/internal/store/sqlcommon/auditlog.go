@@ -60,7 +60,8 @@ func scanLastAuditRow(rows Rows) (id int64, hash codec.ChainHash, err error) {
 	return id, hash, err
 }
 
-// pruneAuditRows deletes the leading audit rows older than before (Unix milliseconds).
+// pruneAuditRows deletes rows from the start of the audit log that are older than a cutoff time. The parameter before
+// is that time in Unix milliseconds.
 func pruneAuditRows(tx Tx, before int64) error {
 	oldest, err := Collect(tx.Query(`SELECT `+auditColumns+` FROM sign_in ORDER BY id LIMIT $1`, pruneBatchSize), (*codec.AuditRow).Fields)
 	expired := 0
@@ -121,7 +122,8 @@ func (l *AuditLog) Head(ctx context.Context) (string, error) {
 	return hex.EncodeToString(hash[:]), nil
 }
 
-// VerifyAuditLog verifies the hash chain of the audit log. knownHeads lists previously recorded chain heads to look for.
+// VerifyAuditLog verifies the hash chain of the audit log. knownHeads lists hashes that were once the last hash of the
+// chain. The report says which of these hashes the chain still contains.
 func VerifyAuditLog(tx Querier, knownHeads []string) (codec.ChainReport, error) {
 	var startHex string
 	if _, err := scanOptional(tx.Query(getSettingSQL, settingAuditChainStart), &startHex); err != nil {

@@ -12,7 +12,7 @@ import (
 // Documents implements the methods of document.Store that are the same in both databases.
 type Documents struct{ db Backend }
 
-// NewDocuments returns the shared part of the document store of db.
+// NewDocuments returns the part of the document store that SQLite and PostgreSQL have in common.
 func NewDocuments(db Backend) Documents { return Documents{db} }
 
 // PutDocument implements document.Store.
@@ -119,8 +119,9 @@ func (d Documents) ListOutdatedText(ctx context.Context, rendererVersion int) ([
 
 func pendingTextScanFields(p *document.PendingText) []any { return []any{&p.Hash, &p.NextPage} }
 
-// ForEachMatch calls found for each row of document hash, page number and encoded page text, until found returns
-// false. It closes rows and reports whether found wants more.
+// ForEachMatch reads rows that contain a document hash, a page number and encoded page text. It calls the callback
+// found for each row, and stops when the callback returns false. It closes rows. It returns false if the callback asked
+// to stop.
 func ForEachMatch(rows Rows, found func(hash string, page int, text document.Text) bool) (more bool, err error) {
 	defer rows.Close()
 	for rows.Next() {

@@ -13,7 +13,7 @@ import (
 // does not append or load events.
 type Log struct{ db Backend }
 
-// NewLog returns the shared part of the event log of db.
+// NewLog returns the part of the event log that SQLite and PostgreSQL have in common.
 func NewLog(db Backend) Log { return Log{db} }
 
 // Receipt implements engine.Log.

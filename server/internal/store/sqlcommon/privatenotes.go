@@ -83,7 +83,8 @@ func (n *Notes) SaveResults(ctx context.Context, notebook privatenotes.NotebookI
 	return wrapError("save command results", n.db.Update(ctx, func(tx Tx) error { return saveNoteResults(tx, notebook, results) }))
 }
 
-// noteReceiptOwner returns the owner under which the command results of a notebook are stored in the receipt table.
+// noteReceiptOwner returns the owner name that identifies a notebook in the receipt table. That table stores the
+// results of commands.
 func noteReceiptOwner(notebook privatenotes.NotebookID) string { return "notes/" + notebook.Meeting }
 
 func saveNoteResults(tx Tx, notebook privatenotes.NotebookID, results []privatenotes.Result) error {
@@ -123,7 +124,8 @@ func (n *Notes) Find(ctx context.Context, notebook privatenotes.NotebookID, clie
 	return result, true, nil
 }
 
-// SaveSnapshot implements privatenotes.Store. It rejects a snapshot that is ahead of the last entry.
+// SaveSnapshot implements privatenotes.Store. It rejects a snapshot whose sequence number is higher than that of the
+// notebook's last entry.
 func (n *Notes) SaveSnapshot(ctx context.Context, notebook privatenotes.NotebookID, reducerVersion int, s privatenotes.Snapshot) error {
 	return wrapError("save notes snapshot", n.db.Update(ctx, func(tx Tx) error {
 		return execOrFail(tx, errSnapshotAhead, `INSERT INTO note_snapshot (book, seq, reducer, state)

@@ -32,7 +32,8 @@ func scanEach(rows Rows, row func(codec.ScanFunc) error) error {
 	return rows.Err()
 }
 
-// ForEach calls do for each row and closes rows. fields returns the scan destinations for one row.
+// ForEach scans each row into a T, passes the T to the callback do, and finally closes rows. The function fields
+// returns the scan destinations within a T.
 func ForEach[T any](rows Rows, fields func(*T) []any, do func(T) error) error {
 	return scanEach(rows, func(scan codec.ScanFunc) error {
 		var row T

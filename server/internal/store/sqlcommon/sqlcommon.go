@@ -18,7 +18,8 @@ import (
 // Backend is the database of one room. Its methods are safe for concurrent use and return the errors that its package
 // documents.
 type Backend interface {
-	// Query reads committed data. The rows may be used only if their Err is nil after the last one.
+	// Query reads committed data. The caller must read all rows and then check Err. The values read may be used only if
+	// Err returns nil.
 	Query(ctx context.Context, query string, args ...any) Rows
 	// View runs f in a read-only transaction, on a consistent snapshot.
 	View(ctx context.Context, f func(Querier) error) error
@@ -27,7 +28,8 @@ type Backend interface {
 	Update(ctx context.Context, f func(Tx) error) error
 	// SanitizeText converts unvalidated text to a form that the database can store.
 	SanitizeText(s string) string
-	// DamagedError returns the error to wrap when the database lacks data that every room has.
+	// DamagedError returns the error that means a damaged database. Callers wrap this error when required data, such as
+	// the room ID, is missing.
 	DamagedError() error
 }
 
@@ -43,7 +45,8 @@ type Tx interface {
 	Exec(query string, args ...any) (int64, error)
 	// ExecBatch runs statements in order, in one network round trip, and stops at the first error.
 	ExecBatch(statements []Statement) error
-	// AddReceipts stores the results of commands. The error wraps engine.ErrConflict if a command already has one.
+	// AddReceipts stores the results of commands. The error wraps engine.ErrConflict if a result is already stored for
+	// one of the commands.
 	AddReceipts(owner string, receipts []engine.Receipt) error
 	// LogChanges appends an entry to codec.ChangesStream.
 	LogChanges(changes []codec.RecordChange) error
@@ -63,8 +66,8 @@ type Stores struct{ db Backend }
 // NewStores returns the stores that keep their data in db.
 func NewStores(db Backend) Stores { return Stores{db} }
 
-// TrackRecords runs write and appends the digests of the records that it changed to the event log, in the same
-// transaction, so that the hash chain covers them.
+// TrackRecords calls the function write, and then appends the digests of the changed records to the event log in the
+// same transaction. The log's hash chain then reveals any later tampering with these records.
 func TrackRecords(tx Tx, records []codec.RecordSelector, write func() error) error {
 	changes, err := codec.TrackRecordChanges(QueryFunc(tx.Query), records, write)
 	if err != nil || len(changes) == 0 {

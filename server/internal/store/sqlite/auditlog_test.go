@@ -25,7 +25,7 @@ func TestAuditLogInMemory(t *testing.T) {
 	})
 }
 
-// Pruning expired rows does not break the chain; modifying a row does.
+// Deleting expired rows does not break the audit log's hash chain. Modifying a row breaks the chain.
 func TestAuditLogChain(t *testing.T) {
 	dir := t.TempDir()
 	db, err := sqlite.Open(t.Context(), dir)

@@ -17,7 +17,7 @@ import (
 
 var benchBody = []byte(`{"kind":"page-turned","v":1,"data":{"document":"` + strings.Repeat("a", 64) + `","page":12}}`)
 
-// commandBatch returns a batch of size commands with one event each.
+// commandBatch returns a batch of commands with one event each. The parameter size is the number of commands.
 func commandBatch(seq uint64, size int) engine.Batch {
 	const meeting = "meeting/0198f0b2-7a4e-7cc1-9d5e-1f2a3b4c5d6e"
 	b := engine.Batch{Owner: meeting}
@@ -69,8 +69,8 @@ func newBaselineInserter(b *testing.B, size int) func() {
 	}
 }
 
-// BenchmarkAppend alternates appends with plain inserts of the same data, so that both see the same disk conditions.
-// x-raw is the ratio of their times.
+// BenchmarkAppend alternates calls of Append with plain SQL inserts of equal data, so that both run under the same disk
+// conditions. The metric x-raw is the time of Append divided by the time of the inserts.
 func BenchmarkAppend(b *testing.B) {
 	for _, size := range []int{1, 16, 256} {
 		b.Run(fmt.Sprint(size), func(b *testing.B) {

@@ -9,7 +9,8 @@ import (
 	"phonghop/server/internal/store/codec"
 )
 
-// BenchmarkChainHash appends single entries. The share metric is the fraction of time spent on the hash chain.
+// BenchmarkChainHash appends one log entry at a time. The metric named "share" is the fraction of the time that is
+// spent computing the hash chain.
 func BenchmarkChainHash(b *testing.B) {
 	db, err := Open(b.Context(), b.TempDir())
 	if err != nil {

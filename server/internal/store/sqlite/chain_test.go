@@ -89,7 +89,7 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 		if got := verifyChains(t, dir).Events; got.FirstBreak == nil || got.FirstBreak.Index != wantIndex {
 			t.Errorf("%s: %+v, want line %d", statement, got.FirstBreak, wantIndex)
 		}
-		// A restart does not repair the chain.
+		// Reopening the database, as a server restart does, must not repair the broken hash chain.
 		openAt(t, dir)
 		if got := verifyChains(t, dir).Events; got.FirstBreak == nil || got.FirstBreak.Index != wantIndex {
 			t.Errorf("%s, after a restart: break = %+v, want entry %d", statement, got.FirstBreak, wantIndex)
@@ -97,7 +97,8 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 	}
 }
 
-// Truncation is detected through a previously recorded head.
+// If the newest log entries are deleted, verification detects it, because a hash that was recorded earlier as the end
+// of the chain is now missing.
 func TestChainDetectsTruncation(t *testing.T) {
 	dir, heads := newChainedLog(t)
 	tamperWithDatabase(t, dir, `DELETE FROM entry WHERE id > 10`)

@@ -74,8 +74,8 @@ func (c *checkpointer) stop() {
 	<-c.done
 }
 
-// checkpointIfNeeded checkpoints the WAL if it is large enough. The WAL restarts at the first commit after a complete
-// checkpoint.
+// checkpointIfNeeded checkpoints the write-ahead log (WAL) if the WAL is large enough. After a complete checkpoint, the
+// next commit writes from the beginning of the WAL file again.
 func (db *DB) checkpointIfNeeded(ctx context.Context) error {
 	for previousCommits := int64(-1); ; {
 		commits := db.checkpointer.commitCount.Load()

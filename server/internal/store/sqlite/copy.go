@@ -15,9 +15,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Copy writes a consistent snapshot of the database of a data folder to a new
-// file, also while a server uses it. It reads every table, but does not run
-// SQLite's integrity check: see Check.
+// Copy writes a consistent snapshot of a data folder's database to a new file. It can run while a server uses the
+// database. It reads every table, but does not run SQLite's integrity check; CheckFileIntegrity does that.
 func Copy(ctx context.Context, dir, to string) error {
 	from := filepath.Join(dir, FileName)
 	if _, err := os.Stat(from); err != nil {
@@ -117,8 +116,9 @@ func RoomName(ctx context.Context, dir string) (name string, err error) {
 	return name, nil
 }
 
-// RevokeAllSessions invalidates every session token and calendar feed URL. It keeps ended sessions whose device must
-// still be told to erase its data. Call it before the room is served, because the account service caches sessions.
+// RevokeAllSessions invalidates every session token and calendar feed URL. It keeps the rows of ended sessions whose
+// device must still be told to erase its data. Call it before the server starts, because a running account service
+// would keep accepting its cached sessions.
 func (db *DB) RevokeAllSessions(ctx context.Context) error {
 	err := db.update(ctx, func(c *txn) error {
 		if _, err := c.Exec(`DELETE FROM session WHERE wipe = ''`); err != nil {

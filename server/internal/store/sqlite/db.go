@@ -93,8 +93,8 @@ func Open(ctx context.Context, dir string) (*DB, error) {
 	return db, nil
 }
 
-// open opens the database in a locked directory. It runs the full integrity check if fullCheck is set, and the quick check
-// otherwise.
+// open opens the database in a data directory that the caller has locked. It runs the full integrity check if fullCheck
+// is true, and the quick check otherwise.
 func open(ctx context.Context, dir string, fullCheck bool) (*DB, error) {
 	path := filepath.Join(dir, FileName)
 	if err := createFile(path); err != nil {
@@ -174,7 +174,8 @@ func (db *DB) Close() error {
 		w := <-db.writer
 		close(db.writer)
 		errs := []error{db.readDB.Close()}
-		// With no readers left, the checkpoint is complete. If the disk is full, the WAL stays and no data is lost.
+		// All read connections are closed, so this checkpoint can move the whole WAL into the database file. If the
+		// disk is full, the WAL file remains and no data is lost.
 		_, err := w.conn.ExecContext(context.Background(), "PRAGMA wal_checkpoint(TRUNCATE)")
 		if isWriteFailure(resultCode(err)) {
 			err = nil
@@ -189,7 +190,8 @@ func (db *DB) Close() error {
 	return db.closeErr
 }
 
-// dsn returns the data source name. The settings are part of it so that every pooled connection gets them.
+// dsn returns the data source name. The name includes the SQLite settings, so that they apply to every connection in
+// the pool.
 func dsn(path string, writable bool) string {
 	slashed := filepath.ToSlash(path)
 	if !strings.HasPrefix(slashed, "/") { // C:/…
@@ -211,7 +213,7 @@ func dsn(path string, writable bool) string {
 		q.Set("_query_only", "1")
 	}
 	if runtime.GOOS == "darwin" {
-		// On macOS, fsync leaves the data in the drive's cache.
+		// On macOS, fsync leaves the data in the drive's cache. The fullfsync setting also flushes that cache.
 		q.Add("_pragma", "fullfsync(1)")
 		q.Add("_pragma", "checkpoint_fullfsync(1)")
 	}

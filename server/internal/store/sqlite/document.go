@@ -19,8 +19,8 @@ type Documents struct {
 // Documents returns the store for document metadata and page text.
 func (db *DB) Documents() *Documents { return &Documents{sqlcommon.NewDocuments(backend{db}), db} }
 
-// UploadedBy implements document.Store. Older versions did not record uploaders. For their documents it returns true
-// for everyone, until the document is attached to a meeting.
+// UploadedBy implements document.Store. Older program versions did not record who uploaded a document. For a document
+// without a recorded uploader, UploadedBy returns true for every person until the document is attached to a meeting.
 func (d *Documents) UploadedBy(ctx context.Context, hash, person string) (uploaded bool, err error) {
 	err = d.db.readDB.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM document d JOIN upload u ON u.document = d.id
 		WHERE d.hash = ? AND u.person IN (?, ''))`, hash, person).Scan(&uploaded)

@@ -16,10 +16,12 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// envAppendDir makes a child test process append until it is killed.
+// envAppendDir is the name of an environment variable. If it is set, a child test process appends to the event log in
+// the given directory until the process is killed.
 const envAppendDir = "PHONGHOP_TEST_APPEND_TO"
 
-// envLockProbe makes a child test process try to lock a database exclusively.
+// envLockProbe is the name of an environment variable. If it is set, a child test process tries to lock a database
+// exclusively.
 const envLockProbe = "PHONGHOP_TEST_ALONE"
 
 func TestMain(m *testing.M) {
@@ -66,7 +68,8 @@ func appendForever(ctx context.Context, dir string, out io.Writer) error {
 			return err
 		}
 		if n%50 == 49 {
-			// Use another reducer version, so that Load returns all entries.
+			// Save the snapshot under a reducer version that the test does not load. Load then ignores the snapshot and
+			// returns all entries.
 			s := []engine.Snapshot{{Stream: "a", Seq: seq, State: make([]byte, 20_000)}}
 			if err := l.SaveSnapshots(ctx, killTestOwner, 1, s); err != nil {
 				return err
@@ -86,8 +89,8 @@ func killTestReceipt(seq uint64) engine.Receipt {
 	}
 }
 
-// TestAcknowledgedWritesSurviveKill repeatedly kills a writing process. Acknowledged batches must survive, and
-// unacknowledged ones must be atomic.
+// TestAcknowledgedWritesSurviveKill repeatedly kills a process that writes batches of log entries. Every acknowledged
+// batch must survive. An unacknowledged batch must be stored either completely or not at all.
 func TestAcknowledgedWritesSurviveKill(t *testing.T) {
 	rounds := 25
 	if testing.Short() {

@@ -54,8 +54,9 @@ func isWriteFailure(code int) bool {
 	return false
 }
 
-// isSyncFailure reports whether a commit was written but could not be synced. After any other error the final commit
-// frame is missing, so the transaction is invalid.
+// isSyncFailure reports whether a commit was written to the WAL but could not be synced to disk. Only in this case can
+// the WAL contain the complete transaction. After any other error, the WAL lacks the final commit frame and SQLite
+// ignores the transaction.
 func isSyncFailure(code int) bool {
 	return code == sqlite3.SQLITE_IOERR_FSYNC || code == sqlite3.SQLITE_IOERR_DIR_FSYNC
 }

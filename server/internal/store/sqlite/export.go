@@ -7,7 +7,8 @@ import (
 	"strings"
 )
 
-// ExportRows calls each with the given columns of every row of a table. It is used to move a room to another database.
+// ExportRows reads the given columns of every row of a table and passes each row to a callback. It is used to move a
+// room to another database.
 func (db *DB) ExportRows(ctx context.Context, table string, columns []string, each func(row []any) error) error {
 	return db.view(ctx, func(tx *sql.Tx) (err error) {
 		rows, err := tx.QueryContext(ctx, `SELECT "`+strings.Join(columns, `", "`)+`" FROM "`+table+`"`) //nolint:gosec // names come from this program

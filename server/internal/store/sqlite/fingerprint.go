@@ -6,8 +6,9 @@ import (
 	"github.com/djherbis/times"
 )
 
-// fileFingerprint identifies a file by its creation time and, if the file is closed, its change time (ctime). A copy of
-// the file cannot have the same values for these two timestamps. A time is zero if the file system does not provide it.
+// fileFingerprint returns a value that distinguishes a file from its copies. The value contains the file's creation
+// time and, if the file is closed, its change time (ctime). Copying cannot preserve these timestamps. A time is zero if
+// the file system does not provide it.
 func fileFingerprint(path string, closed bool) string {
 	t, err := times.Stat(path)
 	if err != nil {

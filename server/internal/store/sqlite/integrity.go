@@ -11,9 +11,9 @@ import (
 	"sync"
 )
 
-// If the database is the same file that this directory last used, it is checked in two steps, even after a power cut.
-// The tables needed at startup are checked first, and the rest in the background. A different file, or a file in which
-// corruption was found, is checked fully before use.
+// Open checks the database in two steps if the server used this very file in its last run, even after a power cut. The
+// tables needed at startup are checked first, and the remaining tables in the background. A replaced file, or a file in
+// which corruption was found, is checked fully before use.
 
 // largeTables lists the tables that grow with every meeting. Only a small part of them is read when a meeting starts.
 const largeTables = `'entry', 'receipt', 'snapshot', 'snapshot_part', 'page', 'note_entry', 'note_snapshot', 'sign_in', 'letter', 'drawer', 'task', 'task_person'`
@@ -29,7 +29,8 @@ func quickCheck(ctx context.Context, db *sql.DB, path string) error {
 	if err != nil {
 		return err
 	}
-	// The last pages may exist only in the WAL.
+	// A short database file is not necessarily corrupt, because its last pages may exist only in the write-ahead log
+	// (WAL).
 	if frames, _, err := checkpoint(ctx, db, "NOOP"); err != nil {
 		return wrapCorrupt(err)
 	} else if frames == 0 && file.Size() < pages*size {
@@ -80,7 +81,8 @@ func (check *deferredIntegrityCheck) end(done bool) {
 	check.wg.Done()
 }
 
-// interrupt cancels the running check, whose read transaction would block truncating the WAL.
+// interrupt cancels the running integrity check. The check has an open read transaction, which would prevent SQLite
+// from truncating the WAL.
 func (check *deferredIntegrityCheck) interrupt() {
 	check.mu.Lock()
 	defer check.mu.Unlock()
@@ -98,7 +100,7 @@ func (check *deferredIntegrityCheck) close() {
 	check.wg.Wait()
 }
 
-// release closes the file. Call it after the connections are closed.
+// release closes the file handle that the integrity check uses. Call it only after all database connections are closed.
 func (check *deferredIntegrityCheck) release() error {
 	if check.file == nil {
 		return nil

@@ -16,7 +16,8 @@ import (
 	"phonghop/server/internal/store/sqlite"
 )
 
-// simulatePowerCut clears the change time in the lock file, as after an unclean shutdown.
+// simulatePowerCut removes the database's change time from the fingerprint that is stored in the lock file. The lock
+// file then looks as it does after an unclean shutdown.
 func simulatePowerCut(t *testing.T, dir string) {
 	t.Helper()
 	name := filepath.Join(dir, "phonghop.lock")

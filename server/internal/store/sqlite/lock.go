@@ -83,8 +83,8 @@ func (l *dirLock) requireFullCheck(fingerprint string) {
 	l.write(fingerprint)
 }
 
-// write saves the process ID and the database fingerprint in the lock file. A failure loses no data: the next start
-// only treats the database as a restored copy.
+// write saves the process ID and the database fingerprint in the lock file. If this fails, no data is lost. The next
+// start then finds no matching fingerprint and treats the database as a restored copy.
 func (l *dirLock) write(fingerprint string) {
 	text := fmt.Sprintf("%d\n%s", os.Getpid(), fingerprint)
 	if l.needsFullCheck {

@@ -13,8 +13,8 @@ import (
 	"phonghop/server/internal/store/sqlite"
 )
 
-// tryExclusiveLock tries to lock SQLite's shared byte range exclusively, as SQLite does on close before it deletes the
-// WAL.
+// tryExclusiveLock tries to take an exclusive lock on the byte range that SQLite readers lock. SQLite takes this
+// exclusive lock when it closes a database, before it deletes the WAL.
 func tryExclusiveLock(path string) error {
 	f, err := os.OpenFile(path, os.O_RDWR, 0) //nolint:gosec // a path made by the test
 	if err != nil {
@@ -24,8 +24,8 @@ func tryExclusiveLock(path string) error {
 	return syscall.FcntlFlock(f.Fd(), syscall.F_SETLK, &syscall.Flock_t{Type: syscall.F_WRLCK, Whence: io.SeekStart, Start: 1<<30 + 2, Len: 510})
 }
 
-// The integrity check must not release SQLite's file locks. Another program such as sqlite3 could then delete the WAL,
-// and a power cut would lose later writes.
+// The integrity check must not release SQLite's file locks. Without these locks, another program such as sqlite3 could
+// delete the WAL, and a power cut would then lose all later writes.
 func TestDeferredCheckKeepsFileLocks(t *testing.T) {
 	dir := newFilledDir(t)
 	db := openAt(t, dir)

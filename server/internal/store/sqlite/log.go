@@ -140,7 +140,8 @@ const lastEntryTimeSQL = `
 	JOIN entry e ON e.stream = s.id AND e.seq = (SELECT max(seq) FROM entry WHERE stream = s.id)
 	WHERE o.name = ?`
 
-// loadEntriesSQL must not scan the entries of other owners; a test checks its query plan.
+// loadEntriesSQL reads the log entries of one owner, such as a meeting. It must not scan the entries of other owners; a
+// test checks the query plan.
 const loadEntriesSQL = `
 	SELECT s.name, e.seq, e.command, e.at, e.by, e."for", e.body
 	FROM owner o JOIN stream s ON s.owner = o.id
@@ -154,7 +155,8 @@ func queryEntries(ctx context.Context, tx *sql.Tx, owner string, reducerVersion 
 	})
 }
 
-// findStreamsWithFileSQL must use the index on document hashes; a test checks its query plan.
+// findStreamsWithFileSQL finds the event streams that refer to a document. It must use the index on document hashes; a
+// test checks the query plan.
 const findStreamsWithFileSQL = `
 	SELECT s.name FROM entry e JOIN stream s ON s.id = e.stream
 	WHERE substr(e.body, 1, 18) = X'7B226B696E64223A22646F63756D656E742E'

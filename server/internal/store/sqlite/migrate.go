@@ -18,7 +18,7 @@ import (
 //go:embed migrations/*.sql
 var migrations embed.FS
 
-// loadMigrations returns the migrations in order; the first leads to version 1.
+// loadMigrations returns the SQL of the migrations in order. The first migration produces schema version 1.
 func loadMigrations() ([]string, error) {
 	names, err := fs.Glob(migrations, "migrations/*.sql")
 	if err != nil {

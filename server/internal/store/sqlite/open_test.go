@@ -84,7 +84,7 @@ func TestFolderNames(t *testing.T) {
 	}
 }
 
-// downMigrations holds the SQL that reverts each migration, by the version it led to.
+// downMigrations maps a schema version to the SQL that reverts the database from that version to the previous one.
 var downMigrations = map[int]string{
 	17: `ALTER TABLE secret DROP COLUMN generation; ALTER TABLE secret DROP COLUMN state`,
 	16: `SELECT 1`, // it only emptied caches

@@ -41,8 +41,9 @@ func (c *txn) indexPage(hash string, page int, encoded string) error {
 	return err
 }
 
-// Search implements document.Store. It queries the index once per document, in order and for that document's pages
-// only, so that it stays fast with a long history or a very common word.
+// Search implements document.Store. It queries the search index separately for each document, in the order of hashes.
+// Each query covers only that document's pages, so a search stays fast even with many stored documents or a very common
+// word.
 func (d *Documents) Search(ctx context.Context, hashes []string, q text.Query, skip int, found func(hash string, page int, text document.Text) bool) error {
 	list, err := json.Marshal(hashes)
 	if err != nil {
@@ -71,7 +72,8 @@ func matchExpr(q text.Query) string {
 	return column + ` : "` + q.Phrase() + `"`
 }
 
-// SearchAll implements document.Store. It queries the index once for counts and reads no pages.
+// SearchAll implements document.Store. It counts the matches with a single query of the search index and does not load
+// any page text.
 func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int, error) {
 	type row struct {
 		hash  string

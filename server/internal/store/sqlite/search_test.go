@@ -114,7 +114,8 @@ func corruptPages(t *testing.T, dir, which string, nth int) (n int) {
 	return n
 }
 
-// Text stored before search existed is searchable and has renderer version 1.
+// Page text that was stored before the search feature existed must be searchable after the migration. Such text is
+// marked as extracted by version 1 of the PDF renderer.
 func TestSearchIndexesTextFromOlderSchema(t *testing.T) {
 	dir := t.TempDir()
 	db := openAt(t, dir)

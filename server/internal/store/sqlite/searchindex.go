@@ -25,8 +25,8 @@ func dropSearchIndex(ctx context.Context, db *sql.DB) error {
 	return checkIntegrity(ctx, db)
 }
 
-// ensureSearchIndex rebuilds the search index from the stored page text if it is missing, like the migration that
-// introduced it.
+// ensureSearchIndex rebuilds the search index if the index is missing. It builds the index from the stored page text,
+// as the schema migration that added the index does.
 func ensureSearchIndex(ctx context.Context, db *sql.DB) error {
 	var exists bool
 	err := db.QueryRowContext(ctx, `SELECT EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'page_text')`).Scan(&exists)

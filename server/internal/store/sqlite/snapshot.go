@@ -77,7 +77,8 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducerVersion in
 	return nil
 }
 
-// snapshotStreamID returns the ID of a snapshot's stream, or an error if the snapshot is ahead of the stream.
+// snapshotStreamID returns the row ID of the event stream that a snapshot belongs to. It returns an error if the
+// snapshot's sequence number is beyond the stream's last entry.
 func (c *txn) snapshotStreamID(owner string, s engine.Snapshot) (int64, error) {
 	stream, err := c.streamID(owner, s.Stream)
 	if err != nil {

@@ -25,7 +25,8 @@ func openAt(t testing.TB, dir string) *sqlite.DB {
 	return db
 }
 
-// newReopener returns a function that opens a new database, and closes and opens it again each time it is called.
+// newReopener returns a function that opens a test database. The first call opens a new database. Each later call
+// closes that database and opens it again.
 func newReopener(t *testing.T) func() *sqlite.DB {
 	dir := t.TempDir()
 	var db *sqlite.DB

@@ -10,7 +10,8 @@ import (
 	"phonghop/server/internal/store/sqlcommon"
 )
 
-// saveTask inserts or updates a task's row and its index of people.
+// saveTask inserts or updates a task's row. It also updates the rows that link the task to its people, which are used
+// to find tasks by person.
 func (c *txn) saveTask(t engine.TaskRow) error {
 	people := strings.Join(t.People, " ") // IDs contain no spaces
 	var oldPeople string

@@ -16,8 +16,8 @@ import (
 // benchmarkTaskCount is the number of open tasks in a whole city.
 const benchmarkTaskCount = 50_000
 
-// BenchmarkTasks reads one person's tasks, and all open tasks with their reminders, and compares them with the bare
-// query.
+// BenchmarkTasks measures reading one person's tasks, and reading all open tasks with their reminders. It compares each
+// time with that of a plain SQL query.
 func BenchmarkTasks(b *testing.B) {
 	dir := b.TempDir()
 	db := openAt(b, dir)

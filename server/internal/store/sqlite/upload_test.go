@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// A document without a recorded uploader can still be attached to a meeting. Once it is attached, only the people who
-// may read it there can access it.
+// A document without a recorded uploader can still be attached to a meeting. After that, only people who may read the
+// document in that meeting can access it.
 func TestLegacyUploadsWithoutUploader(t *testing.T) {
 	dir := t.TempDir()
 	db := openAt(t, dir)

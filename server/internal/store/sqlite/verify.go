@@ -21,8 +21,8 @@ var ErrNoChain = errors.New("this log was written by an older version and has no
 const firstChainedVersion = 8
 
 // VerifyChains verifies the hash chains of the event log and the audit log in the database at path. It can run while a
-// server uses the database. knownHeads lists previously recorded chain heads to look for. Each inspect function then gets a
-// view of the same snapshot.
+// server uses the database. knownHeads lists hashes that were once the last hash of a chain; the report says which were
+// found. Each inspect function is then called with a view of the database snapshot that was verified.
 func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect ...func(codec.View) error) (out codec.ChainReports, err error) {
 	if _, err := os.Stat(path); err != nil {
 		return out, fmt.Errorf("no room database: %w", err)
@@ -62,8 +62,8 @@ func VerifyChains(ctx context.Context, path string, knownHeads []string, inspect
 	return out, nil
 }
 
-// ignoreMissingTable makes a table that does not exist read as empty: backups of
-// earlier versions are verified without being migrated.
+// ignoreMissingTable returns nil if err says that a table does not exist, so that the table is treated as empty.
+// Backups of earlier versions are verified without migration and may lack newer tables.
 func ignoreMissingTable(err error) error {
 	if err != nil && strings.Contains(err.Error(), "no such table") {
 		return nil
@@ -97,8 +97,8 @@ func newVerificationView(ctx context.Context, tx *sql.Tx, chains codec.ChainRepo
 	}
 }
 
-// findWrongTaskPeopleSQL finds the tasks whose rows in task_person are not the space-separated ids in task.people: a
-// row that is not listed there, or the wrong number of rows.
+// findWrongTaskPeopleSQL finds the tasks for which the table task_person does not match the space-separated person IDs
+// in the column task.people. A task is reported if it has a row for an unlisted person, or the wrong number of rows.
 const findWrongTaskPeopleSQL = `
 	SELECT task FROM task_person p
 	WHERE NOT EXISTS (SELECT 1 FROM task t WHERE t.id = p.task AND instr(p.person, ' ') = 0 AND instr(' ' || t.people || ' ', ' ' || p.person || ' ') > 0)

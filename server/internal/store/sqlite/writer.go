@@ -10,7 +10,8 @@ import (
 	"phonghop/server/internal/store/codec"
 )
 
-// writer is the write connection with its prepared statements. Receiving it from DB.writer gives exclusive access.
+// writer is the write connection with its prepared statements. A goroutine gets exclusive access to the writer by
+// receiving it from the channel DB.writer.
 type writer struct {
 	conn                     *sql.Conn
 	lastCommitOutcomeUnknown bool   // a commit failed while syncing the WAL
@@ -142,7 +143,8 @@ func (w *writer) update(ctx context.Context, f func(*txn) error) error {
 	return nil
 }
 
-// rollBack rolls back a failed transaction. After some errors SQLite has already done so.
+// rollBack rolls back a failed transaction. After some errors, SQLite has already rolled the transaction back
+// automatically.
 func (w *writer) rollBack(ctx context.Context) {
 	_, _ = w.conn.ExecContext(ctx, `ROLLBACK`)
 }
@@ -219,7 +221,8 @@ func (c *txn) streamID(owner, name string) (int64, error) {
 	})
 }
 
-// cachedID looks up an ID in the writer's cache, then in the transaction's cache, then with read.
+// cachedID returns a row ID. It looks in committedCache first and then in txnCache. If neither cache has the ID, it
+// calls the function read.
 func cachedID[K comparable](txnCache *map[K]int64, committedCache map[K]int64, key K, read func() (int64, error)) (int64, error) {
 	if id, ok := committedCache[key]; ok {
 		return id, nil

@@ -76,7 +76,7 @@ func TestRollbackDoesNotCacheStreamID(t *testing.T) {
 	}
 }
 
-// IDs and sequence numbers are cached between commands.
+// The writer caches row IDs and sequence numbers between commands, so that Append does not have to query them again.
 func TestAppendUsesCachedIDs(t *testing.T) {
 	db, err := Open(t.Context(), t.TempDir())
 	if err != nil {
@@ -129,7 +129,7 @@ func TestConnectionPragmas(t *testing.T) {
 	}
 }
 
-// Log queries must use indexes.
+// The SQL queries that read the event log must use indexes.
 func TestQueryPlans(t *testing.T) {
 	db, err := Open(t.Context(), t.TempDir())
 	if err != nil {

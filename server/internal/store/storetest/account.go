@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// RunAccountStoreTests tests an implementation of account.Store. See storetest.RunEventLogTests for setup.
+// RunAccountStoreTests tests an implementation of account.Store. The parameter setup is described at RunEventLogTests.
 func RunAccountStoreTests(t *testing.T, setup func(t *testing.T) (open func() account.Store)) {
 	for _, c := range []struct {
 		name string
@@ -38,7 +38,7 @@ func RunAccountStoreTests(t *testing.T, setup func(t *testing.T) (open func() ac
 	}
 }
 
-// newSession returns a session that starts the given minutes after noon.
+// newSession returns a test session. Its start time is noon plus the given number of minutes.
 func newSession(person roster.PersonID, number byte, minutes int) account.StoredSession {
 	at := testTime.Add(time.Duration(minutes) * time.Minute)
 	return account.StoredSession{TokenHash: account.TokenHash{0: 1, 31: number}, Session: account.Session{
@@ -232,8 +232,8 @@ func testAccountSessionLimit(t *testing.T, open func() account.Store) {
 	addSession(t, s, other, "$two", 3)
 	var all []account.StoredSession
 	for i := range 5 {
-		// Each session has an earlier start time than the previous one, to check that the oldest session is chosen by
-		// insertion order.
+		// Each new session gets an earlier start time than the one before. This checks that the store picks the oldest
+		// session by insertion order and not by start time.
 		r := newSession("p1", byte(i+1), -i)
 		all = append(all, r)
 		if i < 3 {
@@ -300,8 +300,8 @@ func testAccountEndSession(t *testing.T, open func() account.Store) {
 	wantSecret(t, s, "p1", "$one")
 }
 
-// testAccountDeviceWipe checks a session whose device must still erase its data. The session is kept longer, does not
-// count towards the session limit, and is not ended twice.
+// testAccountDeviceWipe checks a session whose device must still erase its data. The store keeps such a session longer
+// than a normal one. The session does not count towards the person's session limit and cannot be ended a second time.
 func testAccountDeviceWipe(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
@@ -361,7 +361,8 @@ func testAccountCancelledContext(t *testing.T, open func() account.Store) {
 	}
 }
 
-// testAccountConcurrent checks that no session started with a replaced secret stays active.
+// testAccountConcurrent starts sessions while the person's secret is being replaced. No session that was started with
+// the old secret may stay active.
 func testAccountConcurrent(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$0")

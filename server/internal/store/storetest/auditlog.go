@@ -10,7 +10,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// RunAuditStoreTests tests an implementation of audit.Store. See storetest.RunEventLogTests for setup.
+// RunAuditStoreTests tests an implementation of audit.Store. The parameter setup is described at RunEventLogTests.
 func RunAuditStoreTests(t *testing.T, setup func(t *testing.T) (open func() audit.Store)) {
 	t.Run("Find", func(t *testing.T) { testAuditFind(t, setup(t)) })
 	t.Run("Retention", func(t *testing.T) { testAuditRetention(t, setup(t)) })
@@ -69,7 +69,8 @@ func testAuditFind(t *testing.T, open func() audit.Store) {
 	}
 }
 
-// testAuditRetention checks that entries are deleted by age only, however many newer ones there are.
+// testAuditRetention checks that audit entries are deleted only because of their age. A large number of newer entries
+// must not cause an entry to be deleted.
 func testAuditRetention(t *testing.T, open func() audit.Store) {
 	s := open()
 	old := newSignInRecord(0, "p1", protocol.SignedIn)

@@ -12,7 +12,7 @@ import (
 
 const testVoteID = "m/i/v"
 
-// RunBallotStoreTests tests an implementation of ballotbox.Store. See storetest.RunEventLogTests for setup.
+// RunBallotStoreTests tests an implementation of ballotbox.Store. The parameter setup is described at RunEventLogTests.
 func RunBallotStoreTests(t *testing.T, setup func(t *testing.T) (open func() ballotbox.Store)) {
 	for name, test := range map[string]func(*testing.T, func() ballotbox.Store){
 		"persistence": testBallotsPersist, "claims": testBallotClaims, "keys": testBoxKeys, "slot overflow": testBallotsOverflowSlot, "many marks": testBallotWithManyMarks,
@@ -33,7 +33,7 @@ func CreateBox(t testing.TB, s ballotbox.Store, vote string, marks, voters int) 
 	}
 }
 
-// NewBallot returns the n-th ballot of a vote, deterministically.
+// NewBallot returns test ballot number n for a vote. Equal arguments always give an equal ballot.
 func NewBallot(vote string, n, mark int) ballotbox.Ballot {
 	r := rand.NewChaCha8([32]byte{1: byte(n), 2: byte(n >> 8)})
 	b := ballotbox.Ballot{Vote: vote, Signature: make([]byte, ballotbox.RSAKeyBits/8), Marks: []int{mark}}
@@ -154,7 +154,8 @@ func testBoxKeys(t *testing.T, open func() ballotbox.Store) {
 	}
 }
 
-// testBallotsOverflowSlot checks that a full slot grows, so that no ballot is rejected.
+// testBallotsOverflowSlot adds more ballots to one slot (a storage block for ballots) than the slot has space for. The
+// slot must grow, and no ballot may be rejected.
 func testBallotsOverflowSlot(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	CreateBox(t, s, testVoteID, 1, 1)

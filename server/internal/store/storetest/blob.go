@@ -19,7 +19,7 @@ import (
 	"phonghop/server/internal/store/blob"
 )
 
-// RunBlobStoreTests tests an implementation of document.Blobs. See storetest.RunEventLogTests for setup.
+// RunBlobStoreTests tests an implementation of document.Blobs. The parameter setup is described at RunEventLogTests.
 func RunBlobStoreTests(t *testing.T, setup func(t *testing.T) (open func() document.Blobs)) {
 	for _, c := range []struct {
 		name string

@@ -10,7 +10,8 @@ import (
 	"phonghop/server/internal/document"
 )
 
-// RunDocumentStoreTests tests an implementation of document.Store. See storetest.RunEventLogTests for setup.
+// RunDocumentStoreTests tests an implementation of document.Store. The parameter setup is described at
+// RunEventLogTests.
 func RunDocumentStoreTests(t *testing.T, setup func(t *testing.T) (open func() document.Store)) {
 	for _, c := range []struct {
 		name string

@@ -7,7 +7,7 @@ import (
 	"phonghop/server/internal/store/kvstore"
 )
 
-// RunKVStoreTests tests an implementation of kvstore.Store. See storetest.RunEventLogTests for setup.
+// RunKVStoreTests tests an implementation of kvstore.Store. The parameter setup is described at RunEventLogTests.
 func RunKVStoreTests(t *testing.T, setup func(t *testing.T) (open func() kvstore.Store)) {
 	open := setup(t)
 	s := open()

@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// RunEventLogTests tests an implementation of engine.Log. Each call of setup prepares a new, empty store. The function
-// it returns opens that store, and closes and reopens it on later calls.
+// RunEventLogTests tests an implementation of engine.Log. Each call of setup must prepare a new, empty store and return
+// a function, open. The first call of open opens the store. Each later call closes the store and opens it again.
 func RunEventLogTests(t *testing.T, setup func(t *testing.T) (open func() engine.Log)) {
 	for _, c := range []struct {
 		name string
@@ -221,8 +221,8 @@ func testLogAtomic(t *testing.T, open func() engine.Log) {
 	}
 }
 
-// testLogCancelledContext checks that a batch with a cancelled context is not written, and that a later cancellation
-// does not affect a written batch.
+// testLogCancelledContext checks that Append writes nothing if its context is already cancelled. Cancelling the context
+// after a batch was written must not affect that batch.
 func testLogCancelledContext(t *testing.T, open func() engine.Log) {
 	l := open()
 	ctx, cancel := context.WithCancel(t.Context())

@@ -46,7 +46,8 @@ func testLogReceipts(t *testing.T, open func() engine.Log) {
 	}
 }
 
-// testLogReceiptsWithoutEntries checks that receipts without entries are stored and do not create a meeting.
+// testLogReceiptsWithoutEntries appends a batch that has receipts (command results) but no events. The receipts must be
+// stored, and the batch must not create a meeting.
 func testLogReceiptsWithoutEntries(t *testing.T, open func() engine.Log) {
 	l := open()
 	b := newBatch()
@@ -59,8 +60,8 @@ func testLogReceiptsWithoutEntries(t *testing.T, open func() engine.Log) {
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1)))
 }
 
-// testLogDuplicateReceipt checks that a second receipt for a command is rejected. It would mean that another server
-// writes to the same log.
+// testLogDuplicateReceipt checks that the log rejects a second receipt (stored result) for one command. A second
+// receipt can only come from a second server that writes to this log.
 func testLogDuplicateReceipt(t *testing.T, open func() engine.Log) {
 	l := open()
 	b := newBatch(newEntry(meetingStream, 1))
@@ -92,7 +93,7 @@ func testLogSnapshots(t *testing.T, open func() engine.Log) {
 	wantSnapshots(t, saved, snapshots...)
 	wantEntries(t, saved, newEntry(agendaItemStream, 1), newEntry(meetingStream, 3), newEntry(agendaItemStream, 2))
 
-	// Saving a snapshot of one stream keeps those of the others.
+	// Saving a snapshot of one event stream must not delete the snapshots of other streams.
 	saveSnapshots(t, l, testReducerVersion, engine.Snapshot{Stream: agendaItemStream, Seq: 2, State: []byte("i")})
 	saved = loadOwnerStreams(t, l, testStreamOwner, testReducerVersion)
 	wantSnapshots(t, saved, snapshots[0], engine.Snapshot{Stream: agendaItemStream, Seq: 2, State: []byte("i")})
@@ -106,7 +107,7 @@ func saveSnapshots(t *testing.T, l engine.Log, reducerVersion int, all ...engine
 	}
 }
 
-// wantSnapshots compares without regard to order.
+// wantSnapshots checks that got contains the snapshots in want, in any order.
 func wantSnapshots(t *testing.T, got engine.LoadResult, want ...engine.Snapshot) {
 	t.Helper()
 	byStream := func(all []engine.Snapshot) map[string]engine.Snapshot {
@@ -153,7 +154,8 @@ func testLogSnapshotsReplaced(t *testing.T, open func() engine.Log) {
 	wantEntries(t, saved, newEntry(meetingStream, 2))
 }
 
-// testLogSnapshotLarge checks snapshots of several megabytes, as for a layer with thousands of strokes.
+// testLogSnapshotLarge checks snapshots of several megabytes. An annotation layer with thousands of pen strokes
+// produces snapshots of this size.
 func testLogSnapshotLarge(t *testing.T, open func() engine.Log) {
 	l := open()
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2)))
@@ -173,8 +175,9 @@ func testLogSnapshotLarge(t *testing.T, open func() engine.Log) {
 	}
 }
 
-// testLogRejectsSnapshotAheadOfStream checks that a snapshot ahead of its stream is rejected, because it would hide
-// later entries, and that earlier snapshots stay.
+// testLogRejectsSnapshotAheadOfStream checks that the log rejects a snapshot whose sequence number is beyond the
+// stream's last entry. Such a snapshot would make Load skip entries that are appended later. Previously saved snapshots
+// must remain.
 func testLogRejectsSnapshotAheadOfStream(t *testing.T, open func() engine.Log) {
 	l := open()
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(meetingStream, 2)))

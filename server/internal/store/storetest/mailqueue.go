@@ -12,7 +12,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// RunMailQueueStoreTests tests an implementation of mailqueue.Store. See storetest.RunEventLogTests for setup.
+// RunMailQueueStoreTests tests an implementation of mailqueue.Store. The parameter setup is described at
+// RunEventLogTests.
 func RunMailQueueStoreTests(t *testing.T, setup func(t *testing.T) (open func() mailqueue.Store)) {
 	t.Run("Emails", func(t *testing.T) { testMailQueueEmails(t, setup(t)) })
 	t.Run("Contacts", func(t *testing.T) { testMailQueueContacts(t, setup(t)) })
@@ -78,7 +79,8 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 	if !reflect.DeepEqual(records, want) {
 		t.Errorf("%+v\nwant\n%+v", records, want)
 	}
-	// This e-mail was already being sent when a newer one replaced it.
+	// This e-mail was already being sent when a newer e-mail replaced it in the queue. Its final state is therefore
+	// Sent.
 	want[2].State, want[2].At = mailqueue.Sent, at.Add(2*time.Hour)
 	saveOutcome(want[2])
 	if records, err = s.Deliveries(t.Context(), "m"); err != nil || !reflect.DeepEqual(records, want) {

@@ -11,7 +11,8 @@ import (
 	"phonghop/server/internal/privatenotes"
 )
 
-// RunNotesStoreTests tests an implementation of privatenotes.Store. See storetest.RunEventLogTests for setup.
+// RunNotesStoreTests tests an implementation of privatenotes.Store. The parameter setup is described at
+// RunEventLogTests.
 func RunNotesStoreTests(t *testing.T, setup func(t *testing.T) (open func() privatenotes.Store)) {
 	for _, c := range []struct {
 		name string
@@ -97,8 +98,8 @@ func testNotesFindCommand(t *testing.T, open func() privatenotes.Store) {
 	}
 }
 
-// testNotesResultsWithoutEntries checks that the results of commands that changed nothing are stored too, with an
-// entry or alone.
+// testNotesResultsWithoutEntries checks that the store saves the result of a command that changed nothing. Such a
+// result is saved either by Append, together with another command's entry, or by SaveResults.
 func testNotesResultsWithoutEntries(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	noChange := privatenotes.Result{Client: "c", Command: "nothing"}
@@ -124,7 +125,8 @@ func testNotesResultsWithoutEntries(t *testing.T, open func() privatenotes.Store
 	wantNotes(t, s, testNotebook, 1, privatenotes.LoadResult{Entries: []privatenotes.Entry{newNoteEntry(1)}})
 }
 
-// testNotesIsolation checks that notebooks are separate, even with similar names.
+// testNotesIsolation checks that the entries of one notebook never appear in another notebook, even if the two have
+// similar IDs.
 func testNotesIsolation(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	all := []privatenotes.NotebookID{
@@ -201,8 +203,8 @@ func testNotesConcurrent(t *testing.T, open func() privatenotes.Store) {
 	}
 }
 
-// testNotesCompact checks that deleted entries stay deleted and numbering continues, and that the newest entry, other
-// notebooks and command results remain.
+// testNotesCompact checks Compact. Deleted entries must stay deleted, and their sequence numbers must not be reused.
+// The newest entry, the entries of other notebooks and all command results must remain.
 func testNotesCompact(t *testing.T, open func() privatenotes.Store) {
 	s := open()
 	other := privatenotes.NotebookID{Person: "an", Meeting: "m2"}

@@ -22,7 +22,8 @@ func textFromLines(lines ...string) (out document.Text) {
 	return out
 }
 
-// searchPages returns the pages that contain a phrase, such as "a3 b1".
+// searchPages searches for a phrase and returns the matching pages as one string. For example, "a3 b1" means page 3 of
+// document a and page 1 of document b.
 func searchPages(t *testing.T, s document.Store, input string, skip, limit int, digits ...string) string {
 	t.Helper()
 	q, ok := text.ParseQuery(input)

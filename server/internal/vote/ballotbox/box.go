@@ -37,25 +37,25 @@ var (
 // Store persists ballot boxes. A write is durable when it returns nil. Implementations must be safe for concurrent
 // use.
 type Store interface {
-	// Create saves a new box, or returns the existing one.
+	// Create saves a new ballot box. If the vote already has a box, Create returns the existing box instead.
 	Create(ctx context.Context, b Box) (Box, error)
 	// Find returns a vote's box, or an error that wraps ErrNoVote.
 	Find(ctx context.Context, vote string) (Box, error)
 	// Allocate saves the vote's definition (poll) and reserves space for the given number of voters. Later calls do
 	// nothing.
 	Allocate(ctx context.Context, vote string, poll []byte, marks, voters int) error
-	// Claim saves a person's blinded token and returns the first token that the person submitted in this vote. If the
-	// vote has ended, the error wraps ErrVoteEnded.
+	// Claim saves the blinded token that a person wants signed, unless the person already submitted a token in this
+	// vote. It always returns the person's first token. If the vote has ended, the error wraps ErrVoteEnded.
 	Claim(ctx context.Context, vote, person string, blinded []byte) ([]byte, error)
-	// Add adds ballots to allocated boxes in one write. It returns one result per ballot: nil, ErrVoteEnded,
-	// ErrTokenUsed, ErrNoVote or ErrDuplicate.
+	// Add stores several ballots in one write. Allocate must have been called for their votes. Add returns one result
+	// per ballot: nil, ErrVoteEnded, ErrTokenUsed, ErrNoVote or ErrDuplicate.
 	Add(ctx context.Context, ballots []Ballot) ([]error, error)
 	// Count returns the number of ballots in a box.
 	Count(ctx context.Context, vote string) (int, error)
 	// Seal ends a vote and returns the ballots sorted by token. It permanently deletes the vote's private key and the
 	// record of who requested a token. It is idempotent.
 	Seal(ctx context.Context, vote string) ([]Ballot, error)
-	// Ballots returns the same ballots as Seal, or ErrNoVote if the box is still open.
+	// Ballots returns the ballots of an ended vote, sorted by token. It returns ErrNoVote if the vote is still open.
 	Ballots(ctx context.Context, vote string) ([]Ballot, error)
 	// Discard deletes a vote's box and its contents.
 	Discard(ctx context.Context, vote string) error
@@ -89,7 +89,8 @@ type Ballot struct {
 // faster than with 3072 bits and seven times faster than with 4096 (BenchmarkKeySizes in shared/ballot).
 const RSAKeyBits = 2048
 
-// pregeneratedKeyCount is the number of keys generated in advance, because one takes 0.2 s or more.
+// pregeneratedKeyCount is the number of RSA keys that are generated in advance. Generating a key on demand would take
+// 0.2 s or more.
 const pregeneratedKeyCount = 2
 
 // keyGenerationStartDelay postpones key generation at startup, when all devices reconnect at once and need the CPU.
@@ -103,7 +104,8 @@ type Service struct {
 	quit             chan struct{}
 	wg               sync.WaitGroup
 
-	// signingSlots limits concurrent signing, to leave CPU for the meeting.
+	// signingSlots is a semaphore that limits how many tokens are signed at once, so that enough CPU remains for the
+	// rest of the meeting.
 	signingSlots chan struct{}
 
 	mu               sync.Mutex
@@ -193,8 +195,9 @@ func (s *Service) Key(ctx context.Context, vote string) ([]byte, error) {
 	return b.PublicKey, nil
 }
 
-// Claim records the blinded token that a person wants signed. Each person gets one signature per vote: repeating the
-// same token succeeds, and another token returns ErrTokenAlreadyIssued. voters is the number of people who may vote.
+// Claim records the blinded token that a person wants signed. Each person gets one signature per vote. A repeated call
+// with the person's first token succeeds, but a call with a different token returns ErrTokenAlreadyIssued. voters is
+// the number of people who may vote.
 func (s *Service) Claim(ctx context.Context, vote string, p poll.Poll, voters int, person string, blinded []byte) error {
 	b, err := s.store.Find(ctx, vote)
 	if err != nil {

@@ -121,7 +121,7 @@ func TestSecretBallots(t *testing.T) {
 	nowhere.Vote = "m/i/none"
 	castAndCheck(t, fx, withMarks(nowhere, 0), false, ballotbox.ErrNoVote)
 
-	// The server restarts between issuing the token and casting.
+	// The server restarts after it has signed the voter's token and before the voter casts the ballot.
 	fx.close(t)
 	fx = openFixtureInDir(t, dir)
 	defer fx.close(t)
@@ -211,7 +211,8 @@ func newSignedBallots(t testing.TB, fx *fixture, n int) []ballotbox.Ballot {
 	return out
 }
 
-// Thousands of ballots are cast at once, each twice. Each counts exactly once, and writes are batched.
+// Thousands of ballots are cast concurrently, and every ballot is sent twice. Every ballot must be counted exactly
+// once, and the store must write the ballots in batches.
 func TestBurstOfBallots(t *testing.T) {
 	n := 5000
 	if testing.Short() {
@@ -322,8 +323,8 @@ func TestKilledWhileCasting(t *testing.T) {
 	t.Logf("%d acknowledged, %d kept", len(counted), len(list))
 }
 
-// BenchmarkCredential measures issuing tokens sequentially, from blinded token to durable signature, without the
-// meeting's participation record.
+// BenchmarkCredential measures issuing ballot signatures one after another. Each step stores a blinded token durably
+// and signs it. Recording the voter's participation in the meeting is not measured.
 func BenchmarkCredential(b *testing.B) {
 	fx := openFixtureInDir(b, b.TempDir())
 	defer fx.close(b)

@@ -23,8 +23,9 @@ type pendingBallot struct {
 	result chan error
 }
 
-// Cast adds a ballot to its box. If err is nil, the ballot is durable and counted, and duplicate reports whether it was
-// already there. After a context error the outcome is unknown, and the same ballot may be cast again.
+// Cast adds a ballot to the ballot box of its vote. If err is nil, the ballot is durably stored and counted, and
+// duplicate reports whether the box already contained it. After a context error the ballot may or may not be stored,
+// and it is safe to call Cast again.
 func (s *Service) Cast(ctx context.Context, b Ballot) (duplicate bool, err error) {
 	verifier, err := s.verifierFor(ctx, b.Vote)
 	if err != nil {

@@ -10,7 +10,8 @@ import (
 	"runtime"
 )
 
-// keyNamePattern matches key names: the room's schema, a dot and a random suffix. They are also used as file names.
+// keyNamePattern matches key names. A key name consists of the name of the room's database schema, a dot and a random
+// suffix. Key names are also used as file names.
 var keyNamePattern = regexp.MustCompile(`^([a-z][a-z0-9_]{0,60})\.[A-Z2-7]{20,40}$`)
 
 // roomOfKeyName returns the schema part of a key name, or "" if the name is invalid.
@@ -54,7 +55,7 @@ func (f keyDir) save(name string, k Key) error {
 	return f.sync()
 }
 
-// destroy overwrites a key before it removes the file.
+// destroy overwrites the contents of a key's file and then removes the file.
 func (f keyDir) destroy(name string) error {
 	err := f.write(name, 0, make([]byte, len(Key{})))
 	if errors.Is(err, fs.ErrNotExist) {

@@ -31,8 +31,8 @@ func (k Key) cipherFor(purpose string) (cipher.AEAD, error) {
 	return cipher.NewGCMWithRandomNonce(block)
 }
 
-// Encrypt encrypts content with AES-GCM and a random nonce, so the same content gives different bytes of the same
-// length.
+// Encrypt encrypts content with AES-GCM and a random nonce. Encrypting one content twice therefore gives two different
+// ciphertexts of equal length.
 func (k Key) Encrypt(purpose string, content []byte) ([]byte, error) {
 	c, err := k.cipherFor(purpose)
 	if err != nil {

@@ -24,7 +24,7 @@ type Node struct {
 	PublicKey []byte // HPKE public key for sending keys to the node
 }
 
-// EncryptedKeyCopy is a key addressed to one node.
+// EncryptedKeyCopy is a copy of a vote's key, encrypted for one receiving cluster node.
 type EncryptedKeyCopy struct {
 	KeyName    string // name of the key
 	NodeID     string // the recipient
@@ -34,14 +34,16 @@ type EncryptedKeyCopy struct {
 // KeyExchange is the shared table through which nodes send each other keys. It may be emptied at any time; the nodes
 // refill it.
 type KeyExchange interface {
-	// Announce records that a node is alive, and returns all live nodes, including it, and all key copies.
+	// Announce records that the node self is alive. It returns all live nodes, including self, and all stored key
+	// copies.
 	Announce(ctx context.Context, self Node) ([]Node, []EncryptedKeyCopy, error)
-	// Put stores copies, replacing those for the same key and node.
+	// Put stores encrypted key copies. A new copy replaces a stored copy that has the same key name and receiving node.
 	Put(ctx context.Context, copies []EncryptedKeyCopy) error
 	// Delete removes copies.
 	Delete(ctx context.Context, copies []EncryptedKeyCopy) error
-	// KeysInUse returns the keys that a room's open votes refer to. held lists the keys that this node has. If a key in
-	// held is no longer in use, KeysInUse waits until a database failover cannot make that key needed again.
+	// KeysInUse returns the names of the keys that a room's open votes use. The parameter held lists the keys that this
+	// node has. If the vote of such a key has ended, KeysInUse waits until a database failover can no longer undo the
+	// end of that vote.
 	KeysInUse(ctx context.Context, room string, held []string) ([]string, error)
 	// Replicated reports whether the database is configured to survive the loss of a host.
 	Replicated(ctx context.Context) (bool, error)
@@ -52,9 +54,9 @@ type KeyExchange interface {
 }
 
 const (
-	// syncInterval is how often an idle node polls the exchange.
+	// syncInterval is how often an idle node polls the KeyExchange table.
 	syncInterval = time.Second
-	// exchangeTimeout bounds one round of calls to the exchange.
+	// exchangeTimeout limits the total time of the KeyExchange calls in one synchronization round.
 	exchangeTimeout = 5 * time.Second
 	// keyReplicationTimeout is how long all live nodes may take to receive a new key.
 	keyReplicationTimeout = 15 * time.Second
@@ -172,7 +174,8 @@ func (r *Ring) Key(name string) (Key, error) {
 	return Key{}, ErrNoKey
 }
 
-// WaitForKey waits until this node has a key or ctx is done. A newly started node receives its keys from the others.
+// WaitForKey waits until this node has the key with the given name, or until ctx is done. Waiting is needed because a
+// newly started node must first receive keys from the other nodes.
 func (r *Ring) WaitForKey(ctx context.Context, name string) {
 	for {
 		r.mu.Lock()
@@ -190,7 +193,8 @@ func (r *Ring) WaitForKey(ctx context.Context, name string) {
 	}
 }
 
-// Destroy destroys a key that the room's database no longer refers to. The other nodes notice within a second.
+// Destroy erases this node's copy of a key that no vote in the room's database uses any more. Within a second, the
+// other nodes detect that the key is unused and erase their copies.
 func (r *Ring) Destroy(name string) error {
 	if err := r.dir.destroy(name); err != nil {
 		return err // retried while the key is still held

@@ -164,7 +164,8 @@ func newKey(t *testing.T, s *testNode) (string, keyring.Key) {
 
 const keySyncWaitTime = 3 * time.Second // on the synctest clock
 
-// Every node has the key during the vote, including nodes that join or restart, and none has it afterwards.
+// While a vote is open, every cluster node has the vote's key, including nodes that join or restart. After the vote
+// ends, no node has the key.
 func TestNodesShareKeys(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		exchange := newFakeExchange()
@@ -234,7 +235,7 @@ func TestKeyOfEndedVoteIsNotRedistributed(t *testing.T) {
 	})
 }
 
-// pausedExchange pauses its node after the first round.
+// pausedExchange is a KeyExchange that blocks after the first synchronization round, to simulate a paused node.
 type pausedExchange struct {
 	*fakeExchange
 	resume chan struct{}
@@ -282,7 +283,7 @@ func TestUnreferencedKeySurvivesOutage(t *testing.T) {
 	})
 }
 
-// An unused key is destroyed, but only after unusedKeyTTL.
+// A key that no vote uses is destroyed, but only after unusedKeyTTL has passed.
 func TestKeyWithoutVote(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		exchange := newFakeExchange()

@@ -75,7 +75,8 @@ func (r *Ring) waitForWork(ctx context.Context, unavailable bool) {
 	<-watcherDone // a consumed wake-up is handled by the next round
 }
 
-// syncOnce runs one round: it receives keys, destroys unused ones and sends missing ones.
+// syncOnce runs one synchronization round. It receives keys from other nodes, destroys keys that no vote uses, and
+// sends keys to the nodes that lack them.
 func (r *Ring) syncOnce(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, exchangeTimeout)
 	defer cancel()
@@ -111,8 +112,8 @@ func (r *Ring) syncOnce(ctx context.Context) error {
 	return nil
 }
 
-// receiveKeys decrypts and saves the keys addressed to this node. It returns the acknowledgements to store and the
-// copies to delete.
+// receiveKeys decrypts and saves the keys that other nodes sent to this node. It returns the changes to make in the
+// KeyExchange table: toStore holds acknowledgements of received keys, and toDelete holds key copies to remove.
 func (r *Ring) receiveKeys(copies []EncryptedKeyCopy) (toStore, toDelete []EncryptedKeyCopy, err error) {
 	received := false
 	for _, c := range copies {
@@ -178,8 +179,8 @@ func (r *Ring) destroyUnusedKeys(ctx context.Context) error {
 	return nil
 }
 
-// distributeKeys encrypts this node's keys for the nodes that lack them. If there are enough nodes and all of them have
-// a key, the NewKey call that waits for that key returns.
+// distributeKeys encrypts this node's keys for the nodes that lack them. When enough nodes are running and all of them
+// have a new key, it unblocks the NewKey call that created that key.
 func (r *Ring) distributeKeys(nodes []Node, copies []EncryptedKeyCopy, hasEnoughNodes bool) (toStore []EncryptedKeyCopy, err error) {
 	type copyID struct{ key, node string }
 	existing := map[copyID]EncryptedKeyCopy{}

@@ -49,7 +49,8 @@ func (h *PeopleHandler) personFromURLPath(r *http.Request, caller httpx.Caller) 
 	return p, nil
 }
 
-// reportLostDevice revokes a lost device's session and orders it to wipe its data. Repeated calls are logged once.
+// reportLostDevice handles a report that a device is lost. It revokes the device's session and orders the device to
+// erase its data. Repeated reports for one device create only one log entry.
 func (h *PeopleHandler) reportLostDevice(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	p, err := h.personFromURLPath(r, caller)
 	if err != nil {
@@ -148,7 +149,8 @@ func (h *PeopleHandler) signOutDevice(_ http.ResponseWriter, r *http.Request, ca
 	return http.StatusNoContent, nil, h.AuditLog.Record(r.Context(), record, r.RemoteAddr)
 }
 
-// saveDeviceReport records a device's report of its downloaded documents.
+// saveDeviceReport handles a request in which a device tells the server about the documents that it has downloaded, and
+// records this information.
 func (h *PeopleHandler) saveDeviceReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	body, err := httpx.ReadJSON[protocol.DeviceReport](w, r)
 	if err != nil {

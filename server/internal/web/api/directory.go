@@ -10,20 +10,21 @@ import (
 	"phonghop/shared/text"
 )
 
-// Directory is one room's view of the people shared by all rooms of a cluster.
+// Directory gives one room access to the list of people that all rooms of a cluster share.
 type Directory interface {
 	// Claim reserves a person ID for this room. It returns false if another room owns it.
 	Claim(ctx context.Context, person roster.PersonID) (bool, error)
-	// HasIDConflict reports whether a local person has the same ID as a different person of another room. Sessions for
-	// that ID are not valid here.
+	// HasIDConflict reports whether a person of this room has the same ID as a different person of another room. This
+	// room does not accept sessions for such an ID.
 	HasIDConflict(person roster.PersonID) bool
-	// HomeRoom returns the display name of a person's home room, and whether that is another room.
+	// HomeRoom returns the display name of the room that a person belongs to. It also reports whether that room differs
+	// from the room that this Directory serves.
 	HomeRoom(ctx context.Context, person roster.PersonID) (room string, isOtherRoom bool, err error)
 	// AdmitGuest registers another room's person as a guest here and returns their details from the home room. It
 	// returns false if there is no such person.
 	AdmitGuest(ctx context.Context, person roster.PersonID) (roster.Person, bool, error)
-	// Find returns up to protocol.MaxDirectory people whose name, position or unit has words with the given prefixes.
-	// words must be without diacritics.
+	// Find returns up to protocol.MaxDirectory matching people. A person matches if every search term in words is the
+	// prefix of a word in the person's name, position or unit. The terms must not contain diacritics.
 	Find(ctx context.Context, words []string) ([]protocol.DirectoryPerson, error)
 	// RemoteMeetings lists a person's meetings in other rooms, earliest first.
 	RemoteMeetings(person roster.PersonID) []protocol.OtherRoomMeeting
@@ -49,8 +50,8 @@ func (h *PeopleHandler) searchDirectory(_ http.ResponseWriter, r *http.Request, 
 	return http.StatusOK, out, nil
 }
 
-// addFromDirectory adds a person from the directory to the roster. Their permissions and order of precedence are local
-// to this room.
+// addFromDirectory adds a person from the cluster's shared directory to this room's roster. The person's permissions
+// and rank (order of precedence) apply only in this room.
 func (h *PeopleHandler) addFromDirectory(r *http.Request, caller httpx.Caller, requested roster.Person) (int, any, error) {
 	if existing, ok := h.Registry.Roster().State().People[requested.ID]; ok {
 		return http.StatusCreated, existing, nil
@@ -72,7 +73,7 @@ func (h *PeopleHandler) addFromDirectory(r *http.Request, caller httpx.Caller, r
 	return h.savePerson(r, caller, roster.SetPerson{Person: p, Returning: true}, http.StatusCreated)
 }
 
-// reservePersonID reserves a person ID, so that two rooms never use the same one.
+// reservePersonID reserves a person ID in the cluster, so that two rooms never give one ID to different people.
 func (h *PeopleHandler) reservePersonID(r *http.Request, person roster.PersonID) error {
 	if h.Directory == nil {
 		return nil
@@ -84,7 +85,8 @@ func (h *PeopleHandler) reservePersonID(r *http.Request, person roster.PersonID)
 	return err
 }
 
-// requireHomeRoom returns an error if person belongs to another room.
+// requireHomeRoom returns an error if the person belongs to another room of the cluster and is only a guest in this
+// room.
 func (h *PeopleHandler) requireHomeRoom(r *http.Request, person roster.PersonID) error {
 	if h.Directory == nil {
 		return nil

@@ -84,7 +84,7 @@ func (h *DocumentHandler) exportAnnotated(w http.ResponseWriter, r *http.Request
 	return 0, nil, h.rewriteDocument(w, r, hash, func(ctx context.Context, file, out string) error {
 		return h.Annotator.Annotate(ctx, file, out, strokes)
 	}, func(_ context.Context, result *os.File) error {
-		// The export may have taken minutes, so check access again.
+		// The export may have taken minutes, and the caller may have lost access during that time. Check access again.
 		if caller, err = h.Auth.Authenticate(r); err != nil {
 			return err
 		}
@@ -106,7 +106,8 @@ func exportFileName(name, change string) string {
 	return name + copyMarker + change + ").pdf"
 }
 
-// strokesForExport returns the strokes of the requested layer, with their authors' names.
+// strokesForExport returns the pen strokes to export and the names of their authors. The request's "layer" parameter
+// selects the caller's private annotations or the shared annotations.
 func (h *DocumentHandler) strokesForExport(r *http.Request, caller httpx.Caller, hash string) ([]annotate.Stroke, error) {
 	meetingID, item := r.PathValue("meeting"), r.PathValue("item")
 	annotations, ok, err := h.Registry.SharedAnnotations(r.Context(), caller.ID(), meetingID, item, hash)
@@ -158,8 +159,9 @@ func newMarginNote(id string, version, lineOffset int, text string) annotate.Str
 	return annotate.Stroke{Stroke: s}
 }
 
-// mapStrokesToVersion maps strokes onto one version of a document and labels those from earlier versions. Strokes that
-// cannot be placed reliably are listed in a margin note. Strokes of later versions are omitted.
+// mapStrokesToVersion converts the positions of pen strokes to the document version that is exported. Strokes drawn on
+// earlier versions get a label. Strokes that cannot be placed reliably are listed in a margin note. Strokes drawn on
+// later versions are omitted.
 func (h *DocumentHandler) mapStrokesToVersion(ctx context.Context, strokes []ink.Stroke, files map[int]string, version int) (out []annotate.Stroke, err error) {
 	mapsByVersion, unplacedPages := map[int]reanchor.Map{}, map[int][]int{}
 	for _, stroke := range strokes {
@@ -214,7 +216,8 @@ const (
 	maxMarginNoteLines   = 3
 )
 
-// rotatePages creates a new document with rotated pages. Annotations stay with the original.
+// rotatePages creates a new document that is a copy with rotated pages. Annotations remain on the original document and
+// are not copied.
 func (h *DocumentHandler) rotatePages(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	if !h.Registry.MayPrepareMeetings(caller.ID()) {
 		return 0, nil, httpx.ErrNotAllowed

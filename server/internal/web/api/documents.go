@@ -33,8 +33,8 @@ type DocumentHandler struct {
 	exportSlots chan struct{} // one export at a time: exports share workers with page rendering
 }
 
-// authorizeDocument returns the hash and name of the document in the path, or ErrNotFound if the caller may not read
-// it.
+// authorizeDocument returns the hash and name of the document that the URL path identifies. It returns ErrNotFound if
+// the caller may not read the document.
 func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller) (hash, name string, err error) {
 	hash = r.PathValue("hash")
 	var ok bool
@@ -49,8 +49,9 @@ func (h *DocumentHandler) authorizeDocument(r *http.Request, caller httpx.Caller
 	return hash, name, err
 }
 
-// setImmutableCacheHeaders lets native clients cache a content-addressed response forever. Browsers get no-store,
-// because signing out does not clear their cache; the web client has its own store.
+// setImmutableCacheHeaders lets native clients cache a response forever; the URL contains the content's hash, so the
+// response never changes. Browsers get no-store instead, because signing out does not clear a browser's HTTP cache. The
+// web client stores documents separately.
 func setImmutableCacheHeaders(w http.ResponseWriter, r *http.Request) {
 	if r.Header.Get("Authorization") == "" {
 		return
@@ -211,7 +212,8 @@ func roundToHundredthOfPoint(v float32) float64 { return math.Round(float64(v)*1
 // Partial results are cached, so a retry continues the work.
 const positionMapTimeout = 10 * time.Second
 
-// servePositionMap returns the map from positions in another version of a document to this one.
+// servePositionMap returns the data that converts positions in one version of a document to positions in the version
+// that the URL path identifies.
 func (h *DocumentHandler) servePositionMap(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	hash, _, err := h.authorizeDocument(r, caller)
 	if err != nil {

@@ -36,7 +36,8 @@ func (r *idleTimeoutReader) extendDeadline() error {
 	}
 	now := time.Now()
 	_ = r.controller.SetReadDeadline(now.Add(bodyIdleTimeout))
-	// The response is written only after the whole file is received and inspected.
+	// Extend the write deadline too, because the response is written only after the whole file has been received and
+	// inspected.
 	_ = r.controller.SetWriteDeadline(now.Add(bodyIdleTimeout + 5*time.Minute))
 	return nil
 }

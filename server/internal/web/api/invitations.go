@@ -52,7 +52,8 @@ func (h *ReportHandler) loadInvitationState(r *http.Request, caller httpx.Caller
 	return inv, nil
 }
 
-// listInvitations reports who was invited by email, and why others were not.
+// listInvitations reports which participants were invited by email. For each participant who was not invited, it gives
+// the reason.
 func (h *ReportHandler) listInvitations(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	inv, err := h.loadInvitationState(r, caller)
 	if err != nil {
@@ -84,7 +85,8 @@ func (h *ReportHandler) invitationStatus(inv invitationState) protocol.Invitatio
 	return out
 }
 
-// sendInvitations queues invitation emails. They are durable when it responds, and are sent in the background.
+// sendInvitations queues invitation emails. The queue is durably stored before the HTTP response is written. The emails
+// are then sent in the background.
 func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	body, err := httpx.ReadJSON[protocol.SendInvitations](w, r)
 	if err != nil {
@@ -128,7 +130,8 @@ func (h *ReportHandler) sendInvitations(w http.ResponseWriter, r *http.Request, 
 	return h.listInvitations(w, r, caller)
 }
 
-// recipients returns the people in selected or, if it is empty, everyone who lacks the current invitation.
+// recipients returns the people who should get an invitation email. These are the people whose IDs are in selected. If
+// selected is empty, they are all participants who have not been sent the current version of the invitation.
 func (inv invitationState) recipients(selected []roster.PersonID) (recipients []invite.Status, err error) {
 	for _, p := range inv.people {
 		if len(selected) == 0 && p.NeedsEmail(inv.Revision) || slices.Contains(selected, p.Person) && p.AddressFor(inv.Revision) != "" {

@@ -104,8 +104,8 @@ func (h *PeopleHandler) savePerson(r *http.Request, caller httpx.Caller, c roste
 	return status, h.Registry.Roster().State().People[c.Person.ID], nil
 }
 
-// removePerson first removes the person from the roster, which revokes all access, then closes their connections and
-// deletes their PIN and sessions. Meetings left without a secretary go to the caller.
+// removePerson removes a person from the roster, which revokes all access. It then closes the person's connections and
+// deletes the person's PIN and sessions. If a meeting is left without a secretary, the caller becomes its secretary.
 func (h *PeopleHandler) removePerson(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	person := roster.PersonID(r.PathValue("person"))
 	if !text.ValidID(string(person)) {

@@ -21,7 +21,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// passageEdit is a manual replacement of a passage, with the generated text that it replaced.
+// passageEdit is a user's manual edit of one passage of a generated document. It holds the new text and the generated
+// text that the new text replaced.
 type passageEdit struct {
 	Text   string    `json:"text"`
 	Source string    `json:"source"`
@@ -30,7 +31,8 @@ type passageEdit struct {
 	At     time.Time `json:"at"`
 }
 
-// passageEdits holds a document's edits by passage ID. Other passages keep the generated text.
+// passageEdits maps a passage ID to the manual edit of that passage. A passage without an entry keeps its generated
+// text.
 type passageEdits map[string]passageEdit
 
 func (e passageEdits) textByPassageID() map[string]string {
@@ -181,7 +183,8 @@ func (h *ReportHandler) applyEdit(doc requestedReport, edits passageEdits, calle
 	return next, nil
 }
 
-// findPassage finds a passage, or the empty slot after a body passage where text can be added.
+// findPassage returns the passage with the given ID. The ID may also refer to the empty position after a passage of the
+// document's body, where a user can add text.
 func findPassage(passages []protocol.Passage, id string) (protocol.Passage, bool) {
 	if i := slices.IndexFunc(passages, func(p protocol.Passage) bool { return p.ID == id }); i >= 0 {
 		return passages[i], true
@@ -194,8 +197,8 @@ func findPassage(passages []protocol.Passage, id string) (protocol.Passage, bool
 	return protocol.Passage{ID: id, Style: string(decree30.KindText)}, true
 }
 
-// splitEditsByVisibility returns a document's manual edits in two sets: those that the caller may see, and the others.
-// The visible edits are keyed by the current IDs of their passages.
+// splitEditsByVisibility splits a document's manual edits into the edits that the caller may see and the edits that are
+// hidden from the caller. The visible edits are keyed by the current IDs of their passages.
 func (h *ReportHandler) splitEditsByVisibility(r *http.Request, doc requestedReport) (visible, hidden passageEdits, err error) {
 	edits, err := h.loadEdits(r, doc.kind, doc.item)
 	if err != nil {
@@ -212,8 +215,8 @@ func (h *ReportHandler) splitEditsByVisibility(r *http.Request, doc requestedRep
 	return visible.movedToCurrentPassages(doc.Passages()), hidden, nil
 }
 
-// isPassageVisible reports whether the edit of a passage belongs in this document. Text of a restricted item appears
-// only in that item's own documents.
+// isPassageVisible reports whether this document may show the edit of the passage with the given ID. Text about a
+// restricted agenda item may appear only in documents that are generated for that item.
 func (d requestedReport) isPassageVisible(id string) bool {
 	if vote, isVote := strings.CutPrefix(id, "vote "); isVote {
 		vote, _, _ = strings.Cut(vote, "/")
@@ -233,8 +236,9 @@ func (d requestedReport) isPassageVisible(id string) bool {
 	return true
 }
 
-// movedToCurrentPassages moves each edit to the passage that now has the generated text which the edit replaced.
-// Passage IDs are positions, so inserting a paragraph changes them.
+// movedToCurrentPassages updates the passage IDs of the edits. A passage ID is a position, so it changes when a
+// paragraph is inserted. Each edit remembers the generated text that it replaced, and is moved to the passage that now
+// has this text.
 func (e passageEdits) movedToCurrentPassages(passages []decree30.Passage) passageEdits {
 	textByID := map[string]string{}
 	for _, p := range passages {
@@ -267,7 +271,8 @@ func (e passageEdits) movedToCurrentPassages(passages []decree30.Passage) passag
 // sectionOfPassageID returns the section prefix of a passage ID.
 func sectionOfPassageID(id string) string { return id[:strings.LastIndexByte(id, '/')+1] }
 
-// withoutOutdated returns the edits whose source text is unchanged.
+// withoutOutdated returns the edits that are still current. An edit is outdated if the generated text of its passage
+// has changed since the edit was made.
 func (e passageEdits) withoutOutdated(passages []decree30.Passage) passageEdits {
 	out := maps.Clone(e)
 	for _, p := range passages {
@@ -278,8 +283,9 @@ func (e passageEdits) withoutOutdated(passages []decree30.Passage) passageEdits 
 	return out
 }
 
-// invitationEdits returns the manual edits for the invitation attached to emails. Outdated edits are omitted, so that
-// the attachment agrees with the email on time and place.
+// invitationEdits returns the manual edits for the invitation that is attached to emails. It omits an edit if the
+// passage's generated text has changed since the edit. Otherwise the attachment could state a different time or place
+// than the email.
 func (h *ReportHandler) invitationEdits(r *http.Request, state meeting.State) (map[string]string, error) {
 	invitation, err := h.toMeetingReportData(record.Planned(state)).Invitation()
 	if err != nil {

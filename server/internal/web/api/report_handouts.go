@@ -65,8 +65,8 @@ func (h *ReportHandler) serveSeatCards(w http.ResponseWriter, r *http.Request, c
 	return 0, nil, nil
 }
 
-// servePINHandouts generates a PDF with one handout per person for PINs that an administrator has just set. Nothing is
-// stored.
+// servePINHandouts generates a PDF with one printable handout per person. Each handout shows the PIN that an
+// administrator has just set for that person. The server does not store the PDF.
 func (h *ReportHandler) servePINHandouts(w http.ResponseWriter, r *http.Request, _ httpx.Caller) (int, any, error) {
 	if httpx.IsPlainHTTP(r) {
 		return 0, nil, httpx.ErrNotAllowed // an eavesdropper would learn every PIN

@@ -16,8 +16,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// serveVoteReport sends the official record of a vote, as PDF, DOCX, CSV or JSON, to those who may see its result. It
-// is in Vietnamese.
+// serveVoteReport sends the official record of a vote as PDF, DOCX, CSV or JSON. The caller must be allowed to see the
+// vote's result. The record is in Vietnamese.
 func (h *ReportHandler) serveVoteReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	voteReport, ok, err := h.Registry.VoteReport(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
 	if err != nil {
@@ -89,8 +89,8 @@ func (h *ReportHandler) opinionPollReportData(voteReport engine.VoteReport) repo
 	return report.Opinion{Vote: h.voteReportData(voteReport), Document: voteReport.About, Times: voteReport.BallotTimes}
 }
 
-// serveOpinionPollReport sends the summary of all opinions to those who may see the result, or all completed forms to
-// the person who runs the poll.
+// serveOpinionPollReport sends one of two documents of a written opinion poll. The summary of all opinions is available
+// to everyone who may see the result. The set of all completed forms is available only to the person who runs the poll.
 func (h *ReportHandler) serveOpinionPollReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	voteReport, err := h.loadOpinionPoll(r, caller)
 	if err != nil {
@@ -127,8 +127,8 @@ func (h *ReportHandler) serveOpinionPollReport(w http.ResponseWriter, r *http.Re
 	return 0, nil, nil
 }
 
-// serveOpinionPollForm sends one person's form of a written opinion poll. That person may get it once they have been
-// asked for their opinion. The person who runs the poll may get it after the count.
+// serveOpinionPollForm sends one respondent's form of a written opinion poll. The respondent may download the form
+// after being asked for an opinion. The person who runs the poll may download it after the answers are counted.
 func (h *ReportHandler) serveOpinionPollForm(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	voteReport, err := h.loadOpinionPoll(r, caller)
 	if err != nil {

@@ -53,7 +53,8 @@ var reportKinds = map[string]struct {
 	protocol.ReportAttendance:  {"Danh sách điểm danh", report.MeetingData.AttendanceList},
 }
 
-// meetingForReports returns the meeting in the path. The caller must be one of its secretaries or chairs.
+// meetingForReports returns the meeting that the URL path identifies. The caller must be a secretary or chair of that
+// meeting.
 func (h *ReportHandler) meetingForReports(r *http.Request, caller httpx.Caller) (meeting.State, error) {
 	state, err := httpx.VisibleMeeting(r.Context(), h.Registry, caller, r.PathValue("meeting"))
 	if p := state.People[meeting.PersonID(caller.ID())]; err == nil && !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair) {
@@ -70,7 +71,8 @@ type requestedReport struct {
 	item           meeting.ItemID
 }
 
-// buildReport builds the named document. The caller must be a secretary or chair of the meeting.
+// buildReport generates the meeting document, such as the minutes, that the HTTP request asks for. The caller must be a
+// secretary or chair of the meeting.
 func (h *ReportHandler) buildReport(r *http.Request, caller httpx.Caller, kind string) (requestedReport, error) {
 	state, err := h.meetingForReports(r, caller)
 	if err != nil {
@@ -103,7 +105,8 @@ func (h *ReportHandler) acquireRenderSlot(r *http.Request) (release func(), err 
 	}
 }
 
-// serveMeetingReport sends a generated document as PDF, as DOCX, or in the custom template.
+// serveMeetingReport sends a generated meeting document. The formats are PDF, standard DOCX, and DOCX filled into the
+// room's custom template.
 func (h *ReportHandler) serveMeetingReport(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	kind, format, _ := strings.Cut(r.PathValue("paper"), ".")
 	if format != "pdf" && format != "docx" {
@@ -147,7 +150,7 @@ func (h *ReportHandler) serveMeetingReport(w http.ResponseWriter, r *http.Reques
 	return 0, nil, nil
 }
 
-// templateKeyPrefix plus the document kind is the key of a custom DOCX template.
+// templateKeyPrefix starts the storage key of every custom DOCX template. The rest of the key is the document kind.
 const templateKeyPrefix = kvstore.TemplatePrefix
 
 // listTemplates lists the document kinds that have a custom template.
@@ -166,7 +169,8 @@ func (h *ReportHandler) listTemplates(_ http.ResponseWriter, r *http.Request, ca
 	return http.StatusOK, out, nil
 }
 
-// templateKey returns the key of the template in the path. The caller must be an administrator.
+// templateKey returns the storage key of the custom template that the URL path identifies. The caller must be an
+// administrator.
 func templateKey(r *http.Request, caller httpx.Caller) (string, error) {
 	if !caller.Person.Admin {
 		return "", httpx.ErrNotAllowed
@@ -211,7 +215,8 @@ func (h *ReportHandler) deleteTemplate(_ http.ResponseWriter, r *http.Request, c
 	return http.StatusNoContent, nil, h.KV.Delete(r.Context(), name)
 }
 
-// mainStreamState returns the state of a meeting's main stream, if the caller may read it.
+// mainStreamState returns the meeting state that is built from the meeting's main event stream. It fails if the caller
+// may not read the meeting.
 func (h *ReportHandler) mainStreamState(r *http.Request, caller httpx.Caller, id string) (meeting.State, error) {
 	views, err := h.Registry.View(r.Context(), caller.ID(), id)
 	if err != nil {
@@ -235,8 +240,8 @@ func sendDownload(w http.ResponseWriter, contentType, name string, data []byte) 
 	_, _ = w.Write(data) //nolint:gosec // the content type is explicit and nosniff is set
 }
 
-// loadMeetingReportData builds the input for a meeting's generated documents from its whole event log. The caller must
-// check permissions first, because the result is not filtered for the reader.
+// loadMeetingReportData builds the input for a meeting's generated documents from the meeting's whole event log. The
+// result includes data that some users may not see, so the calling code must check permissions first.
 func (h *ReportHandler) loadMeetingReportData(r *http.Request) (report.MeetingData, error) {
 	events, err := h.Registry.Events(r.Context(), r.PathValue("meeting"))
 	return h.toMeetingReportData(record.Build(events)), err

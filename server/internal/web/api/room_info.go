@@ -16,8 +16,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// precompressedResponseEnd is the common end of a frequently requested response, compressed once. The part that varies
-// comes before it.
+// precompressedResponseEnd holds the final part of a frequently requested response. This part is identical for all
+// clients, so it is compressed only once. The part that differs between requests is sent before it.
 type precompressedResponseEnd struct{ uncompressed, deflated []byte }
 
 func compressSuffix(plain []byte) (precompressedResponseEnd, error) {
@@ -35,7 +35,8 @@ func compressSuffix(plain []byte) (precompressedResponseEnd, error) {
 	return precompressedResponseEnd{plain, out.Bytes()}, nil
 }
 
-// gzipWithHead returns a gzip stream (RFC 1952) of the uncompressed head followed by the suffix.
+// gzipWithHead returns a gzip stream (RFC 1952) of the whole response. The stream contains head, stored without
+// compression, followed by the precompressed data of p.
 func (p precompressedResponseEnd) gzipWithHead(head []byte) []byte {
 	out := make([]byte, 0, len(head)+len(p.deflated)+32)
 	out = append(out, 0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff) // deflate; no time, no system

@@ -13,7 +13,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// maxSearchOffset limits the offset of a search, counted in matching pages or in meetings.
+// maxSearchOffset is the largest number of results that a search request may skip. A result is a matching document
+// page, or a meeting when all meetings are searched.
 const maxSearchOffset = 1_000_000
 
 // search searches the documents of a meeting that the caller may read.
@@ -74,7 +75,8 @@ func parseOffset(query url.Values) (int, error) {
 	return n, nil
 }
 
-// listUnsearchableDocuments lists the documents with pages that are scanned or not yet indexed.
+// listUnsearchableDocuments lists the documents that cannot be searched completely, because some of their pages are
+// scanned images or are not yet indexed.
 func (h *DocumentHandler) listUnsearchableDocuments(r *http.Request, files []engine.ReadableFile, hashes []string) (out []protocol.UnsearchedDocument, err error) {
 	coverage, err := h.Documents.Coverage(r.Context(), hashes)
 	if err != nil {
@@ -185,7 +187,7 @@ func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFil
 	return q, filter, offset, err
 }
 
-// matchingFiles holds the documents of a meeting that contain the phrase.
+// matchingFiles holds those documents of one meeting in which the search phrase was found.
 type matchingFiles struct {
 	engine.SearchableMeeting
 	hashes      []string

@@ -43,7 +43,8 @@ func (h *PeopleHandler) signIn(w http.ResponseWriter, r *http.Request) (int, any
 	return http.StatusCreated, protocol.Session{Token: token, Person: caller.Person, Expires: session.ExpiresAt, PINResets: resets}, nil
 }
 
-// signOut ends a session. If the device was told to erase its data, the call confirms that it has done so.
+// signOut ends a session. A device that was ordered to erase its data also signs out afterwards, and the server treats
+// that request as confirmation of the erasure.
 func (h *PeopleHandler) signOut(w http.ResponseWriter, r *http.Request) (int, any, error) {
 	caller, err := h.Auth.Authenticate(r)
 	var revoked *account.SessionRevokedError
@@ -155,8 +156,8 @@ func (h *PeopleHandler) ReportPINGuessing(person roster.PersonID) {
 	h.Registry.NotifyListChanged()
 }
 
-// issueAdmissionCode gives a secretary a code that lets a rate-limited person try their PIN again. The code is returned
-// only after its issue is recorded in the audit log.
+// issueAdmissionCode gives a secretary a code for a person who is blocked after too many wrong PINs. With the code,
+// that person may try the PIN again. The code is returned only after the audit log has recorded that it was issued.
 func (h *PeopleHandler) issueAdmissionCode(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	p, err := h.personFromURLPath(r, caller)
 	if err != nil {

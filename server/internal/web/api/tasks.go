@@ -44,15 +44,17 @@ func (h *TaskHandler) serveTaskStats(_ http.ResponseWriter, r *http.Request, cal
 	return http.StatusOK, protocol.TaskStats{Stats: append([]task.Stats{}, task.ComputeStats(tasks, h.Registry.Roster().State().DaysOff, h.Now())...)}, nil
 }
 
-// calendarKeyPrefix plus a person ID is the storage key of that person's calendar secret.
+// calendarKeyPrefix, followed by a person ID, is the storage key of the secret token in that person's calendar feed
+// URL.
 const calendarKeyPrefix = "calendar/"
 
 func calendarAddress(person, key string) protocol.TaskCalendar {
 	return protocol.TaskCalendar{Path: "/v1/calendars/" + person + "/" + key}
 }
 
-// pinGenerationTag returns the tag that ties a calendar secret to the person's current PIN. The tag is stored in the
-// entry's Title field. It is "" for generation 0, which matches the entries of earlier versions.
+// pinGenerationTag returns the tag that ties a calendar feed's secret token to the person's current PIN. generation
+// increases with every PIN change. The tag is stored in the Title field of the token's key-value entry. Generation 0
+// gives "", so that entries that earlier versions wrote without a tag stay valid.
 func pinGenerationTag(generation int64) string {
 	if generation == 0 {
 		return ""
@@ -77,7 +79,7 @@ func (h *TaskHandler) loadCalendarSecret(ctx context.Context, person roster.Pers
 	return string(f.Data), nil
 }
 
-// serveCalendarAddress returns the caller's calendar address, if there is one.
+// serveCalendarAddress returns the secret URL of the caller's calendar feed, if the caller has one.
 func (h *TaskHandler) serveCalendarAddress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	key, err := h.loadCalendarSecret(r.Context(), caller.Person.ID)
 	if key == "" {
@@ -86,7 +88,7 @@ func (h *TaskHandler) serveCalendarAddress(_ http.ResponseWriter, r *http.Reques
 	return http.StatusOK, calendarAddress(caller.ID(), key), nil
 }
 
-// replaceCalendarAddress replaces the caller's calendar address.
+// replaceCalendarAddress gives the caller's calendar feed a new secret URL. The previous URL stops working.
 func (h *TaskHandler) replaceCalendarAddress(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	generation, err := h.Accounts.SecretGenerationForSession(r.Context(), caller.Person.ID, caller.Token)
 	if err != nil {

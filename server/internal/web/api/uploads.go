@@ -43,7 +43,8 @@ func (h *DocumentHandler) upload(w http.ResponseWriter, r *http.Request, caller 
 	return http.StatusCreated, protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.PageCount(), Bytes: d.SizeBytes, MissingGlyphs: d.Info.MissingGlyphs, SubstitutedFonts: d.Info.ReplacedFonts}, nil
 }
 
-// receiveUpload stores an upload, either whole or, given an upload ID, resuming at an offset.
+// receiveUpload stores an uploaded file. A request without an upload ID must contain the whole file. A request with an
+// upload ID can continue an interrupted upload at a byte offset.
 func (h *DocumentHandler) receiveUpload(r *http.Request, caller httpx.Caller, body *idleTimeoutReader) (document.Document, error) {
 	q := r.URL.Query()
 	id := q.Get("upload")
@@ -61,7 +62,7 @@ func (h *DocumentHandler) receiveUpload(r *http.Request, caller httpx.Caller, bo
 	return h.Documents.ResumeUpload(r.Context(), uploadKey(caller, id), q.Get("name"), offset, size, body, body.interrupt)
 }
 
-// uploadKey scopes an upload ID to the caller.
+// uploadKey combines the caller's person ID with an upload ID, so that nobody can access another person's upload.
 func uploadKey(caller httpx.Caller, id string) string { return caller.ID() + "/" + id }
 
 // serveUploadProgress reports how much of a resumable upload has arrived.

@@ -22,10 +22,12 @@ import (
 // errTLSRequired rejects requests that must not be sent over plain HTTP.
 var errTLSRequired = httpx.NewError(http.StatusForbidden, protocol.CodeNotAllowed, "needs an encrypted connection")
 
-// maxConcurrentBallots limits the secret ballots being processed. Further clients are told to retry.
+// maxConcurrentBallots limits how many secret ballots are processed at the same time. When the limit is reached,
+// further clients are told to retry.
 const maxConcurrentBallots = 4096
 
-// voteFromURLPath returns the vote in the path as the caller may see it.
+// voteFromURLPath returns the vote that the URL path identifies. The result contains only the data that the caller may
+// see.
 func (h *MeetingHandler) voteFromURLPath(r *http.Request, caller httpx.Caller) (engine.VoteView, error) {
 	view, ok, err := h.Registry.Vote(r.Context(), caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
 	if err == nil && !ok {
@@ -60,7 +62,8 @@ func (h *MeetingHandler) serveVoteView(_ http.ResponseWriter, r *http.Request, c
 }
 
 // issueBallotCredential signs a blinded ballot token. It stores the token, then records the voter's participation, and
-// only then signs. After any failure in between, nobody has two credentials and ballots never outnumber participants.
+// only then signs. Because of this order, a failure between two steps cannot give a voter two signatures or cause more
+// ballots than participants.
 func (h *MeetingHandler) issueBallotCredential(w http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	if httpx.IsPlainHTTP(r) {
 		return 0, nil, errTLSRequired
@@ -74,8 +77,8 @@ func (h *MeetingHandler) issueBallotCredential(w http.ResponseWriter, r *http.Re
 		return 0, nil, err
 	}
 	v := view.Voting
-	// A voter whose participation is recorded may fetch the signature again after the vote has closed, because the
-	// count waits for their ballot.
+	// A voter whose participation is already recorded may fetch the signature again, even after the vote has closed.
+	// The voter needs the signature to cast the ballot, and the server waits for that ballot before it counts.
 	isRetry := v.Voted.Has(caller.Person.ID)
 	switch {
 	case v.Plan.Poll.Mode != poll.Secret || h.Ballots == nil:
@@ -121,7 +124,8 @@ func (h *MeetingHandler) castSecretBallot(w http.ResponseWriter, r *http.Request
 		return 0, nil, errTLSRequired
 	}
 	if httpx.SessionToken(r) != "" {
-		// A session would identify the voter. Our clients never send one.
+		// Reject a ballot that is sent with a session token, because the token would identify the voter. The phonghop
+		// clients never send a session token with a ballot.
 		return 0, nil, httpx.NewBadRequestError("a ballot comes without session")
 	}
 	select {
@@ -150,7 +154,8 @@ func (h *MeetingHandler) castSecretBallot(w http.ResponseWriter, r *http.Request
 	if err != nil {
 		return 0, nil, ballotBoxError(err)
 	}
-	// On failure the ballot still counts, but the vote may not close by itself. Nothing is logged, to keep the ballot anonymous.
+	// If this notification fails, the ballot is still counted, but the vote may not close automatically. The error is
+	// not logged, because the time of a log line could link the ballot to its voter.
 	_ = h.Registry.NotifyBallotCast(r.Context(), parts[0], parts[1], parts[2])
 	return http.StatusOK, protocol.BallotResponse{Duplicate: duplicate}, nil
 }
@@ -164,7 +169,7 @@ func allValidIDs(ids []string) bool {
 	return true
 }
 
-// serveBallotList returns the ballots of an announced secret vote.
+// serveBallotList returns the ballots of a secret vote whose result has been announced.
 func (h *MeetingHandler) serveBallotList(_ http.ResponseWriter, r *http.Request, caller httpx.Caller) (int, any, error) {
 	view, err := h.voteFromURLPath(r, caller)
 	if err != nil {

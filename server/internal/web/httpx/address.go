@@ -13,11 +13,13 @@ import (
 // HostPortPattern matches a host with an optional port that is safe to put in a URL unescaped.
 var HostPortPattern = regexp.MustCompile(`^[A-Za-z0-9.\-]{1,253}(:[0-9]{1,5})?$|^\[[0-9A-Fa-f:]{2,45}\](:[0-9]{1,5})?$`)
 
-// AdvertisedAddressFunc returns the host:port that other devices should use to reach the room, given the two ends of a
-// connection. It returns "" if the address that the client used will do.
+// AdvertisedAddressFunc returns the host:port that other devices should use to reach the room. local and remote are the
+// server's and the client's IP address on one connection. It returns "" if other devices can use the address that this
+// client connected to.
 type AdvertisedAddressFunc func(local, remote netip.Addr) string
 
-// ForRequest returns the address for a request, taking a trusted proxy into account. f may be nil.
+// ForRequest calls f with the local and remote IP addresses of a request, and returns the address that other devices
+// should use. It takes a trusted proxy into account. f may be nil.
 func (f AdvertisedAddressFunc) ForRequest(r *http.Request) string {
 	if ViaTrustedProxy(r) && HostPortPattern.MatchString(r.Host) {
 		return proxyAddress(r)

@@ -31,8 +31,8 @@ const cookieName = "__Host-phonghop"
 // CookieRequestHeader is sent by the browser client to request a session cookie. Cross-site pages cannot set it.
 const CookieRequestHeader = "X-Phonghop-Cookie"
 
-// personHeader names the person that the browser client believes is signed in. All tabs share the cookie, which may
-// now belong to someone else.
+// personHeader is the HTTP header in which a browser tab sends the ID of the person who signed in there. It is needed
+// because all tabs share one session cookie, and a different person may since have signed in from another tab.
 const personHeader = "X-Phonghop-Person"
 
 // Caller is the authenticated user of a request.

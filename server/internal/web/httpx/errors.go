@@ -40,7 +40,7 @@ func NewError(status int, code, detail string) *Error {
 	return &Error{status, protocol.Problem{Code: code, What: detail}}
 }
 
-// Common replies. They are shared, so copy one before changing it.
+// These errors are frequent replies to clients. All requests share these values, so copy a value before changing it.
 var (
 	ErrNoRoute        = NewError(http.StatusNotFound, protocol.CodeNotFound, "route")
 	ErrNotFound       = NewError(http.StatusNotFound, protocol.CodeNotFound, "")
@@ -49,8 +49,8 @@ var (
 	errSignInRequired = NewError(http.StatusUnauthorized, protocol.CodeSignInRequired, "")
 	// errPersonRemoved tells the device of a removed person to wipe the room's data.
 	errPersonRemoved = &Error{http.StatusUnauthorized, protocol.Problem{Code: protocol.CodeSignInRequired, What: protocol.RemovedFromRoom, Wipe: protocol.WipeSynced}}
-	// ErrSocketTicketUnavailable means that the one-time ticket for opening a WebSocket is unknown or expired. The
-	// session may still be valid, because the server may have paused or restarted since it issued the ticket.
+	// ErrSocketTicketUnavailable means that the one-time ticket for opening a WebSocket is unknown or expired. This
+	// does not mean that the client's session has ended: a server pause or restart also invalidates tickets.
 	ErrSocketTicketUnavailable = NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "ticket")
 	ErrInternal                = NewError(http.StatusInternalServerError, protocol.CodeUnavailable, "")
 )
@@ -146,8 +146,8 @@ func (rs *Responder) ToClientError(r *http.Request, err error) Error {
 	return *p
 }
 
-// anonymousBallotRoute takes secret ballots. Nothing is logged for it, not even a failure: the time
-// of a log line could link a ballot to its voter. The metrics count its failures.
+// anonymousBallotRoute is the route that receives secret ballots. Nothing is logged for this route, not even a failure,
+// because the time of a log line could link a ballot to its voter. Failures appear only as a counter in the metrics.
 const anonymousBallotRoute = "POST /v1/ballots"
 
 // LogFailure logs a failed request, with cause as the value of the log attribute named key. It logs nothing for a
@@ -192,7 +192,8 @@ func mapAccountError(err error) *Error {
 	return nil
 }
 
-// HTTPStatusForCode maps a refusal code to an HTTP status, for clients that do not know the codes.
+// HTTPStatusForCode returns the HTTP status for the error code of a refused command. A client that does not know the
+// error code can use the status instead.
 func HTTPStatusForCode(code string) int {
 	switch code {
 	case protocol.CodeNotAllowed:
@@ -216,7 +217,8 @@ func HTTPStatusForCode(code string) int {
 // errMalformed reports that a request body is not the expected JSON.
 var errMalformed = errors.New("malformed request body")
 
-// ReadJSON decodes a JSON request body of at most MaxBodyBytes bytes. Unknown fields are ignored, for newer clients.
+// ReadJSON decodes a JSON request body of at most MaxBodyBytes bytes. It ignores unknown fields, so that newer clients
+// can send fields that this server does not know.
 func ReadJSON[T any](w http.ResponseWriter, r *http.Request) (body T, err error) {
 	mediaType, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if mediaType != "application/json" {

@@ -11,7 +11,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// Router registers JSON handlers on Mux, adding deadlines, authentication and the encoding of results.
+// Router registers JSON handlers on Mux. For each request, it sets the deadlines, authenticates the caller if needed,
+// and encodes the handler's result.
 type Router struct {
 	*Responder
 	Mux  *http.ServeMux
@@ -65,9 +66,9 @@ func (rt *Router) HandleAdmin(pattern string, handle SignedInHandlerFunc) {
 	})
 }
 
-// SetDeadlines sets the read deadline to now+read and the write deadline to now+read+write. Over HTTP/1.1 the request
-// context ends at the read deadline, even if the body was fully read. Errors are ignored, because only test writers
-// return them.
+// SetDeadlines sets the connection's read deadline to now+read and its write deadline to now+read+write. Over HTTP/1.1
+// the request context ends at the read deadline, even if the body was fully read. Errors are ignored, because setting a
+// deadline fails only on the fake response writers of tests.
 func SetDeadlines(w http.ResponseWriter, read, write time.Duration) {
 	c := http.NewResponseController(w)
 	_ = c.SetReadDeadline(time.Now().Add(read))
@@ -83,5 +84,6 @@ func VisibleMeeting(ctx context.Context, registry *engine.Registry, caller Calle
 	return state, err
 }
 
-// CommandTimeout limits the wait for a command's result. After it, the client retries with the same ID.
+// CommandTimeout limits how long a request waits for a command's result. After a timeout, the client sends the command
+// again with the same command ID.
 const CommandTimeout = 15 * time.Second

@@ -8,7 +8,8 @@ import (
 // On a closed network the operator may also serve plain HTTP on a separate port. An eavesdropper can read everything
 // there, including PINs, so every screen shows a warning and secret ballots are refused.
 
-// plainHTTPCookie names the session cookie for plain HTTP. Each port ignores the other's cookie.
+// plainHTTPCookie is the name of the session cookie on the plain HTTP port. The HTTPS port uses a different cookie, and
+// each port accepts only its own.
 const plainHTTPCookie = "phonghop-clear"
 
 type plainHTTPKey struct{}
@@ -26,7 +27,8 @@ func IsPlainHTTP(r *http.Request) bool {
 	return plain
 }
 
-// SessionCookieName returns the name of the session cookie on the port of a request.
+// SessionCookieName returns the name of the session cookie for r. The name depends on whether r arrived over HTTPS or
+// plain HTTP.
 func SessionCookieName(r *http.Request) string {
 	if IsPlainHTTP(r) {
 		return plainHTTPCookie

@@ -78,7 +78,8 @@ func IsLocal(r *http.Request) bool {
 		!ViaTrustedProxy(r) && !looksProxied(r)
 }
 
-// LocalOnly serves requests for which IsLocal is true with next, and all others with deny.
+// LocalOnly returns a handler that passes requests from the server's own host (see IsLocal) to the handler next. It
+// passes all other requests to the handler deny.
 func LocalOnly(next, deny http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !IsLocal(r) {
@@ -95,8 +96,9 @@ func looksProxied(r *http.Request) bool {
 			return true
 		}
 	}
-	// By default nginx adds no forwarding header, but it asks to close or upgrade every connection. Local tools may
-	// also ask to close, but they normally offer ALPN, and nginx does not.
+	// By default nginx adds no forwarding header, but its Connection header always asks to close or upgrade the
+	// connection. Local tools may also ask to close. To tell them apart, check ALPN (TLS protocol negotiation): local
+	// tools normally use it, and nginx does not.
 	alpn := r.TLS != nil && r.TLS.NegotiatedProtocol != ""
 	return r.Close && !alpn || strings.EqualFold(r.Header.Get("Connection"), "upgrade")
 }

@@ -40,7 +40,8 @@ var appleProfileTemplate = template.Must(template.New("profile").Funcs(template.
 
 type appleProfileData struct{ Name, Description, Code, fingerprint, Certificate string }
 
-// Identifier is constant for a room, so a new profile replaces the old one.
+// Identifier returns the ID of the configuration profile. The ID never changes for a room, so installing a new profile
+// replaces the old one on the device.
 func (d appleProfileData) Identifier() string {
 	return "phonghop.room." + strings.ToLower(strings.ReplaceAll(d.Code, "-", ""))
 }

@@ -93,7 +93,8 @@ func (h *Handler) renderCertificate(w http.ResponseWriter, r *http.Request, stat
 	h.renderPage(w, r, status, certificatePage, data)
 }
 
-// fillCertificateDetails fills in the certificate's address and expiry, and whether its name resolves to this server.
+// fillCertificateDetails stores in data the certificate's address and expiry date. It also records whether the
+// certificate's host name resolves to this server.
 func (h *Handler) fillCertificateDetails(r *http.Request, data *certificateData, cert *x509.Certificate) {
 	if cert == nil {
 		return
@@ -194,7 +195,8 @@ func readUploads(headers []*multipart.FileHeader) (out [][]byte, err error) {
 	return out, nil
 }
 
-// removeCertificate reverts to the certificate from the room's own CA.
+// removeCertificate removes the uploaded TLS certificate. The server then uses the certificate issued by the room's own
+// certificate authority.
 func (h *Handler) removeCertificate(w http.ResponseWriter, r *http.Request, _ httpx.Caller) error {
 	if h.Certificates == nil || h.Certificates.Renews() {
 		return httpx.ErrNotFound

@@ -51,7 +51,8 @@ func (h helpSteps) Steps() []string {
 	return all
 }
 
-// LastSentence returns the sentence before the command, or the only sentence.
+// LastSentence returns the help sentence that introduces the terminal command. If the instructions are a single
+// sentence, it returns that sentence.
 func (h helpSteps) LastSentence() string {
 	all := strings.Split(h.T("help."+h.System+".steps"), "\n")
 	if h.Command() == "" && len(all) > 1 {
@@ -79,7 +80,8 @@ func (h helpSteps) Kind() string {
 // operatingSystemsWithHelp lists the systems that have instructions.
 var operatingSystemsWithHelp = []string{"android", "ipad", "windows", "macos", "linux", "firefox"}
 
-// Command returns the equivalent terminal command, or "".
+// Command returns a terminal command that the user can run instead of following the steps, or "" if this operating
+// system has none.
 func (h helpSteps) Command() string {
 	return map[string]string{
 		"windows": `certutil -addstore Root phonghop.crt`,
@@ -137,7 +139,8 @@ func (h *Handler) externalAddress(r *http.Request) string {
 	return cmp.Or(h.AdvertisedAddress.ForRequest(r), r.Host)
 }
 
-// guessOperatingSystems returns the systems that a User-Agent may stand for. An iPad identifies as a Mac.
+// guessOperatingSystems returns the operating systems that could have sent a User-Agent header. There can be several,
+// because an iPad identifies itself as a Mac.
 func guessOperatingSystems(userAgent string) []string {
 	for _, rule := range []struct {
 		substring string
@@ -158,9 +161,9 @@ func guessOperatingSystems(userAgent string) []string {
 	return operatingSystemsWithHelp
 }
 
-// IsCAInstallationRequest reports whether r asks for something that a browser needs before it trusts the room's CA.
-// Such requests are also served over plain HTTP, to avoid the certificate warning. The content is public. A man in the
-// middle could alter it, just as when a user clicks through that warning.
+// IsCAInstallationRequest reports whether r asks for a page or file needed to install the room's CA certificate. These
+// are also served over plain HTTP, to avoid the browser's certificate warning. The content is public. An attacker on
+// the network could alter it, but could also do so over HTTPS with an untrusted certificate.
 func IsCAInstallationRequest(r *http.Request) bool {
 	return r.Method == http.MethodGet && slices.Contains([]string{"/help", "/help.png", "/phonghop.mobileconfig", "/authority.pem"}, r.URL.Path)
 }

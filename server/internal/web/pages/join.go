@@ -15,7 +15,8 @@ type WebClient interface {
 	File(w http.ResponseWriter, r *http.Request) bool
 }
 
-// serveFrontPage serves the browser client at the room's root URL, or redirects to /join if there is none.
+// serveFrontPage serves the browser client at the room's root URL. If the server has no browser client, it redirects to
+// /join.
 func (h *Handler) serveFrontPage(w http.ResponseWriter, r *http.Request) {
 	httpx.SetDeadlines(w, httpx.BodyTimeout, httpx.ResponseTimeout)
 	if h.WebClient == nil {

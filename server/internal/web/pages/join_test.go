@@ -8,10 +8,12 @@ import (
 	"phonghop/server/internal/web/httpx"
 )
 
-// fakeWebClient is a stub browser client. The redirect only needs it to exist.
+// fakeWebClient is a stub browser client with no working methods. The redirect under test only checks that a browser
+// client is configured.
 type fakeWebClient struct{ WebClient }
 
-// A check-in link redirects to the client with only the meeting and the person.
+// A check-in link redirects to the browser client. The redirect URL keeps only the parameters that identify the meeting
+// and the person.
 func TestCheckInLinkRedirectsToMeeting(t *testing.T) { // [J5]
 	s := &Handler{WebClient: fakeWebClient{}}
 	for from, want := range map[string]string{

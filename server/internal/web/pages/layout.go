@@ -10,8 +10,8 @@ import (
 	"phonghop/server/internal/web/httpx"
 )
 
-// pageStyle is the CSS of all pages. It is inline and the Content-Security-Policy names it by hash, so injected content
-// is neither styled nor run.
+// pageStyle is the inline CSS of all pages. The Content-Security-Policy allows only the CSS with this hash, so the
+// browser ignores any injected style or script.
 const pageStyle = `
 body{font:20px/1.5 "Noto Sans","Segoe UI",Roboto,Arial,sans-serif;margin:0;background:#f4f6f8;color:#16202a;overflow-wrap:anywhere}
 main{max-width:40rem;margin:4vh auto;padding:1.5rem;background:#fff;border-radius:12px}
@@ -31,7 +31,8 @@ details{margin:1.5rem 0}summary{padding:.9rem 1rem;border-radius:10px;background
 @media screen and (prefers-color-scheme:dark){body{background:#10161c;color:#eef2f5}main{background:#1b242d}a{color:#8ecbff}.plain,li a,summary{background:#2b3742;color:#cfe6ff}pre{background:#10161c}input,select{background:#10161c;color:#eef2f5;border-color:#8fa0af}.bar .off{color:#a9b6c2}.wrong{background:#4a1a14;color:#ffd9d2}.done{background:#173d20;color:#d3f3da}.open{background:#4a3a08;color:#ffeab0}}
 `
 
-// contentSecurityPolicy allows only this style, same-origin images and same-origin forms.
+// contentSecurityPolicy is the Content-Security-Policy header of the HTML pages. It allows only the CSS in pageStyle,
+// images from this server, and forms that submit to this server.
 var contentSecurityPolicy = func() string {
 	sum := sha256.Sum256([]byte(pageStyle))
 	return "default-src 'none'; style-src 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) +

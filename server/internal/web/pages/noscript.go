@@ -90,7 +90,8 @@ func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
 	http.Redirect(w, r, cmp.Or(adminReturnPath(r), "/read"), http.StatusSeeOther)
 }
 
-// adminReturnPath returns the secretaries' page to open after signing in, or "".
+// adminReturnPath returns the path of the administration page to which the user returns after signing in, or "" if
+// there is none.
 func adminReturnPath(r *http.Request) string {
 	for _, path := range []string{certificatePath, recoveryPath} {
 		if strings.HasPrefix(r.URL.Path, path) || r.PostForm.Get("then") == path {
@@ -104,7 +105,8 @@ func adminReturnPath(r *http.Request) string {
 // holds the device key of a browser without scripts.
 const deviceCookieSuffix = "-device"
 
-// browserDeviceIDAndKey returns the browser's device id and key, new ones if it has none.
+// browserDeviceIDAndKey returns the device ID and device key that identify this browser. If the browser has none yet,
+// it generates new ones.
 func browserDeviceIDAndKey(r *http.Request) (id, key string) {
 	key = rand.Text()
 	if c, err := r.Cookie(httpx.SessionCookieName(r) + deviceCookieSuffix); err == nil && len(c.Value) == len(key) {

@@ -10,7 +10,8 @@ import (
 
 // RecoveryKeyStore gives access to the key that decrypts the backups, for as long as the server still holds it.
 type RecoveryKeyStore interface {
-	// Sheet returns the recovery sheet, or nil if the server does not hold the key.
+	// Sheet returns the recovery sheet, a printable page with the key that decrypts the backups. It returns nil if the
+	// server does not store the key.
 	Sheet() (*sheet.Sheet, error)
 	// Confirm deletes the key from the server if code equals the last characters of the key.
 	Confirm(code string) (ok bool, err error)
@@ -30,7 +31,8 @@ type recoveryData struct {
 	ErrorText string
 }
 
-// showRecovery shows the recovery sheet to the room's secretaries.
+// showRecovery shows the recovery sheet, a printable page with the key that decrypts the backups. Only the room's
+// secretaries may see it.
 func (h *Handler) showRecovery(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
 	return h.renderRecovery(w, r, caller, false)
 }

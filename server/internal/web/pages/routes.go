@@ -1,5 +1,6 @@
-// Package pages serves the HTML pages, which need no scripts: joining, help, certificates, the recovery sheet and a
-// document reader for old browsers. Handler serves those of a room, and Setup the first-run page.
+// Package pages serves the HTML pages that work without scripts: the join page, help, certificate management, the
+// backup recovery sheet and a document reader for old browsers. Handler serves the pages of an existing room. Setup
+// serves the first-run page, which creates the room.
 package pages
 
 import (

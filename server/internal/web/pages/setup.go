@@ -18,7 +18,7 @@ import (
 type Setup struct {
 	// CreateRoom creates the room.
 	CreateRoom func(ctx context.Context, room, secretary, pin string) error
-	// Code and Addresses are shown so that devices can join.
+	// Code and Addresses are displayed on the setup page. Users need them to connect their devices to the room.
 	Code      string
 	Addresses []string
 	// Recovery provides the recovery sheet that is shown once, after the room is created. It may be nil.
@@ -33,8 +33,8 @@ type Setup struct {
 // Done returns a channel that is closed once the room exists.
 func (s *Setup) Done() <-chan struct{} { return s.done }
 
-// Handler initializes s and returns its handler. It rejects requests from other machines, and DNS rebinding attacks
-// through a local browser.
+// Handler initializes s and returns the HTTP handler of the setup page. The handler rejects requests from other
+// machines. It also rejects requests that a malicious web site makes through a local browser by DNS rebinding.
 func (s *Setup) Handler(responder *httpx.Responder) http.Handler {
 	s.pages, s.done = &Handler{Responder: responder}, make(chan struct{})
 	m := http.NewServeMux()

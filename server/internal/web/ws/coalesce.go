@@ -9,7 +9,8 @@ import (
 	"time"
 )
 
-// maxMergedWriteBytes limits a write that merges several messages to the size of one TLS record (RFC 8446, 5.1).
+// maxMergedWriteBytes is the maximum size of a write that combines several messages. It equals the size of one TLS
+// record (RFC 8446, 5.1).
 const maxMergedWriteBytes = 16 << 10
 
 // writeMergingConn is the network connection under a WebSocket. It merges consecutive messages into one write, which
@@ -21,8 +22,8 @@ type writeMergingConn struct {
 	ignoreDeadlines    bool          // conn detects stalled writes itself; set before the value is shared
 }
 
-// SetWriteDeadline implements net.Conn. It does nothing while ignoreDeadlines is set, because it is called before every
-// message, and setting a timer each time would add a tenth to the cost of broadcasting a page turn.
+// SetWriteDeadline implements net.Conn. It does nothing while ignoreDeadlines is set. The WebSocket library calls this
+// method before every message, and setting a timer each time would make broadcasting a page turn about 10% slower.
 func (c *writeMergingConn) SetWriteDeadline(t time.Time) error {
 	if c.ignoreDeadlines {
 		return nil
@@ -30,7 +31,8 @@ func (c *writeMergingConn) SetWriteDeadline(t time.Time) error {
 	return c.Conn.SetWriteDeadline(t)
 }
 
-// setCloseDeadline gives pending and later writes closeTimeout to finish.
+// setCloseDeadline sets the write deadline to closeTimeout from now. The deadline applies to writes in progress and to
+// later writes.
 func (c *writeMergingConn) setCloseDeadline() {
 	_ = c.Conn.SetWriteDeadline(time.Now().Add(closeTimeout)) // fails only if already closed
 }
@@ -58,7 +60,7 @@ func (c *writeMergingConn) Write(p []byte) (int, error) {
 	return n, err
 }
 
-// writeMergingHijacker wraps a hijacked connection in a writeMergingConn.
+// writeMergingHijacker is a ResponseWriter whose Hijack method returns the connection wrapped in a writeMergingConn.
 type writeMergingHijacker struct{ http.ResponseWriter }
 
 // Hijack implements http.Hijacker.

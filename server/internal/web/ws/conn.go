@@ -44,7 +44,8 @@ const (
 	readTimeout  = 3 * protocol.PingInterval
 )
 
-// maxProgramNameRunes limits a client's program name and version. Longer ones are not stored.
+// maxProgramNameRunes is the maximum length of the program name and version that a client reports. Longer values are
+// not stored.
 const maxProgramNameRunes = 80
 
 // conn is one WebSocket connection. Frames wait in its queue until a goroutine of the sender pool writes them. It
@@ -111,12 +112,13 @@ func (c *conn) Person() string { return c.personID }
 // Revision implements engine.Subscriber.
 func (c *conn) Revision() int { return c.protocolRevision }
 
-// Deliver implements engine.Subscriber. If the queue is full or the person's quota is exceeded, it closes the
-// connection; the client then reconnects and resumes. A frame of any size is accepted into an empty queue.
+// Deliver implements engine.Subscriber by queuing f for sending. If the queue is full or the person has too many queued
+// bytes, Deliver closes the connection; the client then reconnects and fetches what it missed. An empty queue accepts a
+// frame of any size.
 func (c *conn) Deliver(f *engine.Frame) { c.deliver(f, false) }
 
-// deliver queues a frame. If urgent is true, this connection is written before the connections that have only
-// broadcasts queued.
+// deliver queues a frame for sending. If urgent is true, the sender pool serves this connection before connections that
+// have only broadcast frames queued.
 func (c *conn) deliver(f *engine.Frame, urgent bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -141,11 +143,12 @@ func (c *conn) scheduleWrite(urgent bool) {
 	}
 }
 
-// subtractFrameFromQuota returns a frame's bytes to the person's quota.
+// subtractFrameFromQuota subtracts the size of f from the number of bytes queued for the person. That number is limited
+// per person.
 func (c *conn) subtractFrameFromQuota(f *engine.Frame) { c.addQueuedBytesToQuota(-f.QueuedSizeBytes()) }
 
-// addQueuedBytesToQuota adds n to the person's queued bytes and returns the total. It returns 0 if n is 0, as for a
-// shared frame.
+// addQueuedBytesToQuota adds n to the number of bytes queued for the person and returns the new total. If n is 0, it
+// returns 0 instead. This happens for frames shared by many connections, which do not count toward the quota.
 func (c *conn) addQueuedBytesToQuota(n int64) int64 {
 	if n == 0 {
 		return 0
@@ -164,7 +167,8 @@ func (c *conn) Send(m protocol.Message) {
 	c.deliver(engine.NewFrame(data, nil), true)
 }
 
-// closeWith starts closing the connection with a close code. If it is called again, the first code is kept.
+// closeWith starts closing the connection with a WebSocket close code. If closeWith is called more than once, the code
+// from the first call is used.
 func (c *conn) closeWith(code int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -249,8 +253,9 @@ func (c *conn) beginWrite() bool {
 // pingFrame is a sentinel that stands for a ping.
 var pingFrame = new(engine.Frame)
 
-// nextFrame returns the next frame to write, and whether another frame is ready. Pings come first. If it returns nil
-// and closing is false, the next Deliver schedules a new write.
+// nextFrame returns the next frame to write; a pending ping has priority. The result more is true if another frame is
+// ready. If f is nil and closing is false, the caller can stop writing, because the next Deliver call schedules a new
+// write.
 func (c *conn) nextFrame() (f *engine.Frame, more, closing bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -281,7 +286,8 @@ func (c *conn) writeFrame(f *engine.Frame) error {
 	return c.ws.WriteMessage(websocket.TextMessage, data)
 }
 
-// sendClose sends the close frame. Queued frames are dropped; the client resumes after reconnecting.
+// sendClose sends the WebSocket close frame and drops the queued frames. The client fetches the missed events after it
+// reconnects.
 func (c *conn) sendClose() {
 	c.netConn.setCloseDeadline() // the deadline may have passed while waiting for a sender
 	data := websocket.FormatCloseMessage(c.closeCode, "")

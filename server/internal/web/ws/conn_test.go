@@ -22,7 +22,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// pipeConn is a hub socket over an unbuffered pipe: a write blocks until the peer reads.
+// pipeConn is a WebSocket connection that is registered with a Hub and runs over an unbuffered pipe. A write blocks
+// until the peer reads.
 type pipeConn struct {
 	*conn
 	peer       *websocket.Conn
@@ -46,7 +47,7 @@ func (w hijackableWriter) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	return w, bufio.NewReadWriter(w.reader, bufio.NewWriter(w)), nil
 }
 
-// newPipeConn connects a person whose session lasts one hour.
+// newPipeConn opens a pipe connection to the hub for a person. The person's session expires after one hour.
 func newPipeConn(t *testing.T, h *Hub, person string) pipeConn {
 	t.Helper()
 	serverEnd, clientEnd := net.Pipe()
@@ -80,7 +81,7 @@ func newPipeConn(t *testing.T, h *Hub, person string) pipeConn {
 	return p
 }
 
-// newStalledConn returns a hub socket whose queue is never drained.
+// newStalledConn returns a connection whose queued frames are never sent, as if the client had stopped reading.
 func newStalledConn(t *testing.T, h *Hub, person string) *conn {
 	t.Helper()
 	c := newPipeConn(t, h, person).conn
@@ -100,7 +101,7 @@ func (c *conn) isDone() bool {
 	}
 }
 
-// deliverNumberedMessages delivers numbered messages.
+// deliverNumberedMessages queues one message on the connection for each number in the given range.
 func (p pipeConn) deliverNumberedMessages(from, to int) {
 	for i := from; i < to; i++ {
 		p.Deliver(engine.NewFrame([]byte(strconv.Itoa(i)), nil))
@@ -160,7 +161,7 @@ func TestSlowEncodingDoesNotLoseCloseCode(t *testing.T) {
 	})
 }
 
-// A voter's result is sent before pending broadcasts.
+// The result of a command, such as casting a vote, is sent before broadcasts that are still queued.
 func TestCommandResultHasPriority(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := NewHub(2)
@@ -230,7 +231,8 @@ func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
 	})
 }
 
-// A client that never reads uses bounded memory across all its connections and affects nobody else.
+// The server limits the memory queued for a client that never reads, summed over all of that client's connections.
+// Other clients are not affected.
 func TestQueuedBytesAreBounded(t *testing.T) {
 	h := NewHub(100)
 	data := make([]byte, protocol.MaxServerMessage)

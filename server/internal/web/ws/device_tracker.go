@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Storage and limits of the device tracker.
+// These constants define how DeviceTracker stores its records, and the limits that apply to them.
 const (
 	deviceRecordsKey   = "devices/heard"  // key in the key-value store
 	maxTrackedDevices  = 5_000            // the least recently seen are evicted first
@@ -48,7 +48,8 @@ func NewDeviceTracker(store kvstore.Store, now func() time.Time) *DeviceTracker 
 	return &DeviceTracker{store: store, now: now, bySession: map[string]DeviceRecord{}, savedAt: now()}
 }
 
-// MarkSeen marks a device as seen now and applies change, which may be nil.
+// MarkSeen sets the last-seen time of the session's device to now. If the function change is not nil, MarkSeen also
+// calls it to update the device's record.
 func (t *DeviceTracker) MarkSeen(sessionID string, change func(*DeviceRecord)) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -63,7 +64,7 @@ func (t *DeviceTracker) MarkSeen(sessionID string, change func(*DeviceRecord)) {
 	t.bySession[sessionID], t.hasUnsavedChanges = record, true
 }
 
-// evictOldest removes the least recently seen tenth of the devices. The caller must hold t.mu.
+// evictOldest removes the 10% of device records with the oldest last-seen times. The caller must hold t.mu.
 func (t *DeviceTracker) evictOldest() {
 	ids := slices.SortedFunc(maps.Keys(t.bySession), func(a, b string) int { return t.bySession[a].LastSeen.Compare(t.bySession[b].LastSeen) })
 	for _, sessionID := range ids[:maxTrackedDevices/10] {
@@ -81,7 +82,8 @@ func (t *DeviceTracker) All(ctx context.Context) (map[string]DeviceRecord, error
 	return maps.Clone(t.bySession), err
 }
 
-// load reads the saved records once, without overwriting newer ones. The caller must hold t.fileMu.
+// load reads the saved device records from the store on the first call. Records already in memory are newer, so load
+// keeps them. The caller must hold t.fileMu.
 func (t *DeviceTracker) load(ctx context.Context) error {
 	if t.loaded {
 		return nil

@@ -67,7 +67,7 @@ func TestDeviceSaveTimesOut(t *testing.T) {
 	})
 }
 
-// Device records are bounded, saved infrequently, and survive a restart.
+// The tracker limits the number of device records and saves them only occasionally. Saved records survive a restart.
 func TestDevicesAreRemembered(t *testing.T) {
 	store := memstore.NewKVStore()
 	now := time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC)

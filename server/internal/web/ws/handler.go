@@ -50,7 +50,8 @@ func NewHandler(c Config, responder *httpx.Responder) *Handler {
 	return h
 }
 
-// Close closes all connections with a restart code, waits for them until ctx ends, and saves the device records.
+// Close closes all connections with the close code for a server restart. It waits until they have ended or ctx is done,
+// and then saves the device records.
 func (h *Handler) Close(ctx context.Context) error {
 	defer h.saveDevices(true)
 	return h.Hub.close(ctx)
@@ -89,8 +90,8 @@ const (
 
 var upgrader = websocket.Upgrader{
 	HandshakeTimeout: 10 * time.Second,
-	// With no buffer sizes set, the HTTP server's buffers are reused. The default CheckOrigin allows only same-host
-	// pages.
+	// Because no buffer sizes are set, the upgrader reuses the HTTP server's buffers. Because CheckOrigin is not set,
+	// only web pages served by this host may connect.
 	Error: func(w http.ResponseWriter, _ *http.Request, status int, _ error) { w.WriteHeader(status) },
 }
 
@@ -106,8 +107,9 @@ func upgrade(w http.ResponseWriter, r *http.Request) (*websocket.Conn, error) {
 	return ws, err
 }
 
-// ServeHTTP serves a WebSocket. Without a session it upgrades and then closes with CloseSignInRequired, because browser scripts
-// can read a close code but not the status of a failed upgrade.
+// ServeHTTP serves a WebSocket connection. If the request has no valid session, ServeHTTP still upgrades it and then
+// closes the connection with CloseSignInRequired. Browser scripts can read a close code, but not the HTTP status of a
+// failed upgrade.
 func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	caller, err := h.authenticateSocket(r)
 	if err != nil && !h.IsSignInRequired(r, err) {
@@ -137,7 +139,8 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	defer h.Hub.removeConn(c)
 	defer h.recordDisconnect(c)
 	c.startPings()
-	// Check again: a sign-out or removal just before hub.join would not have closed this connection.
+	// Authenticate again. If the user signed out or was removed just before the hub registered this connection, the hub
+	// could not have closed the connection.
 	if _, err := h.Auth.AuthenticateToken(r.Context(), caller.Token); err != nil && h.IsSignInRequired(r, err) {
 		c.closeWith(protocol.CloseSignInRequired)
 	}
@@ -161,7 +164,8 @@ func closeNow(ws *websocket.Conn, code int) {
 	_ = ws.Close()
 }
 
-// authenticateSocket authenticates a WebSocket request by ticket (browsers cannot set headers) or in the usual way.
+// authenticateSocket authenticates a WebSocket request. Browsers cannot set headers on such a request, so they pass a
+// single-use ticket in the URL. Requests without a ticket are authenticated like any API request.
 func (h *Handler) authenticateSocket(r *http.Request) (httpx.Caller, error) {
 	if ticketID := r.URL.Query().Get("ticket"); ticketID != "" {
 		token, ok := h.tickets.redeem(ticketID)
@@ -211,7 +215,8 @@ func closeCode(err error) int {
 	return websocket.CloseGoingAway
 }
 
-// deviceSaveTimeout limits how long shutdown waits for an unreachable database.
+// deviceSaveTimeout limits the time for saving the device records, so that an unreachable database does not block
+// shutdown.
 const deviceSaveTimeout = 3 * time.Second
 
 // saveDevices saves the devices' last-seen times. Failures are only logged.

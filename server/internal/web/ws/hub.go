@@ -42,7 +42,8 @@ func NewHub(maxConns int) *Hub {
 	return &Hub{maxConns: maxConns, conns: map[*conn]struct{}{}, quotaByPerson: map[string]*personQuota{}, connByClient: map[clientKey]*conn{}}
 }
 
-// addConn adds a connection. It returns 0, or the close code to reject it with.
+// addConn registers a connection and returns 0. If the connection must be rejected, addConn returns the WebSocket close
+// code to send.
 func (h *Hub) addConn(c *conn) (code int) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -79,8 +80,9 @@ func (h *Hub) removeConn(c *conn) {
 	h.wg.Done()
 }
 
-// registerClient associates a connection with its client ID. It closes any older connection of that client and waits
-// for it to end, which keeps the client's commands in order.
+// registerClient associates a connection with its client ID. If the client has an older connection, registerClient
+// closes it and waits for it to end. This ensures that commands from the old connection run before commands from the
+// new one.
 func (h *Hub) registerClient(ctx context.Context, c *conn, client string) error {
 	h.mu.Lock()
 	k := clientKey{c.personID, client}

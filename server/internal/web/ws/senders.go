@@ -12,7 +12,7 @@ type senderPool struct {
 	senderStarting bool // a goroutine was started and has not taken work yet
 }
 
-// add schedules send. It never blocks.
+// add queues the function send, which a goroutine of the pool will call. add never blocks.
 func (s *senderPool) add(send func(), urgent bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -35,7 +35,8 @@ func (s *senderPool) nextQueue() *fifo[func()] {
 	return nil
 }
 
-// startSenderIfNeeded starts a goroutine if work is queued and none is starting. The caller must hold s.mu.
+// startSenderIfNeeded starts a sender goroutine if work is queued, unless another sender goroutine is already starting.
+// The caller must hold s.mu.
 func (s *senderPool) startSenderIfNeeded() {
 	if !s.senderStarting && s.nextQueue() != nil {
 		s.senderStarting = true

@@ -105,7 +105,8 @@ func (s *socketSession) subscribe(ctx context.Context, positions []protocol.Posi
 	return nil
 }
 
-// subscribeOne routes a subscription to the private notes service or the engine.
+// subscribeOne subscribes the connection to one event stream. The private notes service handles streams of notes, and
+// the meeting engine handles all other streams.
 func (s *socketSession) subscribeOne(ctx context.Context, position protocol.Position) error {
 	if name, ok := protocol.ParseStream(position.Stream); ok && name.Private {
 		return s.handler.Notes.Subscribe(ctx, s.conn, position)
@@ -188,7 +189,8 @@ func (s *socketSession) handleNoteCommand(ctx context.Context, m protocol.Messag
 // send sends a message to this connection only.
 func (s *socketSession) send(m protocol.Message) { s.conn.Send(m) }
 
-// handleTaskCommand executes a task command, which must be sent on the user's own task stream.
+// handleTaskCommand executes a command that changes a task. The message must be addressed to the event stream of the
+// sender's own tasks.
 func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Message, refuse func(code, what string)) error {
 	if m.Stream != protocol.TasksStream(s.conn.personID) {
 		refuse(protocol.CodeNotFound, "stream")

@@ -14,8 +14,9 @@ const (
 	maxTickets = 10_000
 )
 
-// ticketStore issues tickets with which browsers, which cannot set headers, open a WebSocket. Tickets are single-use
-// and short-lived, because URLs end up in logs.
+// ticketStore issues tickets that authenticate WebSocket requests from browsers. Browsers cannot set headers on these
+// requests, so they put the ticket in the URL. URLs can appear in logs, so each ticket works only once and expires
+// quickly.
 type ticketStore struct {
 	now  func() time.Time
 	mu   sync.Mutex
@@ -31,7 +32,7 @@ func newTicketStore(now func() time.Time) *ticketStore {
 	return &ticketStore{now: now, byID: map[string]ticket{}}
 }
 
-// issue creates a ticket. ok is false if too many are outstanding.
+// issue creates a ticket for a session token. ok is false if too many unused tickets already exist.
 func (s *ticketStore) issue(token string) (id string, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -63,7 +64,7 @@ func (s *ticketStore) redeem(id string) (token string, ok bool) {
 	return t.sessionToken, true
 }
 
-// IssueTicket responds with a single-use ticket that opens a WebSocket as the caller.
+// IssueTicket responds with a single-use ticket. The caller uses the ticket to authenticate a WebSocket connection.
 func (h *Handler) IssueTicket(_ http.ResponseWriter, _ *http.Request, caller httpx.Caller) (int, any, error) {
 	id, ok := h.tickets.issue(caller.Token)
 	if !ok {

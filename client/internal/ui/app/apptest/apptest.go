@@ -1,4 +1,5 @@
-// Package apptest connects package screentest to the assembled application. See screentest for why they are separate.
+// Package apptest lets tests that use package screentest run the complete application. The documentation of screentest
+// explains why the two packages are separate.
 package apptest
 
 import (

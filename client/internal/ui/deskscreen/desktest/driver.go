@@ -26,7 +26,8 @@ type Driver struct {
 	Canvas fyne.Canvas
 }
 
-// mainThreadCallQueue holds the main-thread calls that timers make while the test sleeps. The test runs them in order.
+// mainThreadCallQueue holds the functions that timers schedule for the main thread while the test is sleeping. The test
+// runs these functions afterwards, in order.
 var mainThreadCallQueue struct {
 	sync.Mutex
 	sleeping bool
@@ -136,8 +137,8 @@ func (d Driver) ShowsText(text string) bool {
 	return slices.ContainsFunc(FindAll[*widget.Text](d.Canvas), func(x *widget.Text) bool { return strings.Contains(x.Text(), text) })
 }
 
-// Drag drags a handle through the given canvas positions as Fyne's drivers do: events have a position relative to the
-// handle's start and, except on tablets, an absolute position.
+// Drag drags a handle through the given canvas positions. It sends events as Fyne's drivers do. Each event has a
+// position relative to where the handle started. Except on tablets, each event also has an absolute position.
 func Drag(handle *widget.DragHandle, path ...fyne.Position) {
 	from := fyne.CurrentApp().Driver().AbsolutePositionForObject(handle)
 	for _, at := range path {

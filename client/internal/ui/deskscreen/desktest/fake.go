@@ -39,8 +39,8 @@ type Fake struct {
 	InvitationEmails protocol.Invitations
 	// OnGeneratedText, if set, replaces the default response of GeneratedText.
 	OnGeneratedText func(done func(protocol.ReportText, error))
-	// PeopleOfOtherRooms holds the people of other rooms, or nil if there are none. SearchQueries records the searches
-	// for them.
+	// PeopleOfOtherRooms lists the people who are on the rosters of other rooms, or is nil if there are none.
+	// SearchQueries records each query used to search for these people.
 	PeopleOfOtherRooms []protocol.DirectoryPerson
 	SearchQueries      []string
 	ContactsByPerson   map[meeting.PersonID]roster.Contact
@@ -140,7 +140,8 @@ func (r *Fake) RestoreItem(_ string, i, parent, before meeting.ItemID) error {
 	return r.recordCommand("restore %s%s before %q", i, formatParentSuffix(parent), before)
 }
 
-// UpdateItem modifies an item of the view, unless commands are being refused.
+// UpdateItem applies change to an agenda item in the fake's view. It does nothing while the fake is set to refuse
+// commands.
 func (r *Fake) UpdateItem(id meeting.ItemID, change func(*agenda.ItemRow)) {
 	r.View.Items = slices.Clone(r.View.Items)
 	for n := range r.View.Items {
@@ -209,7 +210,8 @@ func (r *Fake) nextUploadID() string {
 	return fmt.Sprint("up", r.uploadCount)
 }
 
-// formatParentSuffix formats the parent for a recorded call, or returns "" if there is none.
+// formatParentSuffix formats the ID of a parent agenda item as a suffix for the text of a recorded call. It returns ""
+// if there is no parent.
 func formatParentSuffix(parent meeting.ItemID) string {
 	if parent == "" {
 		return ""
@@ -462,7 +464,8 @@ func NewFake(view admin.EditorView) *Fake {
 	return &Fake{MeetingList: meetingsView(), View: view, Roster: RosterView(), ContactsByPerson: map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}}
 }
 
-// TaskStatistics returns statistics only if the filter names the kind of the sample meeting.
+// TaskStatistics returns sample statistics only if the meeting kind in the filter equals the kind of the sample
+// meeting.
 func (r *Fake) TaskStatistics(filter session.TaskFilter, done func([]task.Stats, error)) {
 	if !filter.ForReview || filter.MeetingKind != r.View.Form.Kind {
 		done(nil, nil)
@@ -471,7 +474,8 @@ func (r *Fake) TaskStatistics(filter session.TaskFilter, done func([]task.Stats,
 	done(r.TaskStats, nil)
 }
 
-// AddTaskReviewItem adds the item when the test completes the request.
+// AddTaskReviewItem starts a fake request for the agenda item that reviews open tasks. The item is added only when the
+// test completes the request.
 func (r *Fake) AddTaskReviewItem(id string, done func(meeting.ItemID, error)) {
 	r.recordAsync(wrapWithSuccessAction(func(err error) { done("review", err) }, func() {
 		if r.View.Items[0].ID != "review" {

@@ -62,14 +62,16 @@ func (FakeFileDialog) CanPickFolder() bool { return true }
 // Browser implements filepicker.Files.
 func (FakeFileDialog) Browser() filepicker.FileBrowser { return nil }
 
-// FiveSampleFiles holds four files that match items of DraftMeetingView, and one that does not.
+// FiveSampleFiles holds five files. The names of four files match agenda items of DraftMeetingView; the fifth name
+// matches no item.
 var FiveSampleFiles = []admin.File{
 	{Name: "1. Báo cáo KTXH tháng 11.pdf", Size: 4_200_000}, {Name: "Mục 3 - Tờ trình quy hoạch.pdf", Size: 18_400_000},
 	{Name: "De an chuyen doi so.pdf", Size: 900_000}, {Name: "02_Phụ lục 1 Thu ngân sách.pdf", Size: 640_000}, {Name: "scan0001.pdf", Size: -1},
 }
 
-// GenerateManyFiles returns 500 realistic files: some match items by number or name, some are duplicates, some match
-// nothing and some have no spaces. It also returns some unsupported names.
+// GenerateManyFiles returns 500 files with realistic names. Some names match agenda items by number or title, some are
+// duplicates, some match no item, and some contain no spaces. It also returns the names of some files of unsupported
+// types.
 func GenerateManyFiles(items int) (files []admin.File, rejected []string) {
 	for n := range 500 {
 		name := fmt.Sprintf("%d. Tờ trình số %d.pdf", n%items+1, n)

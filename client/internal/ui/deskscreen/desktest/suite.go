@@ -31,7 +31,8 @@ var (
 	LargeTextTheme     = theme.Options{Mode: theme.Light, Scale: 2}
 )
 
-// Suite builds the UI under test, of type U, and returns it with its host.
+// Suite is a function that builds the UI under test from a Fake. It returns the UI, of type U, and the pane.Host that
+// displays the UI.
 type Suite[U any] func(*Fake) (U, *pane.Host)
 
 // Harness is the UI under test with the driver that operates it.
@@ -84,15 +85,17 @@ func (s Suite[U]) RunWith(t *testing.T, f *Fake, size fyne.Size, run func(Harnes
 	})
 }
 
-// Screenshot calls open, which may be nil, and checks the result with uitest.AssertScreenshot.
+// Screenshot shows the UI, calls the open function (if not nil) to reach the screen under test, and checks that screen
+// with uitest.AssertScreenshot.
 func (s Suite[U]) Screenshot(t *testing.T, name string, fake func() *Fake, size fyne.Size, language i18n.Language, o theme.Options, open func(Harness[U])) {
 	uitest.AssertScreenshot(t, name, language, o, size, func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 		return s.open(t, fake(), o, size, open)
 	})
 }
 
-// AssertFitsPhone checks that no page is wider than a small phone, in both languages and also at double text size.
-// pages maps a name to the function that opens the page, or to nil for the base of the stack.
+// AssertFitsPhone checks that no page is wider than a small phone, in both languages and also at double text size. The
+// keys of pages are page names, and each value is a function that opens that page. A nil function means the initial
+// page.
 func (s Suite[U]) AssertFitsPhone(t *testing.T, pages map[string]func(Harness[U])) {
 	uitest.SkipUnderRace(t)
 	for _, scale := range []float32{1, 2} {
@@ -111,8 +114,8 @@ func (s Suite[U]) AssertFitsPhone(t *testing.T, pages map[string]func(Harness[U]
 	}
 }
 
-// AssertNotClipped checks the layout of pages on all uitest.Devices, with the longest possible texts. pages is as for
-// AssertFitsPhone.
+// AssertNotClipped checks that pages with the longest possible texts are not clipped on any of uitest.Devices. The keys
+// of pages are page names, and each value is a function that opens that page.
 func (s Suite[U]) AssertNotClipped(t *testing.T, pages map[string]func(Harness[U])) {
 	uitest.RequireScreenshots(t)
 	for name, open := range pages {
@@ -134,8 +137,9 @@ func (s Suite[U]) open(t *testing.T, f *Fake, o theme.Options, size fyne.Size, o
 	return b.Canvas
 }
 
-// NewUndoRedoChecker returns a function that runs step on a draft meeting, undoes and redoes it, and compares the
-// calls of each stage with done, undone and redone. If redone is nil, it stops after the undo.
+// NewUndoRedoChecker returns a function that tests one edit of a draft meeting. That function runs the edit, undoes it
+// and redoes it. It compares the service calls of the three stages with its done, undone and redone arguments. If
+// redone is nil, it skips the redo.
 func (s Suite[U]) NewUndoRedoChecker(undo, redo func(Harness[U])) func(t *testing.T, name string, step func(Harness[U]), done, undone, redone []string) {
 	return func(t *testing.T, name string, step func(Harness[U]), done, undone, redone []string) {
 		t.Run(name, func(t *testing.T) {

@@ -196,8 +196,8 @@ func RosterView() admin.PeopleView {
 		{ID: "screen", Name: "Màn hình Phòng họp A", IsProjector: true, Precedence: 900}}}
 }
 
-// HugeMeetingView returns 200 items with 500-character titles. Five of them have 200 documents each, one of 5,000
-// pages.
+// HugeMeetingView returns a meeting with 200 agenda items that have 500-character titles. Five of the items have 200
+// documents each, and every document has 5,000 pages.
 func HugeMeetingView() admin.EditorView {
 	v := DraftMeetingView()
 	v.Items = nil
@@ -217,7 +217,7 @@ func HugeMeetingView() admin.EditorView {
 	return v
 }
 
-// SubmissionsView returns a draft with one overdue request and one submission.
+// SubmissionsView returns a draft meeting with one overdue request for documents and one submitted document.
 func SubmissionsView() admin.EditorView {
 	v := DraftMeetingView()
 	v.Uploads = nil

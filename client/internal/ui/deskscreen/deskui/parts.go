@@ -53,8 +53,8 @@ func AddContactInputs(f *form.Form, c roster.Contact) (mail, phone *form.Input) 
 	return mail, phone
 }
 
-// FieldValuesByFrequency returns the values that people on the roster have in a field, most frequent first, followed
-// by the unused entries of defaults.
+// FieldValuesByFrequency returns the distinct values of one field, such as the unit, among the given people. The most
+// frequent value comes first. Values from defaults that nobody has are appended.
 func FieldValuesByFrequency(people []device.PersonRow, field func(device.PersonRow) string, defaults []string) []string {
 	count := map[string]int{}
 	var out []string

@@ -16,7 +16,8 @@ import (
 	"phonghop/shared/text"
 )
 
-// MaxListRows limits the rows that a list shows at a time. Other people are found by searching.
+// MaxListRows is the maximum number of people that a list shows at a time. The user must search to find people beyond
+// this limit.
 const MaxListRows = 150
 
 // PersonPicker is a searchable list for selecting one or several people.
@@ -25,7 +26,8 @@ type PersonPicker struct {
 	MultiSelect bool
 	// OnPick is called with the tapped person in single-selection mode.
 	OnPick func(meeting.PersonID)
-	// OnChange is called after a multiple selection changes. It may be nil.
+	// OnChange is called with the number of selected people whenever the selection changes in multiple-selection mode.
+	// It may be nil.
 	OnChange func(count int)
 	// Header is shown above the search field. It may be nil.
 	Header fyne.CanvasObject
@@ -124,7 +126,8 @@ func (p *PersonPicker) card(r device.PersonRow) *widget.Card {
 	return card
 }
 
-// SearchPeople returns the people whose name, position or unit matches the query by word prefixes.
+// SearchPeople returns the people whose name, position or unit matches the query. A query word matches any word that
+// starts with it.
 func SearchPeople(people []device.PersonRow, query string) []device.PersonRow {
 	return text.FilterByName(people, query, func(p device.PersonRow) string { return p.Name + " " + p.Position + " " + p.Unit })
 }

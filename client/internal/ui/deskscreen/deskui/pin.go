@@ -12,7 +12,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// ShowPIN shows a PIN once, in large digits, so that it can be given to its owner.
+// ShowPIN shows a person's PIN once, in large digits, so that the secretary can pass it on to that person.
 func ShowPIN(h *pane.Host, name, pin string) {
 	ShowSecret(h, i18n.T("signin.pin"), i18n.T("signin.pin_of", name), pin, i18n.T("desk.pin_once"))
 }

@@ -31,7 +31,7 @@ type fileAssignment struct {
 	replacedDocument meeting.DocumentID
 	// hasNoMatchingItem is true if the file name matches neither the number nor the title of any agenda item.
 	hasNoMatchingItem bool
-	// isDuplicate is set if an earlier file has the same name.
+	// isDuplicate is true if a file earlier in the list has the same name as this file.
 	isDuplicate bool
 	// isItemChosenByUser is set once the user has chosen the item.
 	isItemChosenByUser bool
@@ -64,8 +64,9 @@ type fileAssignmentPage struct {
 	itemsByID             map[meeting.ItemID]agenda.ItemRow
 }
 
-// openFileAssignmentPage shows the item of each file before uploading. Unmatched files go to fallbackItem or, if that
-// is "", stay unassigned. rejectedNames holds the names of unsupported files.
+// openFileAssignmentPage opens a page on which the user checks, before the upload, which agenda item each file goes to.
+// A file that matches no item goes to fallbackItem, or stays unassigned if fallbackItem is "". rejectedNames holds the
+// names of unsupported files.
 func (d *Section) openFileAssignmentPage(files []admin.File, fallbackItem meeting.ItemID, rejectedNames []string) {
 	x := &fileAssignmentPage{section: d, rejectedFileNames: rejectedNames, filesOverLimit: max(len(files)-filepicker.MaxFiles, 0), header: pane.NewComponent(), footer: pane.NewComponent()}
 	x.matchFiles(files[:min(len(files), filepicker.MaxFiles)], fallbackItem)
@@ -80,8 +81,8 @@ func (d *Section) openFileAssignmentPage(files []admin.File, fallbackItem meetin
 	d.host.Stack.Push(pane.Page{Object: x.page, Refresh: x.refresh, InitialFocus: x.uploadButton})
 }
 
-// matchFiles finds the item for each file. A file with the same name and size as an earlier one is not uploaded unless
-// the user assigns it.
+// matchFiles finds the agenda item for each file. If two files have equal names and sizes, the second file is uploaded
+// only if the user assigns it to an item by hand.
 func (x *fileAssignmentPage) matchFiles(files []admin.File, fallbackItem meeting.ItemID) {
 	find := newFileMatcher(x.section.meeting.View.Items, x.section.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
 	sizes := map[string][]int64{}
@@ -217,8 +218,8 @@ func truncateTitle(title string) string {
 	return string(letters[:cut]) + "…"
 }
 
-// documentWithFileName returns the item's document that was uploaded under the given file name, or "". A file of that
-// name becomes its new version.
+// documentWithFileName returns the agenda item's document that was uploaded with the given file name, or "" if there is
+// none. Uploading another file with this name creates a new version of that document.
 func documentWithFileName(i agenda.ItemRow, name string) meeting.DocumentID {
 	at := slices.IndexFunc(i.Documents, func(d agenda.DocumentRow) bool { return strings.EqualFold(d.FileName, name) })
 	if at < 0 {

@@ -65,7 +65,8 @@ func BenchmarkManyFiles(b *testing.B) {
 	})
 }
 
-// Each file can be reassigned or skipped. A file with the name of an existing document becomes its new version.
+// Before the upload, the user can assign each file to a different agenda item or skip the file. A file that has the
+// name of an existing document becomes a new version of that document.
 func TestAssignFiles(t *testing.T) {
 	view := desktest.DraftMeetingView()
 	view.Items[2].Documents[0].FileName = "Mục 3 - Tờ trình quy hoạch.pdf"
@@ -90,8 +91,8 @@ func TestAssignFiles(t *testing.T) {
 	})
 }
 
-// Only visible rows are rendered, uncertain files can be filtered, duplicates are skipped by default, and unsupported
-// files are named.
+// With many files, the page renders only the visible rows and can show only the files that need review. It skips
+// duplicate files by default and lists the names of unsupported files.
 func TestManyFilesAtOnce(t *testing.T) {
 	for _, size := range []fyne.Size{fyne.NewSize(1280, 800), fyne.NewSize(320, 640)} {
 		suite.RunWith(t, desktest.NewFake(desktest.HugeMeetingView()), size, func(b harness) {
@@ -108,7 +109,8 @@ func TestManyFilesAtOnce(t *testing.T) {
 			if !b.ShowsText(i18n.T("desk.unsupported_drop") + ": Ảnh 0.jpg, Ảnh 1.jpg, Ảnh 2.jpg, Ảnh 3.jpg, Ảnh 4.jpg, " + i18n.T("desk.files_others", "35")) {
 				t.Error("the rejected files are not named")
 			}
-			// 50 files are unmatched and 50 have duplicate names; one of those is an identical file.
+			// In the test data, 50 files match no agenda item and 50 files repeat the name of an earlier file. One of
+			// the repeated files is identical to the earlier file.
 			desktest.FindAll[*input.Choice](b.Canvas)[0].OnSelected(1)
 			if len(list.Rows()) != 100 {
 				t.Errorf("%d files need review", len(list.Rows()))

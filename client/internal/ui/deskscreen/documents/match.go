@@ -16,14 +16,15 @@ import (
 	"phonghop/shared/text"
 )
 
-// Patterns for file names. They apply to the output of text.Fold.
+// Patterns for file names. They are matched against names that text.Fold has converted to lower case without accents.
 var (
 	// itemNumberPattern matches an item number at the start of a name: "3. bao cao", "03_bao cao", "7a - to trinh",
 	// "muc 3 -", "noi dung 3:", "3.1 to trinh".
 	itemNumberPattern = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`^(?:(?:muc|noi dung|nd|stt)[\s._-]*)?0*(\d{1,3}[a-z]?(?:\.\d{1,2}[a-z]?)?)(?:[\s._)\-:]+|$)`)
 	})
-	// documentNumberPattern matches a document's own reference number: "12-ttr-stc", "45 bc ubnd".
+	// documentNumberPattern matches the official reference number of a document in a file name, such as "12-ttr-stc" or
+	// "45 bc ubnd".
 	documentNumberPattern = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`^\d{1,4}[\s_.\-]*(ttr|bc|tb|kh|qd|nq|cv|gm|bb|ubnd|hdnd)(?:[\s_.\-]|$)`)
 	})
@@ -53,12 +54,12 @@ func splitItemNumber(name string) (number, rest string) {
 	return m[1], strings.TrimLeft(rest, " .-–:)")
 }
 
-// fileMatcher matches files to agenda items. It indexes the titles once, because many files are compared with many
-// long titles.
+// fileMatcher matches files to agenda items. It builds an index of the item titles once, because comparing each of many
+// files with many long titles would be slow.
 type fileMatcher struct {
 	items []agenda.ItemRow
-	// bigramCountPerItem is the number of syllable bigrams in each title. occurrencesByBigram lists the titles
-	// that contain each bigram, and how often.
+	// A bigram is a pair of adjacent syllables. bigramCountPerItem holds the number of bigrams in each agenda item's
+	// title. occurrencesByBigram maps a bigram to the titles that contain it and its count in each title.
 	bigramCountPerItem  []int
 	occurrencesByBigram map[string][]bigramOccurrence
 	kinds               []documentKind
@@ -109,8 +110,8 @@ func (f *fileMatcher) itemForName(name string) meeting.ItemID {
 	return f.mostSimilarItem(rest)
 }
 
-// itemForFile returns the agenda item for a file. For a file from an archive it tries, in this order, an item number in
-// a folder name, the file name, and the folder names.
+// itemForFile returns the agenda item that a file belongs to. For a file from an archive, it first looks for an item
+// number in the names of the file's folders. It then matches the file name, and finally the folder names.
 func (f *fileMatcher) itemForFile(file admin.File) meeting.ItemID {
 	folders := strings.Split(file.Folder, "/")
 	slices.Reverse(folders)
@@ -159,7 +160,8 @@ func (f *fileMatcher) mostSimilarItem(name string) meeting.ItemID {
 	return found
 }
 
-// countBigrams returns the frequency of each syllable bigram in s, and their total.
+// countBigrams counts the pairs of adjacent syllables (bigrams) in s. It returns a map from each bigram to its number
+// of occurrences, and the total number of bigrams.
 func countBigrams(s string) (pairs map[string]int, size int) {
 	all := splitSyllables(s)
 	pairs = make(map[string]int, len(all))
@@ -173,7 +175,8 @@ func splitSyllables(s string) []string {
 	return strings.FieldsFunc(text.Fold(s), func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
 }
 
-// guessKind guesses the document kind from a file name, or returns "". The kind that appears first in the name wins.
+// guessKind guesses the kind of a document from its file name, or returns "". If the name mentions several kinds, it
+// returns the first one mentioned.
 func (f *fileMatcher) guessKind(name string) string {
 	_, rest := splitItemNumber(name)
 	words := splitSyllables(rest)

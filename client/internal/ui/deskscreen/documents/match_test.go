@@ -62,7 +62,8 @@ func TestGuessKindAndTitleFromFileName(t *testing.T) {
 	}
 }
 
-// Any file name maps to an existing item or to none, and gives a valid title.
+// For any file name, the matcher returns either an existing agenda item or no item. The document title derived from the
+// file name is always valid.
 func FuzzFileNames(f *testing.F) {
 	for _, file := range desktest.FiveSampleFiles {
 		f.Add(file.Name)

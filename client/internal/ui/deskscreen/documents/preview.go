@@ -26,7 +26,8 @@ type previewState struct {
 	image image.Image
 }
 
-// previewSubmission shows a submission, with buttons to accept or return it.
+// previewSubmission shows a document that someone submitted for an agenda item. It has buttons to accept the document
+// or return it to its author.
 func (d *Section) previewSubmission(item meeting.ItemID, submission admin.SubmissionRow) {
 	h, x := d.host, &previewState{}
 	turn := func(page int) {

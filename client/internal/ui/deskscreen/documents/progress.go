@@ -15,28 +15,29 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// uploadTracker keeps a progress row for each visible upload. Rows are updated in place rather than rebuilt, so that a
-// press on a row's button is not lost.
+// uploadTracker keeps a progress row for each visible upload. It updates the rows in place, because rebuilding a row
+// while the user presses its button would lose the press.
 type uploadTracker struct {
 	host     *pane.Host
 	service  MeetingAdmin
 	uploads  []admin.Upload
 	rowsByID map[string]*widget.ProgressRow
-	// fileSizesByUploadID holds the known sizes, in bytes, of all files queued since the list was last empty.
-	// totalProgressRow shows their combined progress.
+	// fileSizesByUploadID maps an upload ID to the file's size in bytes, if the size is known. It covers all files
+	// queued since the upload list was last empty. totalProgressRow shows the combined progress of these files.
 	fileSizesByUploadID map[string]int64
 	totalProgressRow    *widget.ProgressRow
 }
 
-// uploadModel holds the fields of an upload that require the item's rows to be rebuilt.
+// uploadModel holds some fields of an upload. When one of these fields changes, the rows of the upload's agenda item
+// must be rebuilt.
 type uploadModel struct {
 	ID        string
 	Finished  bool
 	ErrorCode string
 }
 
-// update applies the current upload states. Completed uploads appear as documents instead, so they are dropped unless
-// they have a warning.
+// update shows the current states of the uploads. A completed upload appears in the document list, so its progress row
+// is removed unless the upload has a warning.
 func (u *uploadTracker) update(list []admin.Upload) {
 	u.uploads = slices.DeleteFunc(slices.Clone(list), func(x admin.Upload) bool { return x.Stage == admin.UploadDone && !x.HasWarnings() })
 	under := make(map[string]bool, len(u.uploads))
@@ -88,7 +89,8 @@ func (u *uploadTracker) cancel(id string) {
 	u.host.Refresh()
 }
 
-// updateTotalProgress updates the combined progress row. A batch ends when no uploads remain.
+// updateTotalProgress updates the row that shows the combined progress of all uploads. The totals start again from zero
+// when no uploads remain.
 func (u *uploadTracker) updateTotalProgress() {
 	left := u.unfinishedOrFailedUploads()
 	if len(left) == 0 {
@@ -127,7 +129,8 @@ func (u *uploadTracker) unfinishedOrFailedUploads() []admin.Upload {
 	return slices.DeleteFunc(slices.Clone(u.uploads), func(x admin.Upload) bool { return x.Stage == admin.UploadDone })
 }
 
-// showsTotalProgress reports whether the batch is large enough to show the combined progress row.
+// showsTotalProgress reports whether enough files are being uploaded together to show a row with their combined
+// progress.
 func (u *uploadTracker) showsTotalProgress() bool {
 	return len(u.fileSizesByUploadID) > 3 && len(u.unfinishedOrFailedUploads()) > 0
 }
@@ -151,13 +154,15 @@ func (u *uploadTracker) retryAll() {
 	u.host.Refresh()
 }
 
-// isRetryable reports whether a failed upload may succeed on retry. Errors in the file itself are permanent.
+// isRetryable reports whether an upload that failed with the given error code may succeed on retry. A retry cannot help
+// if the file's content caused the error.
 func isRetryable(code string) bool { return !strings.HasPrefix(code, "pdf_") || code == "pdf_timeout" }
 
 // maxUploadRows limits the uploads listed individually for an item. Failed ones are listed first.
 const maxUploadRows = 20
 
-// visibleUploads returns the uploads to list for an item and the number of omitted ones.
+// visibleUploads returns the uploads to list for an agenda item, and the number of uploads that are left out because
+// the list is limited.
 func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []admin.Upload, omitted int) {
 	for _, x := range u.uploads {
 		if x.Item == item {

@@ -49,7 +49,8 @@ func TestCombinedUploadProgress(t *testing.T) {
 	})
 }
 
-// The warning stays until it is dismissed, and the upload does not count as active.
+// An upload that completes with a warning about missing glyphs shows the warning until the user dismisses it. The
+// upload is no longer treated as in progress.
 func TestMissingGlyphsWarning(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.options.OnSelectItem("i2")
@@ -71,7 +72,7 @@ func TestMissingGlyphsWarning(t *testing.T) {
 	})
 }
 
-// Only the first uploads of an item are listed, failed ones first.
+// If an agenda item has many uploads, only a limited number of them are listed. Failed uploads come first.
 func TestManyUploads(t *testing.T) {
 	v := desktest.DraftMeetingView()
 	v.Uploads = nil

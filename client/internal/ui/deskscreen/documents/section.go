@@ -1,5 +1,6 @@
-// Package documents is the part of the meeting editor that handles files: the documents of an agenda item, uploads and
-// their progress, matching file names to items, and the submissions of other units. Section is the main type.
+// Package documents is the part of the meeting editor that handles files. It shows an agenda item's documents and
+// uploads, matches file names to items, and handles documents that other organisational units submit. Section is the
+// main type.
 package documents
 
 import (

@@ -20,7 +20,8 @@ import (
 	desks "phonghop/shared/domain/secretariat"
 )
 
-// submissionsOf returns the document request and the submissions of an item.
+// submissionsOf returns the request to prepare documents for an agenda item, and the documents that were submitted for
+// the item.
 func (d *Section) submissionsOf(item meeting.ItemID) admin.ItemSubmissionsRow {
 	at := slices.IndexFunc(d.meeting.View.Submissions, func(r admin.ItemSubmissionsRow) bool { return r.Item == item })
 	if at < 0 {
@@ -42,8 +43,8 @@ func UrgentSubmissions(v admin.EditorView) (out []admin.ItemSubmissionsRow) {
 	return out
 }
 
-// BuildUrgentSubmissionCards returns the cards above the agenda that remind a late submitter or open a submission that
-// awaits approval.
+// BuildUrgentSubmissionCards returns the cards shown above the agenda. Each card either lets the user remind a person
+// whose documents are overdue, or opens a submitted document that awaits approval.
 func (d *Section) BuildUrgentSubmissionCards() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, r := range UrgentSubmissions(d.meeting.View) {
@@ -59,7 +60,8 @@ func (d *Section) BuildUrgentSubmissionCards() []fyne.CanvasObject {
 	return out
 }
 
-// remindButton returns a button that reminds the person asked for documents, with the time of the last reminder.
+// remindButton returns a button that sends a reminder to the person who was asked to prepare documents. It also shows
+// when the last reminder was sent.
 func (d *Section) remindButton(r admin.ItemSubmissionsRow) fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewButton(i18n.T("approving.remind"), widget.Outlined, func() { d.meeting.ShowCommandResult(d.services.MeetingAdmin.RemindSubmitter(d.meeting.ID, r.Item)) }).WithIcon(icons.Bell)}
 	if !r.RemindedAt.IsZero() {
@@ -127,8 +129,8 @@ func (d *Section) openReturnSubmissionForm(item meeting.ItemID, submission desks
 	f.Open(i18n.T("approving.return"), i18n.T("approving.return"), comment.Field)
 }
 
-// openDocumentRequestForm asks who prepares an item's documents and by when. The defaults are the presenter and the
-// meeting's document deadline.
+// openDocumentRequestForm opens a form that asks who must prepare an agenda item's documents, and by when. By default,
+// the person is the item's presenter and the date is the meeting's deadline for documents.
 func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 	r := d.submissionsOf(i.ID)
 	from, due := r.Submitter, dueDayText(r.DueDate)

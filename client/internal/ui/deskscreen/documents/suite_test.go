@@ -12,7 +12,7 @@ import (
 
 type harness = desktest.Harness[*Section]
 
-// suite shows the section on a page of its own, in place of the editor.
+// suite shows the documents Section alone on a page, without the meeting editor that normally contains it.
 var suite = desktest.Suite[*Section](func(f *desktest.Fake) (*Section, *pane.Host) {
 	m := meetingedit.New(pane.NewHost(f, nil), "m", f.MeetingEditorView)
 	m.SelectedItemID = "i1"

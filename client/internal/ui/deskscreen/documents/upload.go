@@ -16,8 +16,8 @@ import (
 	"phonghop/shared/domain/roster"
 )
 
-// replaceDocument uploads a file as a new version. Undo makes the previous version the latest again, so a version that
-// someone may have seen is never deleted.
+// replaceDocument uploads a file as a new version of a document. Undo makes the previous version current again. Undo
+// does not delete the uploaded version, because someone may already have seen it.
 func (d *Section) replaceDocument(item meeting.ItemID, doc agenda.DocumentRow, f admin.File) {
 	d.meeting.RecordUndoStep(*d.startNewVersionUpload(item, doc.ID, i18n.T("desk.did_replace", doc.Title), func() string { return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, item, doc.ID, f) }))
 	d.meeting.ShowCommandResult(nil)
@@ -109,8 +109,8 @@ func (d *Section) startNewDocumentUpload(item meeting.ItemID, f admin.File) *mee
 	}}
 }
 
-// undoOrRedoAllSteps runs the undo or redo function (selected by pickFunc) of every step, even after a refusal, and
-// returns the first error.
+// undoOrRedoAllSteps undoes or redoes several steps. pickFunc selects either the undo or the redo function of a step.
+// All steps are run even if one fails, and the first error is returned.
 func undoOrRedoAllSteps(steps []*meetingedit.UndoStep, pickFunc func(*meetingedit.UndoStep) func() error) error {
 	var first error
 	for _, s := range steps {

@@ -16,7 +16,8 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// isDropIndicatorVisible checks the colour too, because the indicator is made transparent rather than hidden.
+// isDropIndicatorVisible reports whether the line that marks the drop position is visible. It also checks the line's
+// colour, because the list hides the line by making it transparent.
 func isDropIndicatorVisible(l *sortable.List) bool {
 	return dropIndicator(l).Visible() && dropIndicator(l).FillColor != color.Transparent
 }

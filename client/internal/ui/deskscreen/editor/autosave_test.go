@@ -40,7 +40,8 @@ func TestFieldsAutosave(t *testing.T) {
 	})
 }
 
-// Each secretary sees the other's changes, and neither loses input.
+// Two secretaries edit one agenda item at the same time. Each sees the other's changes, and neither loses what they
+// typed.
 func TestConcurrentItemEdits(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editItem(b.Fake.View.Items[0])

@@ -23,7 +23,8 @@ func TestBuiltInFileBrowser(t *testing.T) {
 		b.TapCard("4. Tờ trình về dự toán ngân sách năm 2027.pdf")
 		b.PressButton(i18n.N("desk.files_send", 2))
 		b.AssertCalls("attach 1. Tờ trình về dự toán ngân sách năm 2027.pdf to i4", "attach 4. Tờ trình về dự toán ngân sách năm 2027.pdf to i4")
-		// The chooser reopens in the last folder. An unreadable folder shows an error, and navigation still works.
+		// The file chooser reopens in the folder that was used last. If a folder cannot be read, the chooser shows an
+		// error, and the user can still go to other folders.
 		b.PressButton(i18n.T("desk.add_documents"))
 		synctest.Wait()
 		b.PressButton("USB")

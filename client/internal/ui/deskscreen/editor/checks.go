@@ -17,8 +17,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// openPageToFixPublishCheck opens the page on which the user can fix a failed pre-publication check. The screen always
-// changes visibly.
+// openPageToFixPublishCheck opens the page on which the user can fix a problem found by the checks before publishing.
+// It always makes a visible change, so that the user sees a response to the tap.
 func (ed *Editor) openPageToFixPublishCheck(c admin.PublishProblem) {
 	switch {
 	case c.MessageKey == "desk.lacking_audience" && len(c.Items) > 0:
@@ -40,8 +40,8 @@ func (ed *Editor) openPageToFixPublishCheck(c admin.PublishProblem) {
 	}
 }
 
-// nextItemAfterSelection returns the first of the given items that comes after the selected item, wrapping around at
-// the end. Repeated taps therefore visit all of them.
+// nextItemAfterSelection returns the first of the given agenda items that comes after the selected item, wrapping
+// around at the end. When the user taps a failed check repeatedly, each affected item is thus selected in turn.
 func (ed *Editor) nextItemAfterSelection(items []meeting.ItemID) meeting.ItemID {
 	place := func(id meeting.ItemID) int {
 		return slices.IndexFunc(ed.Meeting.View.Items, func(i agenda.ItemRow) bool { return i.ID == id })
@@ -55,8 +55,8 @@ func (ed *Editor) nextItemAfterSelection(items []meeting.ItemID) meeting.ItemID 
 	return items[0]
 }
 
-// revealItem closes the pages over the editor, selects an item and focuses its add-files button. The focus gives visible
-// feedback on a wide screen, where the item may already be shown.
+// revealItem closes the pages that cover the editor, selects an agenda item and focuses the item's add-files button. On
+// a wide screen the item may already be visible, and the moved focus is then the only visible response.
 func (ed *Editor) revealItem(id meeting.ItemID) {
 	h := ed.host
 	for ed.isCoveredByPage() && h.Stack.Back() {
@@ -94,7 +94,8 @@ func (ed *Editor) choosePresenter(id meeting.ItemID) {
 	h.Stack.Push(p.Page(i18n.T("desk.item_presenter"), h.Back, cancel, i18n.T("desk.nobody_yet")))
 }
 
-// buildPublishCheckCards lists what is missing before the meeting can be published. A card opens the place to fix it.
+// buildPublishCheckCards returns one card for each problem to fix before the meeting is published. Tapping a card opens
+// the page where the user can fix that problem.
 func (ed *Editor) buildPublishCheckCards(list []admin.PublishProblem) []fyne.CanvasObject {
 	if len(list) == 0 {
 		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: i18n.T("desk.complete"), Compact: true}, nil)}

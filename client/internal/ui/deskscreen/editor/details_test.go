@@ -13,7 +13,7 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// Deleting a draft requires a reason, which can be a suggested one.
+// To delete a draft meeting, the user must give a reason. The user may pick one of the suggested reasons.
 func TestDiscardAndRestoreDraft(t *testing.T) {
 	view := desktest.DraftMeetingView()
 	view.CanDiscard = true

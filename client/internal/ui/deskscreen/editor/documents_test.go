@@ -84,7 +84,8 @@ func TestRetryUpload(t *testing.T) {
 	})
 }
 
-// The row is updated in place, so its button can be pressed during the upload.
+// An upload's progress row is updated in place and not rebuilt. Rebuilding would lose a press on the row's button
+// during the upload.
 func TestUploadProgressReusesRow(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
@@ -122,8 +123,8 @@ func TestDropFiles(t *testing.T) {
 	})
 }
 
-// After the meeting has closed, signed scans and notices can still be added and removed. Earlier documents cannot be
-// removed.
+// After the meeting has closed, the user can still add and remove signed scans and notices. Documents that were added
+// before the meeting closed cannot be removed.
 func TestAddDocumentsToClosedMeeting(t *testing.T) {
 	closed := desktest.DraftMeetingView()
 	closed.CanEdit, closed.Phase = false, meeting.Closed

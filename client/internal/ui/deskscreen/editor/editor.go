@@ -155,8 +155,8 @@ func (ed *Editor) buildTopBar() fyne.CanvasObject {
 	return widget.NewTopBar(i18n.T("common.back"), ed.options.OnLeave, v.Title, trailing...)
 }
 
-// buildFooter builds the status banners and the undo notice. They are at the bottom so that they do not shift a
-// control that is about to be pressed.
+// buildFooter builds the status banners and the undo notice. They are placed at the bottom, because at the top they
+// would push the content down just as the user is about to press a button.
 func (ed *Editor) buildFooter() fyne.CanvasObject {
 	objects := deskui.ConnectionBanners(ed.Meeting.View.Status)
 	add := func(b fyne.CanvasObject) { objects = append(objects, b) }
@@ -243,8 +243,8 @@ func (ed *Editor) Redo() {
 	}
 }
 
-// isCoveredByPage reports whether another page hides the editor. The selected item's own page on a narrow screen does
-// not count.
+// isCoveredByPage reports whether another page hides the editor. On a narrow screen, the selected agenda item is shown
+// on a separate page; that page is treated as part of the editor.
 func (ed *Editor) isCoveredByPage() bool {
 	own := ed.options.PageStackDepth
 	if !ed.isWide() {

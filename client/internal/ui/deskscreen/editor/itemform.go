@@ -29,11 +29,11 @@ type itemFields struct {
 	presenterCard        *widget.Card
 	audience             []meeting.PersonID
 	audienceCard         *widget.Card
-	// parent is the parent item if that item is restricted, or nil. widerThanParentOption lets more people see this
-	// item than its parent.
+	// parent is the parent agenda item if only some people may see it; otherwise parent is nil. widerThanParentOption
+	// is the control that makes this item visible to people who may not see the parent.
 	parent                *agenda.ItemRow
 	widerThanParentOption *form.OptionGroup
-	// edit holds the values last loaded into the fields or saved.
+	// edit remembers the values that were last loaded into the form's fields or saved from them.
 	edit meetingedit.FormEdit[admin.ItemForm]
 }
 
@@ -78,7 +78,7 @@ func minutesText(minutes int) string {
 	return strconv.Itoa(minutes)
 }
 
-// onSelectionChanged handles a change made with a non-text control.
+// onSelectionChanged is called when the user changes a form control other than a text field.
 func (x *itemFields) onSelectionChanged() {
 	x.updateCards()
 	x.form.ScheduleAutosave()
@@ -91,7 +91,7 @@ func validateMinutes(s string) string {
 	return ""
 }
 
-// updateCards shows the selected presenter and audience.
+// updateCards updates the form's cards that show who presents the agenda item and who may see it.
 func (x *itemFields) updateCards() {
 	name := i18n.T("desk.no_reporter")
 	sub := ""
@@ -107,7 +107,8 @@ func (x *itemFields) updateCards() {
 }
 
 func (x *itemFields) objects() []fyne.CanvasObject {
-	// The audience comes before the less important fields, so that it is visible without scrolling.
+	// Put the choice of who may see the item before the less important fields, so that the choice is visible without
+	// scrolling.
 	who := []fyne.CanvasObject{x.restrictedOption.Object(i18n.T("desk.who_sees")), x.audienceCard,
 		widget.NewText(i18n.T("desk.guests_help")+" "+i18n.T("desk.restrict_help"), widget.StyleSecondary)}
 	if x.parent != nil {
@@ -185,7 +186,8 @@ func (ed *Editor) addItem() {
 	ed.openNewItem(admin.ItemForm{Kind: meeting.ItemDiscussion}, i18n.T("desk.add_item"))
 }
 
-// addSubItem opens the form for a new sub-item, prefilled with the audience of its parent.
+// addSubItem opens the form for a new sub-item. The list of people who may see the sub-item is prefilled from the
+// parent item.
 func (ed *Editor) addSubItem(parent agenda.ItemRow) {
 	ed.openNewItem(admin.ItemForm{Kind: parent.Kind, Parent: parent.ID, Unit: parent.Unit, Reporter: parent.ReporterID, Restricted: parent.Restricted,
 		Audience: parent.Audience}, i18n.T("desk.add_sub_item_to", parent.Number))
@@ -253,7 +255,8 @@ func runUntilRefused(commands ...func() error) error {
 	return nil
 }
 
-// setItem sends commands for the parts of an item that differ between current and want.
+// setItem changes an agenda item from the current values to the wanted values. It sends commands only for the fields
+// that differ.
 func (ed *Editor) setItem(id meeting.ItemID, current, want admin.ItemForm) error {
 	svc := ed.services.MeetingAdmin
 	brief, audience := current, current

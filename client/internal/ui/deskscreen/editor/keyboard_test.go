@@ -12,7 +12,8 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// The focus is restored even if the page below was rebuilt meanwhile.
+// When a page closes, the keyboard focus returns to its previous place on the page below, even if that page was rebuilt
+// in the meantime.
 func TestFocusIsRestoredAfterClosingPage(t *testing.T) {
 	uitest.RequireDesktop(t)
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {

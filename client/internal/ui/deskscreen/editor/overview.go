@@ -72,7 +72,8 @@ func (ed *Editor) buildOverview() fyne.CanvasObject {
 	return widget.Column(theme.Gap, objects...)
 }
 
-// documentDeadlineLine shows the deadline for documents, with a warning if the days off of that year are unknown.
+// documentDeadlineLine shows the deadline for documents. It adds a warning if the holidays of the deadline's year are
+// not known yet, because the date may then be wrong.
 func documentDeadlineLine(v admin.EditorView) fyne.CanvasObject {
 	text := i18n.T("desk.due", i18n.FormatShortDate(v.DocumentDeadline), v.DeadlineWorkingDays)
 	if v.DocumentDeadlinePassed {

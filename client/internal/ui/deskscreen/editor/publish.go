@@ -61,8 +61,8 @@ func audiencesOfItems(v admin.EditorView) [][]meeting.PersonID {
 	return out
 }
 
-// audienceText describes who receives an item. "All" never includes guests, who receive only the items they are
-// invited to.
+// audienceText describes who receives an agenda item. The text "All" means all participants except guests. A guest
+// receives only the items to which the guest is invited.
 func audienceText(i agenda.ItemRow) string {
 	switch {
 	case i.Restricted:
@@ -105,7 +105,7 @@ func (ed *Editor) invitedItemNumbers(person meeting.PersonID) []string {
 	return out
 }
 
-// openGuestInvitations lists the items so that guests can be invited to one of them.
+// openGuestInvitations lists the agenda items. The user picks an item and then invites guests to it.
 func (ed *Editor) openGuestInvitations() {
 	if len(ed.Meeting.View.Items) == 1 {
 		ed.chooseAudience(ed.Meeting.View.Items[0].ID)

@@ -13,7 +13,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// "All" does not include guests, so the preview lists what each guest receives.
+// An agenda item that goes to "All" participants does not go to guests. The preview before publishing therefore lists
+// separately which items each guest receives.
 func TestPublishPreviewListsGuestAccess(t *testing.T) {
 	view := desktest.ReadyToPublishView()
 	suite.Run(t, view, func(b harness) {
@@ -78,8 +79,8 @@ func TestPublishChecksOpenPageToFixThem(t *testing.T) {
 	})
 }
 
-// A tap on a failed pre-publication check always changes the screen: also if the affected item is already shown, and
-// also on the publish page.
+// Tapping a problem found by the checks before publishing always changes the screen. This is true even if the affected
+// agenda item is already shown, or if the tap is on the publish page.
 func TestTapOnEveryPublishCheckHasVisibleEffect(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard(i18n.N("desk.lacking_reporter", 4))

@@ -15,8 +15,8 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-// taskReview adds an agenda item that reviews the tasks from earlier conclusions. It is hidden if the room has no open
-// tasks.
+// taskReview is the control that adds an agenda item for reviewing the tasks assigned in earlier meetings' conclusions.
+// The control is hidden if the room has no open tasks.
 type taskReview struct {
 	editor         *Editor
 	statsFetched   bool   // the tasks were fetched during the current connection
@@ -25,7 +25,8 @@ type taskReview struct {
 	requestPending bool // the list is being fetched
 }
 
-// fetchIfNeeded fetches the number of open tasks, once per connection and meeting kind.
+// fetchIfNeeded fetches the number of open tasks. It fetches again only after a reconnection or when the kind of the
+// meeting changes.
 func (r *taskReview) fetchIfNeeded() {
 	h, v := r.editor.host, r.editor.Meeting.View
 	live, kind := v.Status.ConnState == session.Live, v.Form.Kind
@@ -53,7 +54,7 @@ func (r *taskReview) isAvailable() bool {
 	return v.Exists && v.CanEdit && v.Phase != meeting.Closed
 }
 
-// isOnAgenda reports whether the agenda has the review item.
+// isOnAgenda reports whether the agenda already has the item that reviews open tasks.
 func (r *taskReview) isOnAgenda() bool {
 	return slices.ContainsFunc(r.editor.Meeting.View.Items, func(i agenda.ItemRow) bool { return i.Title == task.TaskReviewItemTitle })
 }

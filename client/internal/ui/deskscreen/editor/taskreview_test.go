@@ -16,7 +16,8 @@ func offerTaskReview(b harness) {
 	b.Host.Refresh()
 }
 
-// The first tap adds the open tasks and the next updates their list. Taps during a request are ignored.
+// The first tap on the button adds an agenda item that lists the open tasks. The next tap updates that list. Taps are
+// ignored while a request to the server is in progress.
 func TestAddTaskReviewToAgenda(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		label := i18n.N("desk.review", 7)

@@ -89,7 +89,7 @@ func TestNothingToUndo(t *testing.T) {
 	})
 }
 
-// The footer shows the last step with an undo button for a limited time.
+// After an edit, the footer shows a description of the edit and an undo button for a limited time.
 func TestFooterOffersUndo(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.moveItemOneStep("i2", sortable.Up)
@@ -121,7 +121,8 @@ func TestUndoKeepsRemoteChanges(t *testing.T) {
 	})
 }
 
-// Undo also preserves changes made by others between two edits that form one step.
+// Two edits by the user can be merged into one undo step. If another user makes a change between the two edits, undoing
+// the step keeps that change.
 func TestUndoKeepsRemoteChangesWithinStep(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editItem(b.Fake.View.Items[0])

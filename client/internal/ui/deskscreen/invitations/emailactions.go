@@ -34,7 +34,7 @@ func (inv *Pages) withdraw() {
 		func() { inv.send(protocol.SendInvitations{Withdraw: true}) })
 }
 
-// copyText copies the chat version of the invitation to the clipboard.
+// copyText copies the invitation to the clipboard, as text for pasting into a chat app.
 func (inv *Pages) copyText() {
 	fyne.CurrentApp().Clipboard().SetContent(inv.emails.Text)
 	inv.setNotice(i18n.T("desk.copied"))
@@ -114,8 +114,8 @@ func isMailServerError(code string) bool {
 	return slices.Contains([]string{protocol.MailNoServer, protocol.MailSignInFailed, protocol.MailSenderRejected, protocol.MailCertificateUntrusted}, code)
 }
 
-// editContact fetches a person's current contact details and then opens the form for them. The list itself may show
-// the outdated address of an earlier e-mail.
+// editContact fetches a person's current contact details and then opens the form that edits them. It does not use the
+// address in the invitee list, because that may be the outdated address to which an earlier e-mail was sent.
 func (inv *Pages) editContact(invitee protocol.Invitee) {
 	inv.editSeq++
 	seq := inv.editSeq

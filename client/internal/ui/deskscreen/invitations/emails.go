@@ -18,7 +18,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Intervals for polling queued e-mails: while their list is open, and while only the editor is open.
+// These intervals set how often the status of queued e-mails is fetched. One applies while the e-mail list is open, and
+// the other while only the meeting editor is open.
 const (
 	pollInterval           = 2 * time.Second
 	BackgroundPollInterval = 30 * time.Second
@@ -37,7 +38,8 @@ func (inv *Pages) ReloadEmailsIfChanged() {
 	}
 }
 
-// updateStatus updates the status with call, which either fetches or sends the invitations.
+// updateStatus makes a server request and stores the e-mail delivery status from the response. The call argument makes
+// the request; it either fetches the status or sends the invitations.
 func (inv *Pages) updateStatus(call func(meetingID string, done func(protocol.Invitations, error))) {
 	h := inv.host
 	inv.requestSeq++
@@ -58,7 +60,8 @@ func (inv *Pages) updateStatus(call func(meetingID string, done func(protocol.In
 	})
 }
 
-// schedulePoll schedules another request while the editor is open and e-mails are queued.
+// schedulePoll schedules the next request for the e-mail delivery status. Polling continues only while the editor is
+// open and some e-mails are still queued.
 func (inv *Pages) schedulePoll(seq int) {
 	if inv.countEmails("waiting") == 0 {
 		return
@@ -120,7 +123,8 @@ func (inv *Pages) emailSummary() string {
 	return i18n.JoinWithDots(parts...)
 }
 
-// EmailCard returns the overview card that opens the e-mail page, or nil without a mail server.
+// EmailCard returns the card in the meeting overview that opens the list of invitation e-mails. It returns nil if no
+// mail server is configured.
 func (inv *Pages) EmailCard() []fyne.CanvasObject {
 	if !inv.emails.Mail {
 		return nil
@@ -209,7 +213,8 @@ func (inv *Pages) secondaryButtons() []fyne.CanvasObject {
 	return []fyne.CanvasObject{widget.Divider(), widget.Flow(theme.Gap, buttons...)}
 }
 
-// mailServerError returns the error code of the office's mail server, or "". All queued e-mails share this code.
+// mailServerError returns the error code if the office's mail server is failing, or "" otherwise. Such a failure gives
+// every queued e-mail the same error code.
 func (inv *Pages) mailServerError() string {
 	for _, p := range inv.emails.People {
 		if p.State == protocol.EmailQueued && isMailServerError(p.Code) {
@@ -219,7 +224,8 @@ func (inv *Pages) mailServerError() string {
 	return ""
 }
 
-// emailRow builds the card of one person. It omits mailError, which the page already shows once.
+// emailRow builds the card that shows the status of one person's invitation e-mail. The card does not repeat mailError,
+// the mail server's error, because the page already shows that error once.
 func (inv *Pages) emailRow(invitee protocol.Invitee, icon icons.Name, mailError string) fyne.CanvasObject {
 	why := deliveryDetails(invitee)
 	if invitee.State == protocol.EmailQueued && invitee.Code == mailError {

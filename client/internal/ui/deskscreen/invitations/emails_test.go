@@ -50,7 +50,7 @@ func TestResendWithdrawAndPhoneList(t *testing.T) {
 	})
 }
 
-// The page must not claim that the e-mails were sent.
+// While the mail server is unreachable, the page reports the outage once and must not say that the e-mails were sent.
 func TestMailServerOutageIsReportedOnce(t *testing.T) {
 	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
 		showMailServerDown(b)
@@ -66,8 +66,8 @@ func TestMailServerOutageIsReportedOnce(t *testing.T) {
 	})
 }
 
-// If an address was corrected after sending, the form shows the new one. It does not open if the contacts cannot be
-// loaded.
+// If a person's e-mail address was corrected after the invitation was sent, the contact form shows the corrected
+// address. The form does not open if the contact details cannot be loaded.
 func TestContactFormShowsCurrentAddress(t *testing.T) {
 	suite.Run(t, desktest.ViewWithInvitationReplies(), func(b harness) {
 		b.Fake.ContactsByPerson = map[meeting.PersonID]roster.Contact{"ha": {Mail: "ha.le@hailam.gov.vn", Phone: "0912345678"}}

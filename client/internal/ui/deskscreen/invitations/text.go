@@ -41,8 +41,9 @@ func (inv *Pages) OpenInvitationText() {
 	}, p.build)
 }
 
-// invitationFingerprint changes when the invitation must be fetched again. It includes the connection status, because
-// the server's text lacks this device's changes until they are acknowledged.
+// invitationFingerprint returns a string that changes whenever the invitation text must be fetched again. The string
+// includes the connection status. The server's text lacks this device's edits until the server acknowledges them, so
+// the text must be fetched again at that point.
 func invitationFingerprint(v admin.EditorView) string {
 	parts := []any{v.Status.ConnState, v.Status.PendingCommands, v.Form}
 	for _, p := range v.People {
@@ -85,7 +86,7 @@ func plainText(t protocol.ReportText) string {
 	return strings.Join(lines, "\n")
 }
 
-// startsSection holds the passage styles that begin a section.
+// startsSection is the set of paragraph styles that begin a new section of the invitation text.
 var startsSection = map[string]bool{"title": true, "heading": true, "signed": true, "recipients": true}
 
 func (p *textPage) notify(message string) {

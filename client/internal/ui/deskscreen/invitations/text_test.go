@@ -11,7 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// serverInvitation is the fake server's invitation, in which the secretary changed the place and deleted the chair.
+// serverInvitation is the invitation text that the fake server returns. In this text, the secretary has changed the
+// meeting place and deleted the line that names the chair.
 const serverInvitation = `ỦY BAN NHÂN DÂN
 THÀNH PHỐ HẢI LAM
 Số: 12/GM-UBND

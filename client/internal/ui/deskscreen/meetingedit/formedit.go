@@ -6,15 +6,17 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// FormEdit tracks the changes made in an autosaving form; they are undone as one step. Undo reverts only the fields
-// that still hold this user's values, so later changes by others are preserved.
+// FormEdit tracks the changes that the user makes in an autosaving form. All of these changes form one undo step. Undo
+// reverts only the fields that still contain this user's values, so it keeps later changes by other users.
 type FormEdit[F any] struct {
 	Session *Session
-	// Current returns the stored value, or false if it was removed. Set sends the differences.
+	// Current returns the stored value that the form edits, or false if that value was removed. Set saves a new value
+	// by sending commands for the fields that changed.
 	Current func() (F, bool)
 	Set     func(now, want F) error
-	// Merge copies into now the fields that differ between from and to. If ifUnchanged is true, it copies a field only
-	// if now still has from's value. Equal compares two values.
+	// Merge takes three values: now (the current value), from (before an edit) and to (after the edit). It returns now
+	// with the edited fields copied in. If ifUnchanged is true, it skips each field in which now differs from the value
+	// before the edit. Equal compares two values.
 	Merge func(now, from, to F, ifUnchanged bool) F
 	Equal func(a, b F) bool
 	// Describe returns the description of the undo step.

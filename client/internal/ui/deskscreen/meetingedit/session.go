@@ -1,5 +1,6 @@
-// Package meetingedit holds the state that all pages of one meeting's editor share: the view model, the selected item,
-// the last refusal and the undo history (Session). FormEdit turns the changes in an autosaving form into one undo step.
+// Package meetingedit holds the state that all pages of one meeting's editor share. Session contains the view model,
+// the selected agenda item, the error of the last refused command, and the undo history. FormEdit turns the changes in
+// an autosaving form into one undo step.
 package meetingedit
 
 import (
@@ -17,18 +18,20 @@ import (
 type Session struct {
 	Host *pane.Host
 	ID   string
-	// View is the meeting as of the last Reload.
+	// View is the meeting's data as read by the last call of Reload.
 	View           admin.EditorView
 	SelectedItemID meeting.ItemID
 	RefusalCode    string // error code of the last command that has no form of its own
 	Notice         string // message about the last file drop
 	History        UndoHistory
-	// Inactive is set after the user has left the meeting, and while another meeting is open on top of it.
+	// Inactive is true after the user has left this meeting's editor, and also while the editor of another meeting is
+	// open on top of it.
 	Inactive bool
 	loadView func(meetingID string) admin.EditorView
 }
 
-// New creates the session of a meeting whose view is returned by load. Call Reload before using View.
+// New creates the editing session of a meeting. The load function must return the meeting's current view model. Call
+// Reload before using View.
 func New(host *pane.Host, id string, load func(meetingID string) admin.EditorView) *Session {
 	return &Session{Host: host, ID: id, loadView: load}
 }
@@ -80,8 +83,8 @@ func (m *Session) Participant(id meeting.PersonID) (admin.ParticipantRow, bool) 
 	return m.View.People[at], true
 }
 
-// PresenterOrAudienceCandidates returns the participants who can present an item or be in its audience. If onlyGuests
-// is set, it returns only guests.
+// PresenterOrAudienceCandidates returns the participants who can be chosen to present an agenda item or be given access
+// to it. If onlyGuests is true, it returns only guests.
 func (m *Session) PresenterOrAudienceCandidates(onlyGuests bool) []device.PersonRow {
 	var out []device.PersonRow
 	for _, p := range m.View.People {

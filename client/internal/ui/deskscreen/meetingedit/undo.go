@@ -20,7 +20,8 @@ type UndoStep struct {
 // UndoHistory holds the steps of one meeting, oldest first.
 type UndoHistory struct {
 	undoStack, redoStack []*UndoStep
-	// Notice is the text in the editor's footer. noticeSeq stops an old timer from clearing a newer notice.
+	// Notice is the text shown in the editor's footer. A timer clears it. noticeSeq numbers the notices, so that the
+	// timer of an old notice does not clear a newer one.
 	Notice    string
 	noticeSeq int
 }
@@ -51,13 +52,14 @@ func (m *Session) ShowUndoNotice(message string) {
 	})
 }
 
-// CanUndo reports whether the history has a step, even an irreversible one.
+// CanUndo reports whether the undo history has any step. It returns true even if the last step cannot be reverted.
 func (h *UndoHistory) CanUndo() bool { return len(h.undoStack) > 0 }
 
 // CanRedo reports whether a step has been undone and can be repeated.
 func (h *UndoHistory) CanRedo() bool { return len(h.redoStack) > 0 }
 
-// Undo reverts the last step, or shows a notice if it is irreversible. A step whose undo is refused is dropped.
+// Undo reverts the last step. If that step cannot be reverted, Undo shows a notice instead. If the command that reverts
+// the step is refused, the step is removed from the history.
 func (m *Session) Undo() {
 	h := &m.History
 	n := len(h.undoStack)

@@ -20,8 +20,9 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// OpenCopyMeetingForm opens the form for a copy of a meeting, prefilled with its details and the likely date of its
-// next occurrence. If sourceIsOpen is set, the source is open in an editor and must stay loaded after the form closes.
+// OpenCopyMeetingForm opens the form that creates a copy of the source meeting. The form is prefilled with the source's
+// details and the likely date of the next meeting. sourceIsOpen means that an editor is showing the source meeting,
+// which must then stay loaded after the form closes.
 func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool) {
 	mf.services.Device.OpenMeeting(source.ID)
 	m := admin.MeetingForm{Kind: source.Kind, Place: source.Place, FormOfAddress: mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress}
@@ -72,7 +73,8 @@ func newCopySummary(mf *Forms, sourceID string) *copySummary {
 	return &copySummary{forms: mf, sourceID: sourceID, copyDocuments: form.NewOptionGroup(true, []string{""}), component: pane.NewComponent()}
 }
 
-// refresh reports whether the meeting can be copied now and whether the summary was rebuilt.
+// refresh updates the summary of what will be copied. It reports whether the meeting can be copied now and whether the
+// summary was rebuilt.
 func (x *copySummary) refresh() (ready, rebuilt bool) {
 	n, ok := x.forms.services.MeetingAdmin.PreviewCopy(x.sourceID)
 	gone := x.forms.services.MeetingAdmin.MeetingEditorView(x.sourceID).UnavailableCode
@@ -103,9 +105,9 @@ var (
 	weekPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(?i)(tuần\s+)(\d{1,2})`) })
 )
 
-// guessNextTitleAndStart guesses the title and start of the next meeting in a series. If the title names the meeting's
-// month, it advances by months and keeps the weekday; otherwise it advances by weeks. The result is after both starts
-// and now. If starts is zero, nothing changes.
+// guessNextTitleAndStart guesses the title and start time of the next meeting in a series. If the title mentions the
+// meeting's month, the series is taken as monthly, on a fixed weekday; otherwise it is weekly. The new start is later
+// than both the old start and the current time. If the old start is zero, the inputs are returned unchanged.
 func guessNextTitleAndStart(title string, starts, now time.Time) (string, time.Time) {
 	if starts.IsZero() {
 		return title, starts
@@ -148,8 +150,8 @@ func guessNextTitleAndStart(title string, starts, now time.Time) (string, time.T
 	return title, next
 }
 
-// addWeeksInMonth adds weeks to first, a date in the first week of a month. If the result would fall into the next
-// month, it returns the month's last such weekday.
+// addWeeksInMonth adds a number of weeks to a date in the first week of a month. If the result would fall into the next
+// month, it returns the last day of the original month that has the date's weekday.
 func addWeeksInMonth(first time.Time, weeks int) time.Time {
 	for ; weeks > 0; weeks-- {
 		if later := first.AddDate(0, 0, 7*weeks); later.Month() == first.Month() {

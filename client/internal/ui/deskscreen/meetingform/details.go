@@ -19,7 +19,7 @@ type DetailsForms struct {
 	meeting *meetingedit.Session
 }
 
-// Details returns the forms of an open meeting.
+// Details returns the forms that edit the details of a meeting that is open in the editor.
 func (mf *Forms) Details(m *meetingedit.Session) *DetailsForms {
 	return &DetailsForms{forms: mf, meeting: m}
 }
@@ -55,7 +55,7 @@ func mergeMeeting(current, from, to admin.MeetingForm, ifUnchanged bool) admin.M
 	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
 	form.MergeField(&current.Place, from.Place, to.Place, ifUnchanged)
 	form.MergeField(&current.FormOfAddress, from.FormOfAddress, to.FormOfAddress, ifUnchanged)
-	// Start and end are merged as one value.
+	// Treat the start and end times as one field. If the edit changed either time, both times are copied together.
 	times := !from.Starts.Equal(to.Starts) || !from.Ends.Equal(to.Ends)
 	if times && (!ifUnchanged || current.Starts.Equal(from.Starts) && current.Ends.Equal(from.Ends)) {
 		current.Starts, current.Ends = to.Starts, to.Ends

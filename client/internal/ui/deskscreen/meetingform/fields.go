@@ -28,8 +28,8 @@ type meetingFields struct {
 	formOfAddress       *form.OptionGroup
 }
 
-// newMeetingFields creates the fields. draftID is the key for saving unsent input: the ID of the meeting, or of the
-// meeting being copied.
+// newMeetingFields creates the fields of the meeting form. draftID is the key under which unsent input is saved on the
+// device. It is the ID of the meeting being edited or copied.
 func newMeetingFields(mf *Forms, draftID string, m admin.MeetingForm) *meetingFields {
 	f := form.New(mf.host, "meeting", draftID)
 	x := &meetingFields{form: f,
@@ -68,8 +68,9 @@ func (x *meetingFields) readFormValues() (admin.MeetingForm, bool) {
 	return m, true
 }
 
-// parseTimeRange combines four texts, each valid or empty, into a start and an end. lastDay defaults to firstDay. On
-// error, field names the invalid field and message describes the error.
+// parseTimeRange combines two date texts and two time-of-day texts into a start and an end. Each text must be valid or
+// empty. An empty lastDay defaults to firstDay. On error, the field result identifies the invalid input and message
+// describes the error.
 func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string) (from, to time.Time, field, message string) {
 	first, dated := form.ParseDate(firstDay, now)
 	start, timed := form.ParseTimeOfDay(fromClock)
@@ -99,8 +100,8 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 	return from, to, "", ""
 }
 
-// readValidValues returns the values of the valid fields, and the values from base for the others. Inconsistent times
-// are reported only when the form is closed.
+// readValidValues returns the form's values. For each field with invalid input, it uses the value from base. It does
+// not report inconsistent start and end times; that happens only when the form is closed.
 func (x *meetingFields) readValidValues(base admin.MeetingForm) admin.MeetingForm {
 	m := admin.MeetingForm{Title: x.title.ValueOr(base.Title), Kind: x.kind.ValueOr(base.Kind), Place: x.place.ValueOr(base.Place), FormOfAddress: formsOfAddress[max(x.formOfAddress.SelectedIndex(), 0)],
 		Starts: base.Starts, Ends: base.Ends}

@@ -42,7 +42,8 @@ type Forms struct {
 	onCreated func(id string, lastErr error)
 }
 
-// New creates the forms. onCreated is called with each new meeting; lastErr is not nil if a copy is incomplete.
+// New creates the forms. They call onCreated with the ID of each new meeting. If a meeting was copied only in part,
+// onCreated also receives the error in lastErr.
 func New(host *pane.Host, services Services, onCreated func(id string, lastErr error)) *Forms {
 	return &Forms{host: host, services: services, onCreated: onCreated}
 }

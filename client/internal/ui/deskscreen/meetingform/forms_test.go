@@ -109,7 +109,8 @@ func visibleSuggestions(b harness) []string {
 	return out
 }
 
-// Suggestions can be tapped, appear only for the focused field and are not Tab stops.
+// A field's suggestions appear only while that field has the focus. The user can tap a suggestion, but the Tab key
+// skips the suggestions.
 func TestSuggestions(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.forms.OpenNewMeetingForm()
@@ -141,7 +142,8 @@ func TestSuggestions(t *testing.T) {
 	})
 }
 
-// Fields suggest only the room's entries. An empty list gives no suggestions.
+// Form fields suggest only values from the suggestion lists configured for the room. If a list is empty, its field
+// shows no suggestions.
 func TestFieldsSuggestRoomLists(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		if !slices.Equal(b.Fake.Roster.SuggestionEntries(roster.ListOfMeetingKinds), lists.Meetings()) {

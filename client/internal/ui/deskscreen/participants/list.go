@@ -225,7 +225,8 @@ func (pp *Pages) removeParticipants(people []meeting.PersonID) error {
 	return nil
 }
 
-// removeParticipant removes a person from the meeting. Undo also restores them to the audiences of items.
+// removeParticipant removes a person from the meeting. Undo adds the person again and also restores the person's access
+// to individual agenda items.
 func (pp *Pages) removeParticipant(p admin.ParticipantRow) error {
 	svc := pp.services.MeetingAdmin
 	var named []agenda.ItemRow

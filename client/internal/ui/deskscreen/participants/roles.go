@@ -22,8 +22,8 @@ func sameParticipant(a, b meeting.Participant) bool {
 		!slices.ContainsFunc(assignableRoles, func(f meeting.Role) bool { return a.HasRole(f) != b.HasRole(f) })
 }
 
-// mergeParticipant merges each role separately, because two secretaries may give one person different roles at the
-// same time.
+// mergeParticipant applies an edit to a participant's current data. It applies each role change separately, because two
+// secretaries may give one person different roles at the same time and both changes must be kept.
 func mergeParticipant(current, from, to meeting.Participant, ifUnchanged bool) meeting.Participant {
 	form.MergeField(&current.Member, from.Member, to.Member, ifUnchanged)
 	form.MergeField(&current.Chairman, from.Chairman, to.Chairman, ifUnchanged)
@@ -52,7 +52,8 @@ type participantFields struct {
 	edit           meetingedit.FormEdit[meeting.Participant]
 }
 
-// editParticipant opens the autosaving form for a participant's roles, with a button to remove them.
+// editParticipant opens the autosaving form for a participant's roles. The form has a button that removes the
+// participant from the meeting.
 func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 	h := pp.host
 	x := &participantFields{form: form.New(h, "part", pp.meeting.ID, string(p.Person)), roles: form.NewOptionGroup(true, roleLabels()), isMemberOption: form.NewOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}), standIn: pp.newStandInField(p)}
@@ -87,8 +88,8 @@ func (pp *Pages) editParticipant(p admin.ParticipantRow) {
 		x.roles.Object(i18n.T("desk.functions")), x.isMemberOption.Object(i18n.T("desk.roll")), widget.Column(4, form.Label(i18n.T("desk.stand_in")), x.standIn.card), widget.NewText(i18n.T("desk.functions_help"), widget.StyleSecondary), widget.Flow(theme.Gap, remove))...)
 }
 
-// buildUpdateFromRosterPanel offers to copy a person's current name and position from the roster. A meeting keeps its
-// own copy until the user asks for the update.
+// buildUpdateFromRosterPanel offers to update a participant's name and position from the room's roster. A meeting
+// stores a copy of these details, and the copy changes only when the user asks for this update.
 func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p admin.ParticipantRow) []fyne.CanvasObject {
 	now, ok := pp.services.RoomAdmin.People().Person(p.Person)
 	if !ok || now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit {
@@ -142,7 +143,7 @@ func (x *participantFields) applyRemoteChanges() {
 	}
 }
 
-// standInField selects the absent member for whom a person stands in.
+// standInField is the form field that selects which absent member this participant replaces at the meeting.
 type standInField struct {
 	pages             *Pages
 	person            meeting.PersonID

@@ -37,7 +37,8 @@ func TestUpdateParticipantNameFromRoster(t *testing.T) {
 	})
 }
 
-// Two secretaries give one person different roles at the same time. Undo reverts only the secretary's own change.
+// Two secretaries give one person different roles at the same time. When one secretary undoes their change, the role
+// given by the other secretary stays.
 func TestConcurrentRoleEdits(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editParticipant(b.Fake.View.People[1])
@@ -68,7 +69,7 @@ func TestRefusedRoleChangeKeepsFormOpen(t *testing.T) {
 	})
 }
 
-// The last secretary cannot be removed. The form shows the refusal.
+// A meeting's only secretary cannot be removed from the meeting. The form stays open and shows the error.
 func TestRefusedParticipantRemovalKeepsForm(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenParticipantList()

@@ -24,7 +24,8 @@ func InvitationReplySummary(v admin.InvitationResponsesView) string {
 	return i18n.T("answer.counts", v.AttendingCount, v.AbsentCount, v.StandInCount, v.UnansweredCount)
 }
 
-// replyDisplayOrder is the order of the reply groups: those that need the secretary's attention come first.
+// replyDisplayOrder is the order in which invitees are listed, grouped by their reply to the invitation. The groups
+// that need the secretary's attention come first.
 var replyDisplayOrder = []meeting.RSVPReply{"", meeting.StandsIn, meeting.Absent, meeting.Coming}
 
 func replyLabelAndIcon(r meeting.RSVPReply) (label string, icon icons.Name) {
@@ -147,8 +148,8 @@ func (pp *Pages) findReplyOfPerson(id meeting.PersonID) (admin.InviteeResponseRo
 	return rows[at], true
 }
 
-// openReplyOfPerson shows one person's reply and lets the secretary record a reply for them or create an account for
-// their stand-in.
+// openReplyOfPerson shows one person's reply to the invitation. The secretary can record a reply on that person's
+// behalf, or create an account for the stand-in who will replace the person.
 func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 	h := pp.host
 	h.Push(func() (any, bool) { row, ok := pp.findReplyOfPerson(id); return []any{row, pp.meeting.RefusalCode}, ok }, func() fyne.CanvasObject {

@@ -19,8 +19,8 @@ import (
 // minSearchLen is how many characters of a name the user must type before the search starts.
 const minSearchLen = 2
 
-// otherRoomPeopleSearch suggests people from the installation's other rooms while a new person's name is typed. A
-// tapped person is added with the details from their own room and keeps their PIN.
+// otherRoomPeopleSearch suggests people from other rooms on this server while the user types a new person's name.
+// Tapping a suggestion adds that person to this room, with the details and PIN that the person already has.
 type otherRoomPeopleSearch struct {
 	pages          *Pages
 	fields         *personFields
@@ -38,7 +38,8 @@ func (rp *Pages) suggestPeopleFromOtherRooms(x *personFields) {
 	}
 }
 
-// update searches for the current text, one request at a time, and shows the results.
+// update searches other rooms for the name typed so far and shows the results. At most one search request runs at a
+// time.
 func (d *otherRoomPeopleSearch) update() {
 	rp, typed := d.pages, strings.TrimSpace(d.fields.name.Field.Text())
 	writing := d.fields.form.FocusedInput == d.fields.name && len([]rune(typed)) >= minSearchLen
@@ -77,7 +78,8 @@ func (d *otherRoomPeopleSearch) buildPersonCards(people []protocol.DirectoryPers
 	return widget.Column(8, objects...)
 }
 
-// addPersonToRoster adds a person from another room, with the order and rights entered in the form.
+// addPersonToRoster adds a person from another room to this room's roster. The person's sort order and permissions are
+// taken from the form.
 func (d *otherRoomPeopleSearch) addPersonToRoster(p roster.Person) {
 	here := d.fields.readPerson(p.ID)
 	p.Order, p.Admin = here.Order, here.Admin

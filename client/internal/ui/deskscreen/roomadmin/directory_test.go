@@ -11,7 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// samplePeopleOfOtherRooms returns people of two other rooms. One of them is also in this room.
+// samplePeopleOfOtherRooms returns sample people from the rosters of two other rooms. One of the people is also on the
+// current room's roster.
 func samplePeopleOfOtherRooms() []protocol.DirectoryPerson {
 	return []protocol.DirectoryPerson{
 		{Person: roster.Person{ID: "lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Position: "Chủ tịch UBND xã", Order: 10}, Room: "UBND xã Hải Lâm"},

@@ -60,7 +60,8 @@ func validRows(rows []importRow) []importRow {
 	return slices.DeleteFunc(slices.Clone(rows), func(r importRow) bool { return r.errorKey != "" })
 }
 
-// countContactUpdates counts the rows of people who are already on the roster and only get contact details.
+// countContactUpdates returns the number of imported rows that describe people already on the roster. For such a row,
+// the import only updates the contact details.
 func countContactUpdates(rows []importRow) (n int) {
 	for _, r := range rows {
 		if r.person.ID != "" {
@@ -195,8 +196,8 @@ func (x *rosterImport) build() fyne.CanvasObject {
 	return pane.FormLayout(i18n.T("desk.paste_pins"), x.closePage, widget.Flow(theme.Gap, list, done), objects...)
 }
 
-// namesAndPINsAsText returns the list as tab-separated text. The space in each PIN stops spreadsheets from dropping
-// leading zeros.
+// namesAndPINsAsText returns the imported names and their PINs as tab-separated text. Each PIN contains a space, so
+// that a spreadsheet does not treat the PIN as a number and drop its leading zeros.
 func (x *rosterImport) namesAndPINsAsText() string {
 	var b strings.Builder
 	for _, p := range x.addedPeople() {

@@ -18,8 +18,8 @@ import (
 
 const sampleTable = "STT\tHọ và tên\tChức vụ\tĐơn vị\n1\tVũ Thị Mai\tTrưởng phòng\tSở Y tế\n2\tLê Thu Hà\tGiám đốc\tSở Tài chính\n\n3\tĐặng  Văn Ước\t\"Chuyên viên\nchính\"\t\n"
 
-// tableWithContacts has a new person, a known person with a new address, a known person without one, and an invalid
-// address.
+// tableWithContacts is a pasted table with four cases: a new person, a person on the roster with a new e-mail address,
+// a person on the roster without an address, and an invalid address.
 const tableWithContacts = "Họ và tên\tChức vụ\tĐơn vị\tThư điện tử\tĐiện thoại\nVũ Thị Mai\tTrưởng phòng\tSở Y tế\tmai.vu@hailam.gov.vn\t912 345 678\n" +
 	"Lê Thu Hà\tGiám đốc\tSở Tài chính\tha.le@hailam.gov.vn\t\nĐỗ Văn Hưng\tGiám đốc\tSở Xây dựng\nĐặng Văn Ước\tChuyên viên\t\tuoc@\n"
 
@@ -95,8 +95,8 @@ func FuzzParseTable(f *testing.F) {
 	})
 }
 
-// People are added one at a time. A refusal pauses the import, which can be resumed. The PINs are shown once and can
-// be copied.
+// The import adds people one at a time. If the server refuses a person, the import pauses and the user can resume it.
+// The new PINs are shown once and can be copied.
 func TestImportPeopleFromPastedTable(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenRoster()

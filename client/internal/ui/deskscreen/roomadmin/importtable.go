@@ -28,7 +28,8 @@ type importRow struct {
 // columnIndexes holds the column of each field in a table, or -1 if it is absent.
 type columnIndexes struct{ name, position, unit, sortOrder, mail, phone int }
 
-// columnIndexAccessorsByHeading maps header texts, folded by text.Fold, to their columns.
+// columnIndexAccessorsByHeading maps a column heading, in lower case without accents (see text.Fold), to a function.
+// The function returns the field of columnIndexes that stores that column's index.
 var columnIndexAccessorsByHeading = map[string]func(*columnIndexes) *int{
 	"ho va ten": nameColumnIndex, "ho ten": nameColumnIndex, "ten": nameColumnIndex, "name": nameColumnIndex, "full name": nameColumnIndex,
 	"chuc vu": jobTitleColumnIndex, "chuc danh": jobTitleColumnIndex, "position": jobTitleColumnIndex,
@@ -50,9 +51,10 @@ func emailColumnIndex(c *columnIndexes) *int { return &c.mail }
 
 func phoneColumnIndex(c *columnIndexes) *int { return &c.phone }
 
-// parseTable parses people from tab-separated text copied from a spreadsheet. The first line may be a header. Without
-// one, the columns are name, position, unit, order, e-mail and phone; if the first cell is a number, order comes first
-// instead. People without an order are placed after the existing ones, in table order.
+// parseTable parses people from tab-separated text copied from a spreadsheet. The first line may be a header. Without a
+// header, the columns are name, position, unit, sort order, e-mail and phone. If the first cell is a number, the sort
+// order is the first column instead. People without a sort order are placed after the people already on the roster, in
+// table order.
 func parseTable(pasted string, existing []device.PersonRow) []importRow {
 	rows := splitCells(pasted)
 	if len(rows) == 0 {
@@ -152,8 +154,9 @@ func parseRow(row []string, columns columnIndexes, hasHeader bool) (importRow, b
 	return x, x.person.Name != ""
 }
 
-// matchExistingPerson checks whether a person with the same name, position and unit is on the roster or earlier in the
-// table. Such a person is not added again, but a person on the roster gets the row's contact details.
+// matchExistingPerson checks whether the row repeats a person who is on the roster or earlier in the table, by
+// comparing name, position and unit. A repeated person is not added again. If the person is on the roster, the row only
+// updates the contact details.
 func (x *importRow) matchExistingPerson(existing []device.PersonRow, earlierRows []importRow) {
 	key := func(parts ...string) string { return text.Fold(strings.Join(parts, "\t")) }
 	me := key(x.person.Name, x.person.Position, x.person.Unit)

@@ -34,7 +34,7 @@ func isListCustomised(v admin.PeopleView, list roster.ListName) bool {
 	return ok
 }
 
-// OpenSuggestionLists shows the room's suggestion lists.
+// OpenSuggestionLists shows the room's lists of values that form fields offer as suggestions.
 func (rp *Pages) OpenSuggestionLists() {
 	rp.host.Push(func() (any, bool) { v := rp.roster(); return []any{v.SuggestionLists, v.CanEdit}, true }, func() fyne.CanvasObject {
 		v := rp.roster()
@@ -47,8 +47,8 @@ func (rp *Pages) OpenSuggestionLists() {
 	})
 }
 
-// openSuggestionList shows the entries of a list. An entry opens for editing and can be moved by its grip or with Alt
-// and the arrow keys.
+// openSuggestionList shows the entries of a suggestion list. Tapping an entry opens it for editing. The user can move
+// an entry by dragging its handle or by pressing Alt and an arrow key.
 func (rp *Pages) openSuggestionList(list roster.ListName) {
 	rows := sortable.NewList(rp.host.Lifecycle, nil)
 	rows.OnTap = func(entry string) { rp.editEntry(list, entry) }
@@ -104,8 +104,8 @@ func (rp *Pages) runUndoableStep(step *undoStep, onResult func(error)) {
 	}))
 }
 
-// changeList runs an undoable step that transforms a list. Both transforms apply to the current entries, so other
-// users' changes are preserved.
+// changeList changes a suggestion list as an undoable step. One function makes the change and another reverts it. Each
+// function is applied to the list's entries at the time when it runs, so changes by other users are kept.
 func (rp *Pages) changeList(list roster.ListName, description string, apply, revert func(entries []string) []string, onResult func(error)) {
 	set := func(change func([]string) []string) func(func(error)) {
 		return func(done func(error)) {
@@ -115,8 +115,8 @@ func (rp *Pages) changeList(list roster.ListName, description string, apply, rev
 	rp.runUndoableStep(&undoStep{description: description, redo: set(apply), undo: set(revert)}, onResult)
 }
 
-// addEntries opens the form that adds entries to a list, one per line. Semicolons also separate entries, for
-// single-line fields.
+// addEntries opens the form that adds entries to a list, one entry per line. Semicolons also separate entries, because
+// a single-line field cannot contain line breaks.
 func (rp *Pages) addEntries(list roster.ListName) {
 	f := form.New(rp.host, "words", string(list))
 	area := input.NewTextArea(i18n.T("lists.add"), i18n.T("lists.add_hint"), 6)
@@ -153,8 +153,8 @@ func (rp *Pages) closeFormOnSuccess(f *form.Form) func(err error) {
 	}
 }
 
-// editEntry opens the autosaving form of an entry, with buttons to move or remove it. The entry is identified by its
-// text, because the list may change meanwhile.
+// editEntry opens the autosaving form of a list entry, with buttons to move or remove the entry. The entry is
+// identified by its text and not by its index, because the list may change while the form is open.
 func (rp *Pages) editEntry(list roster.ListName, entry string) {
 	f := form.New(rp.host, "word", string(list), entry)
 	line := f.AddInput(i18n.T("lists.entry"), "", entry, true, roster.MaxEntry)

@@ -73,7 +73,8 @@ func (l *lostDevicePage) buildDeviceCards(name string) (out []fyne.CanvasObject)
 	return out
 }
 
-// buildDeviceCard builds the card of one device. The current device and devices already reported cannot be tapped.
+// buildDeviceCard builds the card of one device; tapping the card reports the device as lost. The card is disabled for
+// the device that the user is using and for devices already reported as lost.
 func (l *lostDevicePage) buildDeviceCard(name string, d protocol.SignedInDevice) fyne.CanvasObject {
 	title := d.Device.Name
 	if title == "" {

@@ -11,8 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Reporting needs a confirmation that explains the consequences. The current device and devices already reported
-// cannot be reported.
+// Before a device is reported as lost, the user must confirm a dialog that explains the consequences. The user cannot
+// report the device that they are using, or a device already reported as lost.
 func TestLostDeviceIsReported(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		showDevices(b)

@@ -27,7 +27,8 @@ type RoomAdmin interface {
 	Contacts(done func(found map[meeting.PersonID]roster.Contact, err error))
 	SetContact(person meeting.PersonID, contact roster.Contact, done func(error))
 	AddPerson(p roster.Person, pin string, contact roster.Contact, done func(error)) meeting.PersonID
-	// FindPeople searches the people of all rooms. The code protocol.CodeNotFound means that there are no other rooms.
+	// FindPeople searches for people on the rosters of all rooms. It fails with the error code protocol.CodeNotFound if
+	// the server has no other rooms.
 	FindPeople(query string, done func(found []protocol.DirectoryPerson, err error))
 	SetPerson(p roster.Person, done func(error))
 	RemovePerson(id meeting.PersonID, done func(error))
@@ -47,7 +48,8 @@ type Pages struct {
 	host     *pane.Host
 	services Services
 	history  undoHistory
-	// contactsByPerson holds the contact details of the roster. It is nil until they are loaded.
+	// contactsByPerson maps the ID of each person on the roster to that person's contact details. It is nil until the
+	// details are loaded.
 	contactsByPerson map[meeting.PersonID]roster.Contact
 	// serverHasOneRoom is set if there are no other rooms from which to suggest people.
 	serverHasOneRoom bool

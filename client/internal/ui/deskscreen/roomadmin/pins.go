@@ -47,7 +47,8 @@ func (rp *Pages) openPINReset() {
 	rp.host.Stack.Push(p.Page(i18n.T("pins.title"), rp.host.Back, give, i18n.T("desk.roster_empty")))
 }
 
-// resetPINs sets new PINs and shows the progress. It warns if the user leaves before saving the handouts.
+// resetPINs gives the people new PINs and shows the progress. It warns the user who tries to leave before saving the
+// printable sheets with the new PINs.
 func (rp *Pages) resetPINs(people []meeting.PersonID) {
 	at := admin.PINBatch{Total: len(people)}
 	saved, failed := false, error(nil)

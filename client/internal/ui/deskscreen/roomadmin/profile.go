@@ -37,7 +37,8 @@ func (rp *Pages) fetchContacts(done func(error)) {
 	})
 }
 
-// saveProfile sends the parts of want that differ from the stored profile.
+// saveProfile saves the wanted profile of a person. It sends to the server only the parts that differ from the stored
+// profile.
 func (rp *Pages) saveProfile(want profile, done func(error)) {
 	now, exists := rp.profile(want.person.ID)
 	contact := func(err error) { // runs on any goroutine, possibly after the screen was closed
@@ -75,7 +76,7 @@ func (x *personFields) contact() roster.Contact {
 	return c
 }
 
-// readValidValues returns the values of the valid fields, and the values from base for the others.
+// readValidValues returns the form's values. For each field with invalid input, it uses the value from base.
 func (x *personFields) readValidValues(base profile) profile {
 	p := x.readPerson(base.person.ID)
 	p.Name, p.Position, p.Unit = x.name.ValueOr(base.person.Name), x.position.ValueOr(base.person.Position), x.unit.ValueOr(base.person.Unit)

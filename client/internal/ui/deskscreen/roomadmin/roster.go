@@ -177,8 +177,9 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 	return x
 }
 
-// updateVisibility hides the rights and contact fields for a projector account, and the contact fields while they are
-// not loaded. It reports whether anything changed.
+// updateVisibility hides the form fields that do not apply. A projector account has no permission or contact fields.
+// The contact fields are also hidden until the contact details are loaded. It reports whether any field's visibility
+// changed.
 func (x *personFields) updateVisibility(contactsLoaded bool) (changed bool) {
 	screen := x.accountKind.SelectedIndex() == 1
 	changed = x.rightsSection.Hidden != screen || x.contactSection.Hidden != (screen || !contactsLoaded)

@@ -50,8 +50,8 @@ func TestUnloadedContactIsNotOverwritten(t *testing.T) {
 	})
 }
 
-// Text typed during a save request is sent after that request. The form closes when everything is saved. One undo
-// reverts all of the changes.
+// Text that is typed while a save request is in progress is sent after that request completes. The form closes when
+// everything is saved. One undo reverts all changes made in the form.
 func TestRosterFormAutosaves(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.OpenRoster()
@@ -80,7 +80,8 @@ func TestRosterFormAutosaves(t *testing.T) {
 	})
 }
 
-// This test also checks that a lost connection does not discard input without confirmation.
+// Two users edit the roster at the same time. The test also checks that, after the connection is lost, the form asks
+// before it discards unsaved input.
 func TestConcurrentRosterEdits(t *testing.T) {
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.openPerson("hung")

@@ -13,8 +13,9 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// undoStep is an undoable change to the room's roster, lists or name. The server must confirm it, so undo and redo pass
-// the error to done, on any goroutine.
+// undoStep is an undoable change to the room's roster, suggestion lists or name. Undoing or redoing it needs a server
+// response. The undo and redo functions therefore report their result later, through a done callback that may run on
+// any goroutine.
 type undoStep struct {
 	description string
 	undo, redo  func(done func(error))
@@ -134,7 +135,8 @@ func (r *undoHistory) buttons() (out []fyne.CanvasObject) {
 	return out
 }
 
-// banners returns the last refusal and the last step's notice with its undo or redo action.
+// banners returns up to two banners. One shows the error of the last refused change. The other describes the last step
+// and has a button to undo or redo it.
 func (r *undoHistory) banners() (out []fyne.CanvasObject) {
 	if r.lastErr != nil {
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(r.lastErr), "", nil))
@@ -179,8 +181,8 @@ func (rp *Pages) pushPage(page fyne.CanvasObject, refresh func() bool) {
 	}
 }
 
-// formEdit tracks the changes made to the room in an autosaving form. It is the asynchronous counterpart of
-// FormEdit.
+// formEdit tracks the changes made to the room in an autosaving form. It works like meetingedit.FormEdit, except that
+// each save completes later, when the server responds.
 type formEdit[F comparable] struct {
 	pages    *Pages
 	current  func() (F, bool)

@@ -22,7 +22,8 @@ import (
 // maxDaysTextLen is the maximum length of a list of days, in characters.
 const maxDaysTextLen = 1000
 
-// buildDaysOffCardsByYear returns one card per year with its days off. A card opens the holiday decree of that year.
+// buildDaysOffCardsByYear returns one card for each year, showing that year's days off. Tapping a card opens the form
+// for the official decree that sets the year's holidays.
 func (rp *Pages) buildDaysOffCardsByYear(v admin.RulesView) []fyne.CanvasObject {
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("days_off.title"), widget.StyleStrong.Colored(theme.Secondary))}
 	for _, y := range v.Years {
@@ -46,7 +47,8 @@ func (rp *Pages) buildDaysOffCardsByYear(v admin.RulesView) []fyne.CanvasObject 
 	return objects
 }
 
-// editDaysOff opens the form for a year's holiday decree, prefilled with the days currently in effect.
+// editDaysOff opens the form for entering the days off that a year's official holiday decree sets. The form is
+// prefilled with the days currently in effect.
 func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 	f := form.New(rp.host, "days-off", strconv.Itoa(y.Year))
 	source := f.AddInput(i18n.T("days_off.source"), i18n.T("days_off.source_hint"), y.Source, true, roster.MaxRuleSource)
@@ -91,8 +93,8 @@ func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 	f.Open(i18n.T("days_off.year", strconv.Itoa(y.Year)), i18n.T("common.save"), objects...)
 }
 
-// countWorkingDays returns the number of working days in a year, so that the user can check that the decree was parsed
-// correctly.
+// countWorkingDays returns the number of working days in a year. The form shows this number, so that the user can check
+// that the entered days off were parsed correctly.
 func countWorkingDays(year int, schedule workday.Schedule) (count int) {
 	c := workday.Calendar{year: schedule}
 	for t := time.Date(year, time.January, 1, 12, 0, 0, 0, workday.VietnamTimeZone); t.Year() == year; t = t.AddDate(0, 0, 1) {

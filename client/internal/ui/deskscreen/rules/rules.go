@@ -79,7 +79,7 @@ func ruleCard(r admin.RuleRow, tappable bool) widget.CardData {
 	return widget.CardData{Badge: widget.Badge{Icon: icons.FileText}, Title: upperFirst(translatePhrase(r.Name)), Subtitle: i18n.Join("\n", translatePhrase(r.Source), upperFirst(translatePhrase(r.Threshold)), ruleExamplesText(r)), ShowChevron: tappable}
 }
 
-// ruleExamplesText returns numeric examples of what a rule requires.
+// ruleExamplesText returns examples, with concrete numbers, of how many votes a voting rule requires.
 func ruleExamplesText(r admin.RuleRow) string {
 	out := ""
 	for _, e := range r.Examples {
@@ -187,7 +187,8 @@ func (x *voteFractionField) object() fyne.CanvasObject {
 	return widget.Column(theme.Gap, x.choice.Object(x.label), x.customSection)
 }
 
-// readFraction returns the share. ok is false unless the fraction is in (0, 1].
+// readFraction returns the fraction of votes that the user selected or typed. ok is false unless the fraction is
+// greater than 0 and at most 1.
 func (x *voteFractionField) readFraction() (s roster.Share, ok bool) {
 	if at := x.choice.SelectedIndex(); at >= 0 && at < len(x.presets) {
 		return x.presets[at], true

@@ -24,11 +24,12 @@ const (
 	problemVersionMismatch  = "machine.other_version"
 )
 
-// adviceKeysByProblem maps each device problem to the i18n key of its remedy.
+// adviceKeysByProblem maps each device problem to the translation key of the advice on how to fix that problem.
 var adviceKeysByProblem = map[string]string{problemMissingDocuments: "machine.behind_do", problemStorageFull: "machine.full_do", problemVersionMismatch: "machine.other_version_do"}
 
-// deviceProblems returns the problems of a device: documents missing while it is online, full storage, or an app
-// version that differs from the server's. A browser always runs the server's version.
+// deviceProblems returns the problems of a device. A device may be online but lack documents, have full storage, or run
+// an app version that differs from the server's. A browser client always runs the server's version, so it never has the
+// last problem.
 func deviceProblems(serverVersion string, d protocol.DeviceState) (out []string) {
 	if d.Wipe != "" {
 		return nil
@@ -225,8 +226,8 @@ func (s *Screen) deviceDetails(d protocol.DeviceState) string {
 	return i18n.Join("\n", here, i18n.JoinWithDots(system, program), documents, i18n.T("machine.since", formatDateTime(d.Since)))
 }
 
-// deviceButtons returns the sign-out and report-lost buttons with their explanations. Neither is offered for the
-// current device.
+// deviceButtons returns the buttons that sign a device out and report it as lost, each with an explanation. It returns
+// neither button for the device that the user is using.
 func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.CanvasObject {
 	if d.Current {
 		return []fyne.CanvasObject{widget.NewText(i18n.T("lost.here"), widget.StyleSecondary)}
@@ -249,8 +250,8 @@ func (s *Screen) deviceButtons(d protocol.DeviceState, name string) []fyne.Canva
 	}).WithIcon(icons.Trash2), widget.NewText(i18n.T("lost.ask_help", name), widget.StyleSecondary))
 }
 
-// newDeviceActionCallback returns a callback that reloads the devices after an action. "Not found" counts as success:
-// the device has signed out meanwhile.
+// newDeviceActionCallback returns a callback that reloads the device list after an action on a device. The callback
+// treats a "not found" error as success, because that error means that the device has already signed out.
 func (s *Screen) newDeviceActionCallback() func(err error) {
 	return s.host.Lifecycle.Callback(func(err error) {
 		if err == nil || device.ErrorCode(err) == protocol.CodeNotFound {

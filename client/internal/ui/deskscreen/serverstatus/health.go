@@ -9,7 +9,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// buildHealth shows the overall health, then the errors and warnings, and then the other checks in one expandable row.
+// buildHealth shows the server's overall health, followed by the health checks that report errors or warnings. The
+// remaining checks are collapsed into one expandable row.
 func (s *Screen) buildHealth() []fyne.CanvasObject {
 	if !s.health.loaded {
 		return nil
@@ -60,7 +61,7 @@ func (s *Screen) buildHealth() []fyne.CanvasObject {
 	return out
 }
 
-// healthCheckCard returns the card of a check that needs no action.
+// healthCheckCard returns the card for a server health check whose result needs no action from the administrator.
 func healthCheckCard(c protocol.HealthCheck, badge widget.Badge) fyne.CanvasObject {
 	return widget.NewCard(widget.CardData{Badge: badge, Title: c.Summary, Subtitle: c.Advice, Compact: true}, nil)
 }

@@ -16,7 +16,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// openLog shows the server's warnings and errors as they were logged, for technical readers.
+// openLog shows the server's warnings and errors exactly as they were logged. The page is meant for technical staff.
 func (s *Screen) openLog() {
 	h := s.host
 	rows := sortable.NewList(h.Lifecycle, nil)

@@ -58,7 +58,8 @@ func (a *asyncResult[T]) fetch(h *pane.Host, request func(done func(found T, err
 	})
 }
 
-// modelForRedraw returns a value that changes with every request and response.
+// modelForRedraw returns a value that changes whenever a request starts or a response arrives. The screen redraws when
+// this value changes.
 func (a *asyncResult[T]) modelForRedraw() any {
 	return []any{a.requestSeq, a.requestPending, device.ErrorCode(a.lastErr)}
 }
@@ -89,8 +90,8 @@ type Screen struct {
 	log              asyncResult[protocol.ServerLog]
 }
 
-// New creates the screen. onLeave is called when the user leaves; save is as for pane.Host.Save. The caller must call
-// Close, and must call all methods on the main goroutine.
+// New creates the screen. onLeave is called when the user leaves the screen. The save function saves a file on the
+// device; see pane.Host.Save. The caller must call Close, and must call all methods on the main goroutine.
 func New(service Service, onLeave func(), save func(name string, data []byte, done func(error))) *Screen {
 	s := &Screen{service: service, onLeave: onLeave, component: pane.NewFillComponent()}
 	s.host = pane.NewHost(nil, s.Refresh)
@@ -153,8 +154,8 @@ func (s *Screen) build() fyne.CanvasObject {
 	return pane.FormLayout(i18n.T("machine.title"), s.onLeave, widget.Flow(theme.Gap, check), objects...)
 }
 
-// buildLoadingOrErrorView returns one loading or error message for the whole screen, because all three requests fail
-// together when the server is unreachable.
+// buildLoadingOrErrorView returns one loading or error message for the whole screen. The requests for health, log and
+// devices all fail when the server is unreachable, and one message is enough for them.
 func (s *Screen) buildLoadingOrErrorView(retry func()) []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, rest := range [][]fyne.CanvasObject{s.log.buildLoadingOrErrorView(retry), s.devices.buildLoadingOrErrorView(retry), s.health.buildLoadingOrErrorView(retry)} {

@@ -72,7 +72,8 @@ func TestDeviceProblems(t *testing.T) {
 	}
 }
 
-// Signing out or reporting a device needs a confirmation. Neither is offered for the current device.
+// The user must confirm before signing a device out or reporting it as lost. Neither action is offered for the device
+// that the user is using.
 func TestSignOutDevice(t *testing.T) {
 	r := fakeWithProblems()
 	suite.RunWith(t, r, desktest.WideWindowSize, func(b harness) {

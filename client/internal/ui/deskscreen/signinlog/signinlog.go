@@ -30,7 +30,8 @@ type Service interface {
 	SignInsCSV(q admin.SignInQuery, done func(data []byte, err error))
 }
 
-// selectablePeriodsInDays lists the selectable periods, in days up to today; 0 means all.
+// selectablePeriodsInDays lists the time periods by which the log can be filtered. Each period is a number of days
+// ending today; 0 means the whole log.
 var selectablePeriodsInDays = []int{1, 7, 30, 0}
 
 // signInLogPage shows the audit log of successful and refused sign-ins, with times and devices.

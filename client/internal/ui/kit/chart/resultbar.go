@@ -19,8 +19,8 @@ type Segment struct {
 	IsNonVoters bool
 }
 
-// ResultBar is a stacked bar of vote counts, each segment with an icon and a number. A narrow segment omits the icon
-// and then the number, which the legend also shows.
+// ResultBar is a stacked bar of vote counts. Each segment shows an icon and a number. A narrow segment omits the icon,
+// and a very narrow one also omits the number. The legend shows the numbers too.
 type ResultBar struct {
 	fynewidget.BaseWidget
 	segments []Segment

@@ -49,9 +49,9 @@ type Seat struct {
 	Selected bool // drawn with a highlighted border
 }
 
-// SeatMap is a seating plan. Seats at least one unit apart on either axis never overlap. Wide seats show the full
-// name, or its last word (the Vietnamese given name). Small seats show only icons; when one is pressed, the owner
-// should zoom in on that area.
+// SeatMap is a seating plan. Two seats never overlap if their X or Y values differ by at least 1. A wide seat shows the
+// person's full name, or only the last word (the Vietnamese given name). A small seat shows only an icon, so
+// OnSeatPressed should zoom in when a small seat is pressed.
 type SeatMap struct {
 	widget.Pressable
 	// OnSeatPressed is called with the number of the pressed seat and whether it was too small to show a name. If nil,
@@ -169,8 +169,8 @@ func (m *SeatMap) nameStyle() widget.Style {
 	return widget.Style{Size: theme.Small, Bold: true}.Centered()
 }
 
-// maxSeatsWithIcons is the seat count up to which every small seat has an icon. Above it, seats differ by background
-// and size, and only the speaker has an icon.
+// maxSeatsWithIcons is the largest number of seats for which every small seat shows an icon. On a map with more seats,
+// only the speaker's seat has an icon, and the other seats show their state by background and size.
 const maxSeatsWithIcons = 200
 
 // maxFullNameRunes is the length of the longest name that is shown in full.

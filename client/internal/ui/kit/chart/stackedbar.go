@@ -9,8 +9,8 @@ import (
 	"phonghop/client/internal/ui/kit/theme"
 )
 
-// BarSegment is one segment of a StackedBar. PaleFill is an optional pale fill; without it the segment is solid.
-// Alternating the two makes segments distinguishable without colour.
+// BarSegment is one segment of a StackedBar. A segment has a solid fill unless PaleFill is set. Alternate solid and
+// pale segments, so that users can tell the segments apart without seeing colours.
 type BarSegment struct {
 	Count    int
 	Color    fyne.ThemeColorName
@@ -29,8 +29,8 @@ type StackedBar struct {
 // minSegmentWidth is the minimum width of a segment, so that even a very small share stays visible.
 const minSegmentWidth = 6
 
-// NewStackedBar creates a bar whose full width represents total. Pass the largest total in a list to make its bars
-// comparable.
+// NewStackedBar creates a bar whose full width represents total. To make several bars comparable, pass the largest of
+// their totals to every bar.
 func NewStackedBar(total int, segments ...BarSegment) *StackedBar {
 	s := &StackedBar{segments: segments, total: total, minSize: fyne.NewSize(120, 20)}
 	s.ExtendBaseWidget(s)

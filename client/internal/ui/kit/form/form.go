@@ -43,8 +43,8 @@ type Form struct {
 	Refresh func()
 	// Autosave is set on autosaving forms. It saves the valid changes and returns the error.
 	Autosave func() error
-	// AutosaveAsync replaces Autosave if the server must confirm. It reports whether there was anything to save; if so,
-	// it later calls done with the error on the main goroutine.
+	// AutosaveAsync is used instead of Autosave when the server must confirm the save. It reports whether there was
+	// anything to save. If there was, it later calls done on the main goroutine with the result of the save.
 	AutosaveAsync func(done func(error)) bool
 	// requestPending is true while an AutosaveAsync request is in flight. hasUnsentChanges is true if more must be sent
 	// after it. onSaved is called when saving has finished.
@@ -53,7 +53,8 @@ type Form struct {
 	// ValidateAcrossFields reports whether the individually valid fields are consistent, and shows an error under a
 	// field if not. It may be nil.
 	ValidateAcrossFields func() bool
-	// changeSeq counts changes, so that only the timer of the latest change saves.
+	// changeSeq is incremented on every change. Each change starts an autosave timer, and a timer saves only if no
+	// later change has happened.
 	changeSeq int
 	IsClosed  bool
 	// draftKey is the key under which draft stores unsaved input on the device.
@@ -157,8 +158,8 @@ func (f *Form) Flush() bool {
 	return err == nil
 }
 
-// clearDraftIfSaved deletes the local draft after a successful autosave, unless a field is invalid and so was not
-// saved.
+// clearDraftIfSaved deletes the local draft after a successful autosave. It keeps the draft if a field is invalid,
+// because autosave skips invalid fields.
 func (f *Form) clearDraftIfSaved(err error) {
 	if err == nil && !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.ErrorText() != "" }) {
 		f.draft.MarkSaved()
@@ -327,8 +328,8 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	f.trackDraft()
 }
 
-// BeginRequest marks a form busy and returns the callback for its request. On success the callback closes the form and
-// calls onSuccess; a refusal is shown on the form.
+// BeginRequest marks the form as busy and returns a callback for the result of the form's request. On success, the
+// callback closes the form and calls onSuccess. On failure, the callback shows the error on the form.
 func (f *Form) BeginRequest(onSuccess func()) func(err error) {
 	f.SetBusy(true)
 	return f.host.Lifecycle.Callback(func(err error) {
@@ -349,5 +350,5 @@ func (f *Form) BeginRequest(onSuccess func()) func(err error) {
 	})
 }
 
-// Now returns the time against which the form parses dates.
+// Now returns the current time. The form needs it to parse dates such as "today" and dates without a year.
 func (f *Form) Now() time.Time { return f.host.Now() }

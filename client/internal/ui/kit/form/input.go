@@ -16,8 +16,8 @@ import (
 type Input struct {
 	Field          *input.TextField
 	minLen, maxLen int // in characters
-	// Validate returns an error message for a non-empty text within the length limit, or "" if it is valid. It may be
-	// nil.
+	// Validate returns an error message, or "" if the text is valid. It is called only for text that is not empty and
+	// not too long. It may be nil.
 	Validate func(string) string
 	// Normalize reformats a valid text when the focus moves to another field. It may be nil.
 	Normalize func(string) string
@@ -78,7 +78,8 @@ func (in *Input) ErrorText() string {
 	return ""
 }
 
-// AddPINInput adds a PIN field. It is not masked, because the PIN must be passed on to its owner.
+// AddPINInput adds a PIN field. The digits are not masked, because the user must read the PIN and tell it to the person
+// who will use it.
 func (f *Form) AddPINInput(value string) *Input {
 	in := f.AddInput(i18n.T("signin.pin"), i18n.T("signin.pin_hint"), value, true, input.MaxPINLength)
 	f.pinInput = in

@@ -10,8 +10,8 @@ func (c *Change[F]) AddEdit(current, base, edited F, merge func(current, from, t
 	c.Before, c.After = merge(current, c.After, c.Before, false), merge(merge(current, c.Before, c.After, false), base, edited, false)
 }
 
-// MergeField sets *current to edited if that differs from original. With ifUnchanged it does so only if *current still
-// equals original.
+// MergeField sets *current to edited if edited differs from original. If ifUnchanged is true, *current must also still
+// equal original, or it is left as it is.
 func MergeField[T comparable](current *T, original, edited T, ifUnchanged bool) {
 	if original != edited && (!ifUnchanged || *current == original) {
 		*current = edited

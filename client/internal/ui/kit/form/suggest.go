@@ -62,7 +62,8 @@ func (r suggestionRenderer) Layout(size fyne.Size) {
 	r.Chip.Resize(fyne.NewSize(size.Width, h))
 }
 
-// AddSuggestions makes a field offer entries of list while it has the focus. Any other text can still be typed.
+// AddSuggestions makes a field show entries of list as suggestions while the field has the focus. The user can still
+// type text that is not in list.
 func (f *Form) AddSuggestions(in *Input, list []string) {
 	in.Suggestions = pane.NewComponent()
 	show := func() {
@@ -94,8 +95,8 @@ func (f *Form) AddSuggestions(in *Input, list []string) {
 	}
 }
 
-// onFocus records the focused field, which is the only one that shows suggestions. On a focus change it normalises the
-// previous field and autosaves.
+// onFocus records which field has the focus, because only that field shows suggestions. When the focus moves, onFocus
+// normalises the text of the previous field and autosaves the form.
 func (f *Form) onFocus(in *Input) {
 	before := f.FocusedInput
 	f.FocusedInput = in

@@ -88,7 +88,8 @@ func TestNoForbiddenWords(t *testing.T) {
 	}
 }
 
-// Every key that client code passes to T, N or a "refusal." lookup exists in the required forms.
+// Every translation key that the client code uses must exist. This covers the keys passed to T, the plural keys passed
+// to N, and the keys that start with "refusal.".
 func TestNoKeyIsMissing(t *testing.T) {
 	root := filepath.Join("..", "..", "..", "..")
 	calls := 0

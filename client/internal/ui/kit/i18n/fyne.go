@@ -10,9 +10,9 @@ import (
 
 const fyneStringKeyPrefix = "toolkit."
 
-// InstallFyneTranslations translates Fyne's own strings (text field menus, file dialogs) into the current language.
-// Fyne always uses the system locale, so they are registered under that locale. Call it on the main goroutine at
-// startup and after each language change.
+// InstallFyneTranslations translates Fyne's built-in strings (text field menus, file dialogs) into the current
+// language. Fyne looks up strings only by the system locale, so the translations are registered under the system
+// locale. Call it on the main goroutine at startup and after each language change.
 func InstallFyneTranslations() error {
 	strs := map[string]string{}
 	for key, text := range translationsByLanguage[CurrentLanguage()]() {

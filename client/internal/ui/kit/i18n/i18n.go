@@ -25,14 +25,15 @@ const (
 	English    Language = "en"
 )
 
-// translationsByLanguage loads each language on first use. Most users never switch, and the browser client starts
-// faster.
+// translationsByLanguage maps each language to a function that loads its translations on first use. Most users need
+// only one language, so loading on demand makes the browser client start faster.
 var translationsByLanguage = map[Language]func() map[string]string{
 	Vietnamese: sync.OnceValue(func() map[string]string { return parseTable(translations.Vietnamese) }),
 	English:    sync.OnceValue(func() map[string]string { return parseTable(translations.English) }),
 }
 
-// parseTable decodes an embedded translation file. It panics if the file is invalid, which the tests rule out.
+// parseTable decodes an embedded translation file. It panics if the file is invalid. The tests check that the embedded
+// files are valid.
 func parseTable(file []byte) map[string]string {
 	var table map[string]string
 	if err := json.Unmarshal(file, &table); err != nil {
@@ -104,8 +105,8 @@ func T(key string, values ...any) string {
 	return substitutePlaceholders(text, values)
 }
 
-// N is like T for plurals: it uses key+".one" if n is 1 and key+".other" otherwise. {0} is the formatted number, and
-// values start at {1}.
+// N is like T for texts with a plural form. It uses key+".one" if n is 1 and key+".other" otherwise. The placeholder
+// {0} is replaced by n, and {1}, {2}, ... are replaced by values.
 func N(key string, n int, values ...any) string {
 	form := key + ".other"
 	if n == 1 {

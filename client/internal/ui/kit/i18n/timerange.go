@@ -2,8 +2,8 @@ package i18n
 
 import "time"
 
-// FormatTimeRange formats the time of a meeting, such as "08:00 - 11:30 · Thứ Hai, 23/11/2026". It shows both dates if
-// they differ.
+// FormatTimeRange formats the time of a meeting, such as "08:00 - 11:30 · Thứ Hai, 23/11/2026". If from and to are on
+// different days, it shows both dates.
 func FormatTimeRange(from, to time.Time) string {
 	if from.IsZero() {
 		return ""

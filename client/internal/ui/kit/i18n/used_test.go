@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// dynamicKeyPrefixes lists the key prefixes that code completes at run time.
+// dynamicKeyPrefixes lists the prefixes of the translation keys that are built at run time by appending a suffix.
 var dynamicKeyPrefixes = []string{
 	"call.kind.", "call.state.", "floor.kind.", "help.", "letters.kind.", "letters.why.", "lists.", "machine.system.", "papers.kind.", "refusal.", "rules.share.", "rules.tie.", "sign_ins.code.", "sign_ins.did.", "sign_ins.from.", "toolkit.", "toread.", "vote.base.", "vote.check.", "vote.desk.mode_help.",
 	"vote.electors.", "vote.head.", "vote.mark.", "vote.mode.", "vote.option.", "vote.result.", "vote.set.", "vote.share.", "vote.state.",
@@ -23,8 +23,8 @@ var dynamicKeyPrefixes = []string{
 // keyPattern matches string literals that look like keys: lower-case words joined by dots.
 var keyPattern = regexp.MustCompile(`"([a-z_]+)(\.[a-z0-9_]+)+"`)
 
-// Translation keys also appear in lookup tables, so every string literal with a known key prefix must have a
-// translation.
+// Some translation keys are stored in lookup tables instead of being passed directly to T. This test therefore requires
+// a translation for every string literal that starts with a known key prefix.
 func TestNoKeyInLookupTablesIsMissing(t *testing.T) {
 	families, known := map[string]bool{}, map[string]bool{}
 	for key := range translationsByLanguage[Vietnamese]() {
@@ -42,7 +42,8 @@ func TestNoKeyInLookupTablesIsMissing(t *testing.T) {
 	}
 }
 
-// Every key, or its dynamic prefix, appears in the source code.
+// Every translation key must appear in the source code. For a key that is built at run time, the prefix of the key must
+// appear.
 func TestNoKeyIsUnused(t *testing.T) {
 	src := readSources(t, "client", "server", "shared", "assets")
 	for _, prefix := range dynamicKeyPrefixes {

@@ -53,8 +53,8 @@ func (c *Choice) pick(index int) {
 	}
 }
 
-// segmentWidths returns the segment widths: equal if the longest label allows it, otherwise sized to each label; nil
-// if the labels do not fit side by side.
+// segmentWidths returns the width of each segment. The widths are equal if the longest label fits in an equal share.
+// Otherwise each segment is sized to its label. The result is nil if the labels do not fit side by side.
 func (c *Choice) segmentWidths(width float32) []float32 {
 	out := make([]float32, len(c.segments))
 	widest, sum := float32(0), float32(0)

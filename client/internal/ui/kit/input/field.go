@@ -26,8 +26,8 @@ type TextField struct {
 	wheelInterceptor *mouseWheelInterceptor
 }
 
-// mouseWheelInterceptor covers an entry and intercepts only the mouse wheel, which Fyne's entry would swallow, so that
-// a form scrolls wherever the pointer is.
+// mouseWheelInterceptor lies over a text entry and receives only mouse wheel events. Without it, Fyne's entry would
+// consume these events, and the form would not scroll while the pointer is over the entry.
 type mouseWheelInterceptor struct {
 	fynewidget.BaseWidget
 	scroll func(*fyne.ScrollEvent)
@@ -49,8 +49,8 @@ func (w *mouseWheelInterceptor) CreateRenderer() fyne.WidgetRenderer {
 	return render.NewRenderer(w, func(fyne.Size) {}, func() fyne.Size { return fyne.Size{} }, func() {})
 }
 
-// textEntry is a Fyne entry that also reports the Escape key, which nothing else receives while the entry has focus.
-// uitest matches this type by name.
+// textEntry is a Fyne entry that also reports the Escape key. This is needed because only the focused entry receives
+// key events. Package uitest finds this type by its name.
 type textEntry struct {
 	fynewidget.Entry
 	onEscape    func()
@@ -224,7 +224,8 @@ func (f *TextField) OnFocus(callback func()) {
 // OnEdited sets a callback that runs on every change, before OnChanged.
 func (f *TextField) OnEdited(callback func()) { f.onEdited = callback }
 
-// OnWheel sets the function that receives mouse wheel events over the field, normally the parent's scroll.
+// OnWheel sets the function that receives mouse wheel events over the field. The function normally scrolls the
+// container that the field is in.
 func (f *TextField) OnWheel(scroll func(*fyne.ScrollEvent)) { f.wheelInterceptor.scroll = scroll }
 
 // Focusable returns the object to pass to canvas.Focus to focus the field.
@@ -255,7 +256,8 @@ func (f *TextField) hintFits(width float32) bool {
 	return widget.StyleBody.Measure(f.hint).Width+theme.Scaled(56) <= width
 }
 
-// helpText returns the text shown below a valid field: the help, or the placeholder if the field is too narrow for it.
+// helpText returns the text shown below a field that has no error. This is the help text, or the placeholder if the
+// placeholder does not fit inside the field.
 func (f *TextField) helpText(width float32) string {
 	if f.help == "" && !f.hintFits(width) {
 		return f.hint

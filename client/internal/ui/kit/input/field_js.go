@@ -16,11 +16,12 @@ import (
 )
 
 // In a browser, Fyne's entry loses composed characters and does not open a tablet's on-screen keyboard. An HTML input
-// therefore covers the focused entry: the user types there, with the browser's own caret, input methods and menu, and
-// the entry mirrors it.
+// element is therefore placed over the focused entry. The user types into the HTML element, with the browser's caret,
+// input methods and menu, and the text is copied to the entry.
 
-// inputElementID is the ID of the HTML input. It must differ from the ID of Fyne's own input element. Fyne focuses its
-// element for buttons too, which would open the on-screen keyboard.
+// inputElementID is the ID of the HTML input. It must differ from the ID of the input element that Fyne uses. Fyne
+// focuses its element even when a button gets the focus, so with a shared element a button would open the on-screen
+// keyboard.
 const inputElementID = "keyboard"
 
 // textAreaElementID is the ID of the HTML element for multi-line entries.
@@ -29,7 +30,7 @@ const textAreaElementID = "keyboard-lines"
 // inputSyncIntervalMs is how often the HTML input is repositioned over its entry, which may move.
 const inputSyncIntervalMs = 80
 
-// htmlInput is an HTML input element and the entry it currently serves.
+// htmlInput is an HTML input element together with the Fyne entry that the element currently covers.
 type htmlInput struct {
 	element                js.Value
 	entry                  *textEntry
@@ -78,8 +79,8 @@ func htmlInputFor(entry *textEntry) *htmlInput {
 	return k
 }
 
-// onTouchEnd refocuses the input at the end of the touch that focused the entry. Fyne sees the touch a frame later,
-// and an iPad opens its keyboard only for a focus call made within the touch event.
+// onTouchEnd focuses the HTML input again when the touch that focused the entry ends. An iPad opens its keyboard only
+// if focus is called during a touch event. Fyne handles the touch one frame later, which is too late.
 func (k *htmlInput) onTouchEnd(touch js.Value) {
 	if k.entry == nil || k.keyboardRequested || touch.Get("target").Equal(k.element) {
 		return
@@ -226,7 +227,8 @@ func insertInto(entry *textEntry, runeOffset int, text string) {
 	entry.SetText(string(all[:runeOffset]) + text + string(all[runeOffset:]))
 }
 
-// onBlur unfocuses the entry when the user dismisses the keyboard, but not when another window comes to the front.
+// onBlur removes the focus from the entry when the user closes the on-screen keyboard. The entry keeps the focus if the
+// HTML input lost it only because another window came to the front.
 func (k *htmlInput) onBlur() {
 	l := k.entry
 	if l != nil {
@@ -242,7 +244,8 @@ func (k *htmlInput) onBlur() {
 	})
 }
 
-// syncWithEntry keeps the HTML input over its entry and copies programmatic text changes to it.
+// syncWithEntry keeps the HTML input positioned over the entry. If the program has changed the entry's text,
+// syncWithEntry copies the new text to the HTML input.
 func (k *htmlInput) syncWithEntry(entry *textEntry) {
 	if k.entry != entry {
 		return
@@ -261,8 +264,8 @@ func (k *htmlInput) syncWithEntry(entry *textEntry) {
 	k.positionOverEntry()
 }
 
-// detach releases an entry that disappeared without losing focus, because its screen was rebuilt or its overlay
-// closed.
+// detach disconnects the HTML input from an entry that disappeared while it had the focus. This happens when the
+// entry's screen is rebuilt or its overlay is closed.
 func (k *htmlInput) detach(entry *textEntry) {
 	if c := fyne.CurrentApp().Driver().CanvasForObject(entry); c != nil && c.Focused() == fyne.Focusable(entry) {
 		c.Unfocus()

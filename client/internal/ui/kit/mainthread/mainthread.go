@@ -28,7 +28,8 @@ func Do(f func()) {
 		run = *r
 	}
 	run(func() {
-		// After shutdown Fyne runs f directly on the calling goroutine, where it would find its windows destroyed.
+		// After shutdown, Fyne runs this function on the caller's goroutine instead of the UI goroutine. In that case f
+		// is skipped, because the windows that f uses are already destroyed.
 		if o := uiGoroutineID.Load(); o == nil || *o == goroutineID() {
 			f()
 		}

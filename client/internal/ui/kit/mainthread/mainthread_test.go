@@ -2,7 +2,8 @@ package mainthread
 
 import "testing"
 
-// After shutdown, Fyne runs work on the goroutine that submits it.
+// After shutdown, Fyne runs a function on the goroutine that submitted it instead of the UI goroutine. Do must drop the
+// function in that case.
 func TestDoDropsWorkOffTheUIGoroutine(t *testing.T) {
 	elsewhere := func(f func()) {
 		done := make(chan struct{})

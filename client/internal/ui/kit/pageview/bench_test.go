@@ -31,7 +31,7 @@ func heapMiB() float64 {
 	return float64(m.HeapAlloc) / (1 << 20)
 }
 
-// readPages turns or scrolls through pages and waits until each is sharp.
+// readPages turns or scrolls through a range of pages. It waits until each page is rendered at full resolution.
 func (f *viewFixture) readPages(from, to int) {
 	for page := from; page <= to; page++ {
 		if f.layout == Continuous {

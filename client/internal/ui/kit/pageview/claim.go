@@ -4,6 +4,6 @@ package pageview
 
 import "fyne.io/fyne/v2"
 
-// captureBrowserPointer reports whether the view receives this pointer's events directly instead of through Fyne,
-// which happens only in browsers.
+// captureBrowserPointer reports whether the view receives the pointer's events directly from the browser instead of
+// through Fyne. In this native build it always returns false.
 func captureBrowserPointer(*PageView, fyne.Position) bool { return false }

@@ -63,8 +63,8 @@ func (v *PageView) updateBackgroundColor() {
 	v.objects.loadingText.SetStyle(widget.StyleSecondary.Centered().Colored(ink))
 }
 
-// apply returns img in this colour mode: img itself in normal mode, otherwise a copy. Night mode inverts lightness and
-// preserves hue, so a red stamp stays red.
+// apply converts img to this colour mode. In normal mode it returns img unchanged, and in the other modes it returns a
+// converted copy. Night mode inverts the lightness but keeps the hue, so a red stamp stays red.
 func (p ColorMode) apply(img *image.RGBA) *image.RGBA {
 	out, _ := p.applyCancellable(img, func() bool { return true })
 	return out

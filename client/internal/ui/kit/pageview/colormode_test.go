@@ -57,7 +57,7 @@ func TestColorModeKeepsViewport(t *testing.T) {
 	}
 }
 
-// Highlights follow their page area at every zoom and appear only on their page.
+// A highlight covers the correct area of its page at every zoom level. It is not shown on any other page.
 func TestHighlightPositions(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 3, w: 600, h: 800}, fyne.NewSize(600, 400))
 	part := PageRect{X: 100, Y: 700, W: 50, H: 12}

@@ -36,9 +36,9 @@ func NewCroppedImage(page *image.RGBA, region PageRect, pageWidth, pageHeight fl
 	return &CroppedImage{img: colorMode.apply(out), W: float32(area.Dx()) / sx, H: float32(area.Dy()) / sy}
 }
 
-// CropView shows a page region inside reflowed text, large enough to read, and pans horizontally if it is too wide.
-// Vertical drags are forwarded to the enclosing Scroll. It is not a fyne.Scrollable, because Fyne would then draw it
-// outside that Scroll's bounds.
+// CropView shows an image of a page region inside reflowed text, large enough to read. If the image is too wide, the
+// user can drag it horizontally. Vertical drags are forwarded to the enclosing Scroll. CropView does not implement
+// fyne.Scrollable, because Fyne would then draw the image outside the bounds of the enclosing Scroll.
 type CropView struct {
 	fynewidget.BaseWidget
 	crop         *CroppedImage
@@ -152,8 +152,8 @@ func (c *CropView) paint(p *cropViewCanvasObjects) fyne.WidgetRenderer {
 	return render.NewRenderer(c, layout, minSize, refresh, p.image, p.border, p.scrollbarTrack, p.scrollbarThumb)
 }
 
-// showVisiblePart copies the visible pixel columns out of the image. A clip cannot be used, because a nested clip
-// would replace that of the enclosing Scroll.
+// showVisiblePart copies the visible pixel columns out of the image and shows the copy. Clipping the image is not
+// possible, because in Fyne an inner clip area replaces the clip area of the enclosing Scroll.
 func (c *CropView) showVisiblePart(w, width float32) {
 	all := c.crop.img.Rect
 	from := floor(c.offsetX / max(w, 1) * float32(all.Dx()))

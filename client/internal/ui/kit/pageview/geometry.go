@@ -51,8 +51,8 @@ func (g pageGeometry) fitZoom(mode FitMode) float32 {
 	return max(whole, wide)
 }
 
-// maxFitWidthRatio caps a width-fitted page at this multiple of the view height, so that on wide screens half of a
-// portrait page stays visible and the text is not huge.
+// maxFitWidthRatio limits the width of a page that is zoomed to fit the view's width. The limit is this ratio times the
+// view's height. On a wide screen, it keeps half of a portrait page visible and stops the text from becoming huge.
 const maxFitWidthRatio = 1.6
 
 // marginFor returns the margin for a view dimension, reduced in very small views.
@@ -146,8 +146,9 @@ type renderPlan struct {
 	visible               image.Rectangle // visible part of region, rendered first
 }
 
-// newRenderPlan returns what to render at scale pixels per canvas unit: the visible area plus a margin of a quarter of
-// the view, or the whole page if that is not much larger.
+// newRenderPlan chooses the region of the page to render; scale is in pixels per canvas unit. The region is the visible
+// area plus a margin of a quarter of the view. If the whole page is not much larger than this region, the whole page is
+// chosen.
 func (g pageGeometry) newRenderPlan(page int, scale float32) renderPlan {
 	if !g.valid() || g.zoom <= 0 {
 		return renderPlan{}

@@ -7,7 +7,8 @@ import (
 	"pgregory.net/rapid"
 )
 
-// After any gesture, zoom and offset stay within limits, the visible area is on the page, and the plan covers it.
+// After any gesture, the zoom and the offset stay within their limits. The visible area lies inside the page, and the
+// region chosen for rendering covers the visible area.
 func TestGeometryStaysInBounds(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		size := rapid.Float32Range(10, 3000)

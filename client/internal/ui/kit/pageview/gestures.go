@@ -52,8 +52,8 @@ func (v *PageView) onUserMove() {
 	}
 }
 
-// onDoubleTap zooms to the tapped text column, or into the tapped point if there is none. If already zoomed, it
-// returns to the whole page.
+// onDoubleTap zooms to the text column under the tap. If there is no column, it zooms in on the tapped point. If the
+// view is already zoomed in, it shows the whole page again.
 func (v *PageView) onDoubleTap(x, y float32) {
 	if v.geometry.fitMode == FitFree {
 		v.geometry.fitMode = FitPage
@@ -78,8 +78,8 @@ func (v *PageView) trackOverscroll(dragged, moved float32) {
 	}
 }
 
-// endPan turns the page after a swipe on a page that cannot pan horizontally, or after an overscroll. Otherwise it
-// starts inertial scrolling.
+// endPan handles the end of a drag. It turns the page if the user swiped a page that cannot move horizontally, or
+// dragged far past the top or bottom edge. Otherwise it starts inertial scrolling.
 func (v *PageView) endPan(g pointer.Gesture) {
 	pulled := v.dragOverscroll
 	v.dragOverscroll = 0
@@ -110,8 +110,8 @@ func (v *PageView) requestPage(page int) {
 	v.OnPageTurn(page)
 }
 
-// focus gives the view keyboard focus, except on tablets, where that would open the on-screen keyboard. There the
-// screen forwards unhandled keys to the view.
+// focus gives the keyboard focus to the view. It does nothing on tablets, because the focus would open the on-screen
+// keyboard. On tablets, the enclosing screen forwards unhandled keys to the view instead.
 func (v *PageView) focus() {
 	if render.IsMobileDriver() {
 		return

@@ -27,7 +27,7 @@ var (
 	currentHighlightBorder = color.NRGBA{R: 0xB5, G: 0x4A, B: 0x00, A: 0xFF}
 )
 
-// SetHighlights replaces the highlights. They are visible while page is shown.
+// SetHighlights replaces all highlights. The new highlights are visible only while the view shows the given page.
 func (v *PageView) SetHighlights(page int, highlights []Highlight) {
 	v.highlightPage, v.highlights = page, highlights[:min(len(highlights), maxHighlights)]
 	v.placeObjects()

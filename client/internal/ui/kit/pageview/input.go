@@ -71,8 +71,9 @@ type pointerKey struct {
 	id   int
 }
 
-// divertToOtherPage consumes the events of a pointer that would start drawing on an adjacent page, and requests a turn
-// to that page instead. Until that pointer lifts, it also consumes new pointers, so that a second finger does not draw.
+// divertToOtherPage handles a pointer that would start a stroke on an adjacent page. It consumes the pointer's events
+// and requests a turn to that page. Until the pointer lifts, it also consumes the events of new pointers, so that a
+// second finger does not draw.
 func (in *pageInput) divertToOtherPage(e pointer.Event) bool {
 	by := pointerKey{e.Kind, e.ID}
 	was := in.pointersOnOtherPage[by]
@@ -309,9 +310,9 @@ func (v *PageView) scrollOrTurnPage(step int) {
 	v.requestPage(v.pageAfter(step))
 }
 
-// TypedKey implements fyne.Focusable. Left and Right turn the page, Page Up and Page Down scroll and then turn, Up and
-// Down scroll, and Home and End go to the first and last page. The owner may forward keys that reach the canvas while
-// nothing has focus.
+// TypedKey implements fyne.Focusable. Left and Right turn the page. Page Up and Page Down scroll, and turn the page at
+// its edge. Up and Down scroll. Home and End go to the first and last page. The enclosing screen may also call TypedKey
+// when no widget has the focus.
 func (v *PageView) TypedKey(e *fyne.KeyEvent) {
 	step := v.geometry.viewHeight * 0.2
 	switch e.Name {

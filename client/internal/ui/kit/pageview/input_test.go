@@ -42,7 +42,8 @@ func TestDoubleTapAfterStall(t *testing.T) {
 	}
 }
 
-// A tap focuses the page, except on tablets, where that would open the on-screen keyboard.
+// A tap gives the keyboard focus to the page view. On tablets it must not, because the focus would open the on-screen
+// keyboard.
 func TestTapOnPageDoesNotOpenKeyboard(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 3, w: 600, h: 800}, fyne.NewSize(800, 800))
 	d.handleGesture(pointer.Gesture{Kind: pointer.Tap, X: 400, Y: 400})

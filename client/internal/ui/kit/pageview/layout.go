@@ -32,7 +32,8 @@ const (
 	adjacentViewCacheBytes = 24 << 20
 )
 
-// AdjacentPageViews returns the views of the other pages shown next to the current one. They receive no input.
+// AdjacentPageViews returns the views that show the pages beside, above or below the current page. These views receive
+// no input events.
 func (v *PageView) AdjacentPageViews() []*PageView {
 	return slices.DeleteFunc(slices.Clone(v.adjacentViews), func(l *PageView) bool { return l.objects.clip.Hidden })
 }
@@ -141,7 +142,8 @@ func (v *PageView) geometryFor(page int) pageGeometry {
 	return g
 }
 
-// withPageSize returns g with the size of page and the extent of its adjacent pages.
+// withPageSize returns a copy of g that is updated for the given page. It sets the size of that page and how far the
+// adjacent pages extend around it.
 func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
 	g.pageWidth, g.pageHeight = v.pageSize(page)
 	g.neighboursExtentLeft, g.neighboursExtentRight, g.neighboursExtentAbove, g.neighboursExtentBelow = 0, 0, 0, 0
@@ -169,8 +171,8 @@ func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
 	return g
 }
 
-// pageOffsets returns the vertical page offsets in the continuous layout, for a page width of 1. Page n lies between
-// entries n-1 and n.
+// pageOffsets returns the vertical position of each page in the continuous layout, assuming that every page has a width
+// of 1. Entry n-1 is the top of page n, and entry n is where that page ends.
 func (v *PageView) pageOffsets() []float64 {
 	if len(v.cachedPageOffsets) == v.source.Pages()+1 {
 		return v.cachedPageOffsets
@@ -192,8 +194,8 @@ func (v *PageView) pageSize(page int) (w, h float32) {
 	return w, h
 }
 
-// adjacentGeometry returns the geometry that makes page current without moving anything on screen. ok is false if page
-// is not laid out together with the current page.
+// adjacentGeometry returns a geometry in which the given page is the current page and every page stays at its present
+// screen position. ok is false if the layout does not show the given page together with the current page.
 func (v *PageView) adjacentGeometry(page int) (g pageGeometry, ok bool) {
 	switch {
 	case !v.geometry.valid() || v.geometry.zoom <= 0:
@@ -249,7 +251,7 @@ func (v *PageView) adjacentPageNumbers() []int {
 	return out[:min(len(out), maxAdjacentPageViews)]
 }
 
-// placeAdjacentViews assigns and positions the adjacent views for the other pages.
+// placeAdjacentViews gives a view to each page that is shown next to the current page, and positions these views.
 func (v *PageView) placeAdjacentViews() {
 	if v.parent != nil || !v.objects.built {
 		return
@@ -291,8 +293,8 @@ func (v *PageView) placeAdjacentViews() {
 	}
 }
 
-// newAdjacentView creates a view for an adjacent page. Its canvas objects are added to v rather than as a separate
-// widget, so that v receives all events.
+// newAdjacentView creates a view for a page next to the current page. The new view is not a separate widget. Its canvas
+// objects are added to v, so that v receives all input events.
 func (v *PageView) newAdjacentView() *PageView {
 	l := NewPageView()
 	l.parent, l.colorMode, l.rotation, l.source = v, v.colorMode, v.rotation, v.source
@@ -355,7 +357,8 @@ func (v *PageView) needsRender() bool {
 	return v.source != nil && !(v.fullResolutionRender.covers(v.geometry.newRenderPlan(v.page, v.scale()), v.geometry.visiblePixels(v.scale())) && v.fullResolutionRender.isBestQuality)
 }
 
-// scheduleRender requests rendering immediately, or once the user pauses.
+// scheduleRender requests a new rendering. If immediate is false, the request waits until the user stops moving or
+// zooming the page.
 func (v *PageView) scheduleRender(immediate bool) {
 	if immediate {
 		v.requestRender()
@@ -368,7 +371,8 @@ func (v *PageView) scheduleRender(immediate bool) {
 	v.renderTimer = time.AfterFunc(pause, v.requestRenderAsync)
 }
 
-// trackScrolledPage requests the page at the reading position while the user scrolls the continuous layout.
+// trackScrolledPage keeps the current page up to date while the user scrolls in the continuous layout. It requests a
+// turn to the page that is now at the reading position.
 func (v *PageView) trackScrolledPage() {
 	if v.layout != Continuous || v.source == nil || !v.geometry.valid() || v.OnPageTurn == nil {
 		return
@@ -388,7 +392,8 @@ func (v *PageView) trackScrolledPage() {
 	}
 }
 
-// adjacentPageNumberAt returns the page of the adjacent view at a view position, or 0.
+// adjacentPageNumberAt returns the number of the adjacent page that is shown at position pos of the view, or 0 if there
+// is none.
 func (v *PageView) adjacentPageNumberAt(pos fyne.Position) int {
 	within := func(g pageGeometry) bool {
 		return pos.X >= -g.offsetX && pos.Y >= -g.offsetY && pos.X < -g.offsetX+g.width() && pos.Y < -g.offsetY+g.height()

@@ -138,8 +138,8 @@ func TestSwitchingPageWithinSpreadMovesNothing(t *testing.T) {
 	}
 }
 
-// After any scrolling, zooming and turning, pages are stacked without overlap, the current page is visible, and
-// changing it moves nothing on screen.
+// These rules must hold after any scrolling, zooming and page turning. The pages are stacked without overlap, and the
+// current page is visible. Making another page the current page moves nothing on the screen.
 func TestContinuousLayoutInvariants(t *testing.T) {
 	restore := mainthread.ReplaceRunner(func(func()) {}) // positions do not depend on images
 	defer restore()
@@ -290,8 +290,8 @@ func (p *fakeDrawingOverlay) HandlePointer(e pointer.Event) []pointer.Event {
 	return page
 }
 
-// Touching an adjacent page with the pen turns to that page and draws nothing. A resting palm does not turn the page,
-// and neither do fingers once a pen has been used.
+// Touching an adjacent page with the pen turns to that page and draws nothing. A resting palm does not turn the page.
+// After a pen has been used, a finger touch does not turn the page either.
 func TestDrawingOnAdjacentPageTurnsFirst(t *testing.T) {
 	const here, there = 300, 900
 	at := func(kind pointer.Kind, id int, phase pointer.Phase, x float32, ms int) pointer.Event {

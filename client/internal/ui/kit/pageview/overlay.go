@@ -31,19 +31,20 @@ type Placement struct {
 
 // Overlay is a layer that is drawn over the page, moves with it and is clipped to the view.
 type Overlay interface {
-	// Object returns the overlay's canvas object, always the same one.
+	// Object returns the overlay's canvas object. Every call must return the same object.
 	Object() fyne.CanvasObject
 	// SetPlacement is called whenever the page's placement changes.
 	SetPlacement(placement Placement)
-	// HandlePointer receives every pointer event first and returns the events left for the view.
+	// HandlePointer receives every pointer event before the PageView does. It returns the events that the PageView
+	// should still handle.
 	HandlePointer(e pointer.Event) []pointer.Event
 }
 
 // SetOverlay sets the overlay. Call it before the view is first drawn.
 func (v *PageView) SetOverlay(o Overlay) { v.overlay = o }
 
-// Repaint shows the overlay's changes. It is needed because Fyne cannot find the window of objects it has not painted
-// yet.
+// Repaint repaints the view so that changes to the overlay become visible. Refreshing a new overlay object is not
+// enough, because Fyne cannot find the window of an object that it has not painted yet.
 func (v *PageView) Repaint() {
 	if v.objects.built {
 		render.Repaint(v.objects.background)

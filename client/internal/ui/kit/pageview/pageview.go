@@ -26,13 +26,14 @@ import (
 // Close stops the background work; a closed view stays blank.
 type PageView struct {
 	fynewidget.BaseWidget
-	// OnPageTurn requests a page. The page always exists and differs from the current one.
+	// OnPageTurn is called to request a turn to the given page. That page always exists and is never the current page.
 	OnPageTurn func(page int)
 	// OnTapped is called on a single tap, typically to toggle the controls over the page.
 	OnTapped func()
 	// OnTappedAt receives a single tap before OnTapped, in page points. Returning true consumes the tap.
 	OnTappedAt func(x, y float32) bool
-	// OnViewportMoved is called when the user, not the owner, has changed the visible area.
+	// OnViewportMoved is called when the user has changed the visible area. It is not called when the program changes
+	// the area through a method.
 	OnViewportMoved func(visible PageRect)
 	// OnSelectionChanged is called when the text selection changes or is cleared.
 	OnSelectionChanged func()
@@ -70,8 +71,8 @@ type PageView struct {
 	overlay Overlay
 	objects pageObjects
 
-	// OnNewAdjacentView is called with each adjacent view before it is first drawn. OnAdjacentViewsChanged is called when
-	// the adjacent views show different pages.
+	// OnNewAdjacentView is called for each new view of a neighbouring page, before that view is first drawn.
+	// OnAdjacentViewsChanged is called when the set of neighbouring pages on display changes.
 	OnNewAdjacentView      func(*PageView)
 	OnAdjacentViewsChanged func()
 	layout                 PageLayout
@@ -132,8 +133,8 @@ func (v *PageView) SetSource(source Source, page int) {
 	v.Refresh()
 }
 
-// startRenderer starts a renderer. Its results are delivered on the main goroutine and ignored once it has been
-// replaced.
+// startRenderer starts a background renderer. The renderer's results are delivered on the main goroutine. They are
+// ignored if the view has started a newer renderer in the meantime.
 func (v *PageView) startRenderer() {
 	var p *pageRenderer
 	p = newPageRenderer(v.source, v.colorMode, v.rotation,
@@ -157,7 +158,7 @@ func (v *PageView) release() {
 	v.closeAdjacentViews()
 }
 
-// Close cancels the background work and waits until the source has returned.
+// Close cancels the background work and waits until all running calls to the Source have returned.
 func (v *PageView) Close() {
 	if v.closed {
 		return
@@ -247,7 +248,8 @@ func (v *PageView) SetMargin(margin float32) {
 	v.geometryChanged(true)
 }
 
-// geometryChanged moves the existing image at once and renders what is missing, immediately or once the user pauses.
+// geometryChanged handles a change of the zoom or scroll position. It moves the existing image at once and requests a
+// rendering of the missing area. If immediate is false, the request waits until the user pauses.
 func (v *PageView) geometryChanged(immediate bool) {
 	v.geometry.clamp()
 	if part := v.rectToScrollIntoView; part != nil && v.geometry.valid() {
@@ -378,8 +380,8 @@ func (v *PageView) placeObjects() {
 	x, y := snapToPixel(-v.geometry.offsetX, scale), snapToPixel(-v.geometry.offsetY, scale)
 	plan := v.geometry.newRenderPlan(v.page, scale)
 	w, h := float32(plan.pageWidth)/scale, float32(plan.pageHeight)/scale
-	// Make the background transparent instead of hiding it: Fyne forgets the canvas of a hidden object, and repaints
-	// are requested through this one.
+	// Make the background transparent instead of hiding it. The view requests repaints through the background object,
+	// and Fyne forgets which canvas a hidden object belongs to.
 	render.StyleRect(p.background, "", "", 0, 0)
 	if shown && v.loadErr == nil {
 		render.StyleRect(p.background, theme.PageBackground, theme.Separator, 1, 0)
@@ -439,8 +441,8 @@ func (v *PageView) placeFullResolutionImage(fits bool, x, y, scale float32) {
 	}
 }
 
-// placePreview stretches the small image over the page or, if there is none, a whole-page rendering made for another
-// zoom.
+// placePreview shows a temporary image stretched over the page. It uses the low-resolution page image or, if there is
+// none, a whole-page rendering that was made for another zoom.
 func (v *PageView) placePreview(wanted bool, x, y, w, h float32) {
 	img := v.objects.preview
 	var picture *image.RGBA

@@ -273,7 +273,7 @@ func TestCloseStopsRenderer(t *testing.T) {
 	}
 }
 
-// One drag past the top or bottom edge turns the page, wherever it ends.
+// A single drag past the top or bottom edge of the page turns the page. It does not matter where the drag ends.
 func TestOverscrollTurnsPage(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 5, w: 595, h: 842}, fyne.NewSize(700, 500))
 	var requested []int

@@ -28,7 +28,8 @@ type renderedPage struct {
 	unrotatedRegion image.Rectangle
 }
 
-// covers reports whether p contains all of region, for the plan's page and size.
+// covers reports whether the rendered image p contains all of region. p must also have the page number and the pixel
+// size that plan specifies.
 func (p renderedPage) covers(plan renderPlan, region image.Rectangle) bool {
 	return p.img != nil && p.page == plan.page && p.pageWidth == plan.pageWidth && p.pageHeight == plan.pageHeight && region.In(p.region)
 }
@@ -74,7 +75,8 @@ func newPageRenderer(source Source, colorMode ColorMode, rotation rotation, onRe
 // setCacheLimit limits the image cache, in bytes. Call it before the first request.
 func (p *pageRenderer) setCacheLimit(bytes int) { p.images.maxBytes = bytes }
 
-// submit replaces the pending request and cancels a running fetch for any other page.
+// submit replaces the pending render request. If the renderer is fetching the image of a page other than the newly
+// requested page, submit cancels that fetch.
 func (p *pageRenderer) submit(request renderRequest) {
 	p.mu.Lock()
 	p.pendingRequest = &request
@@ -181,8 +183,8 @@ func (p *pageRenderer) bestImageWidth(plan renderPlan) int {
 // noticeable.
 func isWideEnough(wantWidth, haveWidth int) bool { return wantWidth <= haveWidth+haveWidth/20 }
 
-// isHighZoom reports whether the zoom is so high that rendering from a whole-page image is pointless. That image is
-// just stretched while tiles load.
+// isHighZoom reports whether the zoom is so high that a whole-page image cannot give a sharp result. At such a zoom,
+// the whole-page image is only stretched as a preview while the tiles load.
 func isHighZoom(plan renderPlan) bool { return !isWideEnough(plan.pageWidth, TiledWidthLarge) }
 
 // preview returns a result that holds only the cached small image, for the view to stretch.
@@ -208,7 +210,8 @@ func (p *pageRenderer) renderAtHighZoom(plan renderPlan) error {
 	return p.renderFromTiles(plan)
 }
 
-// render renders progressively, from the small image to the best one, and reports each result.
+// render renders plan several times, first from the low-resolution page image and last from the most suitable
+// resolution. It delivers each result to the view.
 func (p *pageRenderer) render(plan renderPlan) error {
 	best := p.bestImageWidth(plan)
 	switch {

@@ -11,7 +11,8 @@ import (
 	"phonghop/client/internal/platform/pointer"
 )
 
-// Rotating an image, a plan and a point is consistent and invertible.
+// An image, a renderPlan and a point must all rotate in the same way. Undoing the rotation must give the original
+// value.
 func TestRotationRoundTrips(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		q := rotation(rapid.IntRange(0, 3).Draw(t, "q"))

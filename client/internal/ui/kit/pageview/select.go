@@ -41,8 +41,8 @@ const (
 	dragByMouse                         // a mouse drag that started on a word
 )
 
-// mouseDetector distinguishes a real mouse from a touch that the system reports as one: a mouse approaches in small
-// hover steps, while a finger appears at once.
+// mouseDetector distinguishes a real mouse from a finger touch that the system reports as a mouse. A real mouse sends
+// many small hover movements before a press, but a finger appears directly at the pressed position.
 type mouseDetector struct {
 	hoverSteps  int
 	x, y        float32
@@ -140,7 +140,7 @@ func (v *PageView) wordAt(x, y, maxDistance float32) int {
 	return at
 }
 
-// extendSelection selects the words between the anchor and the given word.
+// extendSelection selects all words from the word where the selection started to the word at wordIndex.
 func (v *PageView) extendSelection(wordIndex int) {
 	c := &v.selection
 	if wordIndex < 0 || c.anchorWord < 0 {
@@ -253,8 +253,8 @@ func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
 	return false
 }
 
-// noPointer is a pointer ID that matches no pointer. With it, the gesture recogniser receives all remaining events of a
-// long press.
+// noPointer is an ID that no real pointer has. While the selection tracks this ID, it consumes no events, so the
+// gesture recogniser receives the remaining events of a long press.
 const noPointer = -1 << 31
 
 // selectionHandleOffset returns the vertical distance from a dragged handle up to its word.

@@ -108,7 +108,8 @@ func TestSelectWithMouse(t *testing.T) {
 	}
 }
 
-// Fingers still turn, pan and zoom the page, even if the system reports them as a mouse.
+// A finger drag must turn, pan or zoom the page and must not select text, even if the system reports the finger as a
+// mouse.
 func TestFingerDragDoesNotSelect(t *testing.T) {
 	h := newSelectionFixture(t)
 	turned := 0

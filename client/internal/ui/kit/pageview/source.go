@@ -5,8 +5,9 @@ import (
 	"image"
 )
 
-// These are the page widths in pixels at which a Source renders. It renders whole pages at the two image widths, and
-// tiles of TileSize at the two tiled widths. A HighResSource also offers 2, 4, ... times TiledWidthLargest.
+// These are the page widths, in pixels, at which a Source renders. The ImageWidth constants are for whole-page images.
+// The TiledWidth constants are for pages cut into tiles of TileSize. A HighResSource also offers 2, 4, ... times
+// TiledWidthLargest.
 const (
 	ImageWidthSmall   = 800
 	ImageWidthLarge   = 1600
@@ -34,9 +35,9 @@ type Source interface {
 
 // HighResSource is a Source that has higher-resolution tiles for some pages.
 type HighResSource interface {
-	// MaxTileWidth returns the largest page width in pixels for which tiles exist: TiledWidthLargest or a doubling of
-	// it. It does not block. The value may drop after a tile was refused; the page is then rendered from coarser
-	// tiles.
+	// MaxTileWidth returns the largest page width, in pixels, for which tiles exist. This is TiledWidthLargest times a
+	// power of two. The method does not block. The value may decrease after a tile request was refused, and the view
+	// then uses tiles of a lower resolution.
 	MaxTileWidth(page int) int
 }
 

@@ -31,8 +31,8 @@ func (g pageGeometry) textFitZoom() float32 {
 	return min(g.viewWidth, maxTextWidthRatio*g.viewHeight) / (t.to - t.from)
 }
 
-// textRangesByPageSize maps a page size to the text extent of all such pages seen so far, so that the text size stays
-// constant across pages.
+// textRangesByPageSize maps a page size to the horizontal range that contains the text of all pages of that size seen
+// so far. Using one range for these pages keeps the zoom constant when the user turns pages.
 type textRangesByPageSize map[[2]float32]horizontalRange
 
 func (t textRangesByPageSize) forPageSize(w, h float32) horizontalRange { return t[[2]float32{w, h}] }

@@ -24,12 +24,13 @@ const (
 	progressInterval   = 400 * time.Millisecond
 )
 
-// matches reports whether p has the same page and size as plan.
+// matches reports whether the rendered image p has the page number and the pixel size that plan specifies.
 func (p renderedPage) matches(plan renderPlan) bool {
 	return p.img != nil && p.page == plan.page && p.pageWidth == plan.pageWidth && p.pageHeight == plan.pageHeight
 }
 
-// tileWidth returns the smallest tiled width that is sharp enough for plan, or the largest available.
+// tileWidth chooses the page width, in pixels, at which to fetch tiles. It returns the smallest available width that is
+// sharp enough for plan, or the largest width if none is.
 func (p *pageRenderer) tileWidth(plan renderPlan) int {
 	width, finest := TiledWidthLarge, TiledWidthLargest
 	if f, ok := p.source.(HighResSource); ok {
@@ -90,7 +91,8 @@ func (p *pageRenderer) newTileJob(plan renderPlan, width int) *tileJob {
 	return j
 }
 
-// reusePreviousRender copies the overlap with the previous rendering and lists the remaining regions.
+// reusePreviousRender copies the pixels that the previous rendering already contains into the new image. It then
+// records the regions that still need to be rendered.
 func (j *tileJob) reusePreviousRender() {
 	r := j.plan.region
 	j.dst = image.NewRGBA(image.Rect(0, 0, r.Dx(), r.Dy()))

@@ -115,8 +115,8 @@ func (f *viewFixture) setScale(scale float32) {
 	f.Refresh()
 }
 
-// For any page, view, density and zoom up to 600 %, the tiles match the screen resolution within 5 %, up to the finest
-// available, and are never finer than needed.
+// The resolution of the chosen tiles must be at most 5 % below the screen's, unless no finer tiles exist. It must never
+// be higher than needed. This holds for any page size, view size, pixel density and zoom up to 600 %.
 func TestTileResolutionMatchesScreen(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		side := rapid.Float32Range(28, 14400)
@@ -144,8 +144,8 @@ func TestTileResolutionMatchesScreen(t *testing.T) {
 	})
 }
 
-// At 600 % on a high-density screen, tiles are shown pixel for pixel. After panning, the overlap is not fetched or
-// rendered again and joins the new area seamlessly.
+// At 600 % on a high-density screen, one tile pixel is one screen pixel. After panning, the area that stays visible is
+// not fetched or rendered again, and there is no seam between it and the new area.
 func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 	const w, h = 800, 600 // 12,800 pixels wide at 600 % zoom and scale 2, which matches the finer tiles exactly
 	l := newStripedSource(w, h)

@@ -15,8 +15,8 @@ func (v *PageView) Viewport() ViewportState {
 	return ViewportState{v.page, v.geometry.fitMode, v.geometry.zoom, v.geometry.offsetX, v.geometry.offsetY}
 }
 
-// RestoreViewport restores a saved state. If the current page is a different one, it applies only the fit or zoom and
-// scrolls to the top.
+// RestoreViewport restores a state that Viewport returned. If the state was saved for a page other than the current
+// page, RestoreViewport applies only the fit mode or zoom and scrolls to the top.
 func (v *PageView) RestoreViewport(s ViewportState) {
 	if s.page == 0 || v.source == nil {
 		return

@@ -139,7 +139,8 @@ func (r *columnsRenderer) Objects() []fyne.CanvasObject {
 	return objects
 }
 
-// Layout does nothing until there is a width, to avoid laying out all content for a size that is never shown.
+// Layout does nothing while the width is still zero. Laying out all the content for that size would be wasted work,
+// because it is never shown.
 func (r *columnsRenderer) Layout(size fyne.Size) {
 	if size.Width <= 0 {
 		return

@@ -14,8 +14,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Component is a part of a screen that is rebuilt only when its model changes, so that focus and presses in progress
-// are not lost. After a rebuild it restores the focus where possible.
+// Component is a part of a screen that is rebuilt only when its model changes. An unnecessary rebuild would lose the
+// keyboard focus and any press in progress. After a rebuild, the Component restores the focus where possible.
 type Component struct {
 	// ParentScroll returns the enclosing scroll container, which is used to keep the focused control visible. Leave it
 	// nil if there is none, or if the parent handles this.
@@ -73,7 +73,8 @@ type DisplaySettings struct {
 	scale    float32
 }
 
-// CurrentDisplaySettings returns a value for models that must change with the language and the text scale.
+// CurrentDisplaySettings returns the current language and text scale. Include the result in a model, so that a change
+// of either setting also changes the model and causes a rebuild.
 func CurrentDisplaySettings() DisplaySettings {
 	return DisplaySettings{i18n.CurrentLanguage(), theme.Scale()}
 }

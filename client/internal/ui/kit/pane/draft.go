@@ -29,8 +29,8 @@ type draftField struct {
 	Text   string `json:"text,omitempty"`
 }
 
-// NewDraft starts saving the fields under name. It restores a draft from an earlier run, except in fields whose
-// original text has changed since.
+// NewDraft starts saving the text of the fields in store, under the given name. It also restores a draft that was saved
+// earlier. A field is not restored if its original text has changed since that draft was saved.
 func NewDraft(store DraftStore, name string, fields ...*input.TextField) *Draft {
 	t := &Draft{store: store, key: name, fields: fields}
 	for _, f := range fields {
@@ -79,7 +79,8 @@ func (t *Draft) save() {
 	t.store.SaveDraft(t.key, text)
 }
 
-// MarkSaved deletes the draft because the current text is stored elsewhere. Later edits are saved again.
+// MarkSaved deletes the draft. Call it when the current text has been saved permanently. If the user edits the text
+// again, a new draft is stored.
 func (t *Draft) MarkSaved() {
 	if t == nil || t.closed {
 		return

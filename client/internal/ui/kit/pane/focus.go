@@ -53,8 +53,8 @@ func labelOf(o any) string {
 	return ""
 }
 
-// focusState records which control has focus without referring to the object, so that focus survives rebuilding or
-// returning to a page.
+// focusState records which control has the focus. It describes the control instead of pointing to it, so the focus can
+// be restored after the controls are rebuilt or the user returns to the page.
 type focusState struct {
 	widgetType reflect.Type
 	label      string
@@ -75,7 +75,8 @@ func saveFocus(o fyne.CanvasObject) (state focusState, ok bool) {
 	return state, false
 }
 
-// restore focuses the nearest control with the same type and label, or else the one at the same index.
+// restore focuses the control in o that has the saved type and label. If several controls match, it picks the one
+// closest to the saved index in Tab order. If none matches, it picks the control at the saved index.
 func (h focusState) restore(o fyne.CanvasObject) {
 	all := tabStops(o)
 	best, far := -1, 0

@@ -8,8 +8,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Host is what the pages of one screen share: the stack they are shown on, the screen's lifecycle, and access to the
-// device. It lets a screen be split into packages that do not know each other. Use it only on the main goroutine.
+// Host contains what all pages of one screen need: the navigation stack, the screen's lifecycle, and access to the
+// device. With a Host, the pages can be in packages that do not import each other. Use it only on the main goroutine.
 type Host struct {
 	// Stack must be set before the first page is opened.
 	Stack     *Stack
@@ -18,8 +18,8 @@ type Host struct {
 	Refresh func()
 	// Drafts stores unsaved form input. It may be nil if the screen has no forms.
 	Drafts DraftStore
-	// Save lets the user save a file on the device. done receives the error on any goroutine, unless the user cancels.
-	// Save is nil if the device cannot save files.
+	// Save lets the user save a file on the device. It calls done with the result, on any goroutine, but does not call
+	// done if the user cancels. Save is nil if the device cannot save files.
 	Save func(name string, data []byte, done func(error))
 	// Now returns the device's current time.
 	Now func() time.Time
@@ -27,7 +27,8 @@ type Host struct {
 	OpenForm interface{ Flush() bool }
 }
 
-// NewHost creates the host of a screen that is updated by refresh. The caller must call Close.
+// NewHost creates the Host for a screen. The refresh function must update the whole screen from its models. The caller
+// must call Close.
 func NewHost(drafts DraftStore, refresh func()) *Host {
 	return &Host{Lifecycle: NewLifecycle(), Refresh: refresh, Drafts: drafts, Now: time.Now}
 }
@@ -58,5 +59,5 @@ func (h *Host) Confirm(confirmation widget.Confirmation, onConfirm func()) {
 // MaxUndoSteps limits the length of the undo history.
 const MaxUndoSteps = 200
 
-// NoticeDuration is how long the notice about the last step and its undo button stay visible.
+// NoticeDuration is how long the notice about the user's latest edit stays visible. The notice contains an undo button.
 const NoticeDuration = 10 * time.Second

@@ -28,7 +28,7 @@ func ButtonFooter(buttons []fyne.CanvasObject) fyne.CanvasObject {
 	return widget.Inset(16, 12, widget.Column(10, buttons...))
 }
 
-// WithLabelAbove places the text of a translation key above o.
+// WithLabelAbove places a label above o. The label's text is the translation of labelKey.
 func WithLabelAbove(labelKey string, o fyne.CanvasObject) fyne.CanvasObject {
 	return widget.Inset(0, 6, widget.Column(8, widget.NewText(i18n.T(labelKey), widget.StyleStrong), o))
 }
@@ -61,8 +61,8 @@ func ScrollBody(s *widget.Scroll, width float32, objects ...fyne.CanvasObject) *
 // NewScroll returns an empty scroll container for ScrollBody.
 func NewScroll() *widget.Scroll { return widget.NewScroll(widget.Column(0)) }
 
-// BannerStack stacks banners for the bottom edge of the scroll area, where they can appear without moving any button.
-// It returns nil if there are none.
+// BannerStack arranges banners in a column, or returns nil if there are none. The column is meant for the bottom edge
+// of the scroll area, where a new banner does not move any button.
 func BannerStack(banners []fyne.CanvasObject) fyne.CanvasObject {
 	if len(banners) == 0 {
 		return nil
@@ -131,8 +131,9 @@ func (l *sidebarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	objects[1].Resize(fyne.NewSize(w, size.Height))
 }
 
-// NewFirstThatFits returns a container that shows the first object that fits its width, or else the last. Pass the
-// objects from widest to narrowest. They are measured once, so rebuild the container if their sizes change.
+// NewFirstThatFits returns a container that shows only one of the objects: the first that fits the container's width,
+// or the last if none fits. Pass the objects from widest to narrowest. They are measured once, so rebuild the container
+// if their sizes change.
 func NewFirstThatFits(objects ...fyne.CanvasObject) fyne.CanvasObject {
 	return container.New(&firstFitLayout{}, objects...)
 }

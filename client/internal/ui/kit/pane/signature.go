@@ -12,8 +12,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// SignatureSummary returns one line with who signed a document, when, and whether it is unchanged; "" if it is
-// unsigned. A name is stated as fact only if the room trusts the certificate's issuer.
+// SignatureSummary returns one line that says who signed a document, when, and whether the document has changed since.
+// It returns "" for an unsigned document. The signer's name is presented as verified only if the room's server trusts
+// the issuer of the certificate.
 func SignatureSummary(signatures []protocol.Signature) string {
 	if len(signatures) == 0 {
 		return ""
@@ -47,8 +48,8 @@ func formatSigningTime(signedAt time.Time) string {
 	return i18n.FormatShortDate(signedAt) + " " + i18n.FormatTimeOfDay(signedAt)
 }
 
-// verificationResultKey returns the translation key of the overall verification result. The last signature also covers
-// all earlier content and signatures.
+// verificationResultKey returns the translation key for the combined result of verifying all signatures. In a signed
+// PDF, the last signature also protects all earlier content and signatures.
 func verificationResultKey(signatures []protocol.Signature) string {
 	has := map[string]bool{}
 	for _, s := range signatures {

@@ -64,8 +64,8 @@ func (s *Stack) Push(p Page) {
 	s.show()
 }
 
-// PushModel pushes a page that is rebuilt when its model changes. model also reports whether the page should stay
-// open.
+// PushModel pushes a page that is rebuilt when its model changes. The model function returns the current model and
+// whether the page should stay open.
 func (s *Stack) PushModel(model func() (any, bool), build func() fyne.CanvasObject) {
 	part := NewFillComponent()
 	refresh := func() bool {
@@ -108,7 +108,8 @@ func (s *Stack) Clear() {
 	}
 }
 
-// Refresh refreshes the pages. The first one that should close is removed with all pages above it.
+// Refresh calls the Refresh function of each page. If a page reports that it should close, that page and all pages
+// above it are removed.
 func (s *Stack) Refresh() {
 	for i, p := range s.pages {
 		if p.Refresh != nil && !p.Refresh() {
@@ -152,14 +153,15 @@ func (s *Stack) show() {
 	top.hadFocus = false
 }
 
-// bindToScroll makes s keep the focused control visible and receive wheel events over text fields. It also gives s to
-// virtualised lists, which need it to know their visible rows.
+// bindToScroll connects the controls in objects to the scroll container s. Then s keeps the focused control visible and
+// receives the mouse wheel events over text fields. Lists that build only their visible rows also get s, which they
+// need to find those rows.
 func bindToScroll(s *widget.Scroll, objects []fyne.CanvasObject) {
 	bindToScrollFunc(func() *widget.Scroll { return s }, func(o interface{ SetParentScroll(*widget.Scroll) }) { o.SetParentScroll(s) }, objects)
 }
 
-// bindToScrollFunc is like bindToScroll, but looks up the scroll container on each event and passes virtualised lists
-// to onList.
+// bindToScrollFunc is like bindToScroll, but it calls parentScroll on each event to find the scroll container. It calls
+// onList for each list that builds only its visible rows.
 func bindToScrollFunc(parentScroll func() *widget.Scroll, onList func(interface{ SetParentScroll(*widget.Scroll) }), objects []fyne.CanvasObject) {
 	for _, o := range objects {
 		if l, ok := o.(interface{ SetParentScroll(*widget.Scroll) }); ok {
@@ -201,8 +203,8 @@ func Focus(o fyne.CanvasObject, f fyne.Focusable) {
 	}
 }
 
-// Footer stacks notices above a page's footer; either may be absent. Transient notices belong here, so that they do
-// not move controls the user is about to press.
+// Footer places notices above a page's footer. The footer may be nil, and there may be no notices. Put temporary
+// notices here, so that they do not move the controls that the user is about to press.
 func Footer(footer fyne.CanvasObject, notices ...fyne.CanvasObject) fyne.CanvasObject {
 	if len(notices) == 0 {
 		return footer

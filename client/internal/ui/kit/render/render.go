@@ -27,8 +27,9 @@ func NewRenderer(w fyne.Widget, layout func(fyne.Size), minSize func() fyne.Size
 	return d.Init()
 }
 
-// Init lays out a new renderer. Fyne discards a renderer a minute after its widget was last visible, and does not give
-// the replacement a size. Without this layout the widget would appear empty.
+// Init lays out a new renderer. Fyne discards a widget's renderer after the widget has been invisible for a minute.
+// When Fyne later creates a new renderer, it does not lay that renderer out, so without Init the widget would appear
+// empty.
 func (d *Renderer) Init() *Renderer {
 	d.OnRefresh()
 	if size := d.Size(); size.Width > 0 {

@@ -5,9 +5,9 @@ import (
 	"fyne.io/fyne/v2/canvas"
 )
 
-// Repaint repaints the window that contains o. Fyne forgets the canvas of an object that was not refreshed for a
-// minute and ignores its refreshes until the next paint, so an idle window would not show the change. In that case all
-// windows (usually one) are repainted.
+// Repaint repaints the window that contains o. If o was not refreshed for a minute, Fyne forgets which window contains
+// o and ignores refreshes of o until the next paint. An idle window would then never show the change. In that case
+// Repaint repaints all windows (usually there is only one).
 func Repaint(o fyne.CanvasObject) {
 	d := fyne.CurrentApp().Driver()
 	if d.CanvasForObject(o) != nil {

@@ -9,7 +9,8 @@ import (
 // A browser runs everything on one thread, so scaling a page blocks the UI. This scaler uses integer arithmetic on all
 // four channels at once, and works in steps so that it can yield to the browser.
 
-// Four channels are packed into a uint64 with 16 bits each, so they can be multiplied by up to 256 without a carry.
+// The four colour channels of a pixel are packed into one uint64, with 16 bits for each. An 8-bit channel value can
+// then be multiplied by up to 256 without overflowing into the next channel.
 const (
 	channelMask     = 0x00FF00FF00FF00FF
 	channelRounding = 0x0080008000800080 // half of 256 per channel, to round the next division
@@ -17,7 +18,8 @@ const (
 	weightSum       = 1 << channelBits // sum of the weights of one output pixel
 )
 
-// filterTaps lists the source pixels of one output pixel: the first index and the weights, which sum to 256.
+// filterTaps describes the consecutive source pixels that contribute to one output pixel. It contains the index of the
+// first source pixel and one weight per source pixel. The weights sum to 256.
 type filterTaps struct {
 	firstSourcePixel int
 	weights          []uint64
@@ -86,8 +88,8 @@ func ScaleLinear(dst *image.RGBA, dstRect image.Rectangle, src *image.RGBA, srcR
 	return true
 }
 
-// accumulateLine adds a weighted line of pixels to sums. For each pair of pixels, one element holds red and blue and
-// the next green and alpha.
+// accumulateLine multiplies a line of pixels by weight and adds the result to sums. Each pair of pixels uses two
+// elements of sums: the first for the red and blue channels, and the second for green and alpha.
 func accumulateLine(sums []uint64, pixels []byte, weight uint64) {
 	for len(sums) >= 2 && len(pixels) >= 8 {
 		two := binary.LittleEndian.Uint64(pixels)

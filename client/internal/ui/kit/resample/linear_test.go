@@ -9,7 +9,7 @@ import (
 	ximage "golang.org/x/image/draw"
 )
 
-// randomNoiseImage returns a random image that every filter changes.
+// randomNoiseImage returns an image of random pixels. It has no uniform areas, so any filter visibly changes it.
 func randomNoiseImage(r image.Rectangle) *image.RGBA {
 	random := rand.New(rand.NewPCG(1, 2)) //nolint:gosec // deterministic
 	img := image.NewRGBA(r)
@@ -27,7 +27,8 @@ func randomNoiseImage(r image.Rectangle) *image.RGBA {
 
 func alwaysProceed() bool { return true }
 
-// The integer scaler matches x/image/draw at every size and edge.
+// ScaleLinear must give the same result as package x/image/draw for every image size, including at the edges of the
+// image.
 func TestScaleLines(t *testing.T) {
 	src := randomNoiseImage(image.Rect(10, 20, 170, 240))
 	for _, x := range []struct {

@@ -36,8 +36,8 @@ func newAxisFilter(dstLen, srcLen, from, to int) axisFilter {
 	return a
 }
 
-// fillWeights computes the weights of one output pixel whose first source pixel is at the given offset. They always
-// sum to fixedPointOne, so white stays white.
+// fillWeights computes the filter weights of one output pixel. offset is the position of its first source pixel. The
+// weights always sum to exactly fixedPointOne, so that rounding does not change the brightness of a white area.
 func (a axisFilter) fillWeights(weights []int32, offset, stretch float64) {
 	sum := 0.0
 	all := make([]float64, 0, 16)
@@ -57,7 +57,8 @@ func (a axisFilter) fillWeights(weights []int32, offset, stretch float64) {
 	weights[limit] += left
 }
 
-// kernelRadius returns the filter radius in pixels. It is 1 in the browser, which has only one thread.
+// kernelRadius returns the filter radius in pixels. In a browser the radius is 1, which is cheaper to compute, because
+// a browser has only one thread.
 func kernelRadius() float64 {
 	if runtime.GOOS == "js" {
 		return 1
@@ -85,9 +86,9 @@ type Source interface {
 	Row(y, x int, row []uint32)
 }
 
-// ScaleRegion scales src to size and writes the given region of the result into dst, whose corner is at origin in the
-// scaled image. Each worker goroutine gets its own check from newContinueCheck and calls it after each line. It
-// returns false if any worker was cancelled.
+// ScaleRegion scales src to size and writes the given region of the result into dst. origin is the position of dst's
+// top-left corner in the scaled image. Each worker goroutine gets a function from newContinueCheck and calls it after
+// each line. ScaleRegion returns false if any of these functions cancels the work.
 func ScaleRegion(src Source, size image.Point, region image.Rectangle, dst *image.RGBA, origin image.Point, newContinueCheck func() func() bool) bool {
 	if region.Empty() {
 		return true

@@ -31,8 +31,8 @@ type List struct {
 	// OnTap is called with the ID of a tapped row and may be nil. OnMove is called with the new position of a row.
 	OnTap  func(id string)
 	OnMove func(id string, to DropTarget)
-	// pageScroll is the enclosing scroll container when the list is on its own page; findScroll returns it elsewhere.
-	// It is nil until known.
+	// pageScroll is the enclosing scroll container if the list is directly on a page. Otherwise findScroll returns the
+	// container. pageScroll is nil until the page sets it.
 	pageScroll *widget.Scroll
 	findScroll func() *widget.Scroll
 	lifecycle  *pane.Lifecycle
@@ -103,7 +103,7 @@ func (l *List) Scroll() *widget.Scroll {
 	return cmp.Or(l.findScroll(), l.pageScroll)
 }
 
-// SetRows replaces the rows. Rows that remain keep their focus and any press in progress.
+// SetRows replaces the rows. A row that is in both the old and the new list keeps its focus and any press in progress.
 func (l *List) SetRows(rows []Row, reorderable, keepParent bool) {
 	l.rows, l.reorderable, l.KeepParent, l.rowOffsets = rows, reorderable, keepParent, nil
 	if l.drag != nil && !l.hasRow(l.drag.rowID) {
@@ -173,7 +173,8 @@ func (l *List) visibleRange() (from, to float32) {
 	if s == nil || s.Size().Height <= 0 {
 		return 0, 1200
 	}
-	// Use the offset rather than the current position: a scroll container notifies before its content moves.
+	// Use the scroll offset instead of the content's position. A scroll container reports a scroll before it moves its
+	// content, so the position may be out of date.
 	d := fyne.CurrentApp().Driver()
 	from = s.Offset.Y - (d.AbsolutePositionForObject(l).Y - d.AbsolutePositionForObject(s.Content).Y)
 	return from, from + s.Size().Height
@@ -202,7 +203,8 @@ func (l *List) UpdateVisibleRows() {
 	}
 }
 
-// hasFocus reports whether a row has the keyboard focus. Such a row is not released.
+// hasFocus reports whether a row has the keyboard focus. A focused row keeps its widgets even when it is scrolled out
+// of view.
 func (l *List) hasFocus(w *rowWidgets) bool {
 	c := pane.Canvas(l)
 	return c != nil && l.hasRow(w.row.ID) && (c.Focused() == fyne.Focusable(w.card) || c.Focused() == fyne.Focusable(w.handle))

@@ -1,21 +1,22 @@
 package sortable
 
-// Node is a row of a two-level list. A level-1 row is a child of the nearest level-0 row before it.
+// Node is a row of a two-level list. A row at level 1 is a child of the last level-0 row that precedes it.
 type Node struct {
 	ID    string
 	Level int
 }
 
-// DropTarget is the destination of a moved row: under ParentID ("" for the top level) and before the sibling BeforeID
-// ("" for the end). index is the position among the remaining rows, and level is the row's new level.
+// DropTarget is the destination of a moved row. ParentID is the row's new parent, or "" for the top level. BeforeID is
+// the sibling that will follow the row, or "" if the row will be last. index is the position among the rows that do not
+// move, and level is the row's new level.
 type DropTarget struct {
 	ParentID, BeforeID string
 	index, level       int
 }
 
-// findDropTarget returns where row id and its children go when they are dropped at index, which counts only the other
-// rows. It uses the requested level if the position allows it. If keepParent is true, the row keeps its parent. ok is
-// false if the row does not exist.
+// findDropTarget returns the destination of the row with the given id when the row and its children are dropped at
+// index. index is a position among the rows that do not move. The row gets the given level if that position allows it.
+// If keepParent is true, the row keeps its parent. ok is false if the row does not exist.
 func findDropTarget(rows []Node, id string, index, level int, keepParent bool) (target DropTarget, ok bool) {
 	block, rest := splitSubtree(rows, id)
 	if len(block) == 0 {

@@ -5,14 +5,15 @@ import (
 	fynetheme "fyne.io/fyne/v2/theme"
 )
 
-// Accessibility options are exposed as theme sizes, like the scale, so that layouts and animations can read them from
-// the current theme.
+// Each accessibility option is stored as a named theme size whose value is 0 or 1. The scale is stored as a theme size
+// too. Layouts and animations can therefore read the options from the current Fyne theme.
 const (
 	leftHandSizeName     = fyne.ThemeSizeName("left hand")
 	reduceMotionSizeName = fyne.ThemeSizeName("still")
 )
 
-// accessibilityFlag returns 1 if the named option is enabled and 0 if not; ok is false for other names.
+// accessibilityFlag returns 1 if the accessibility option with the given name is enabled, and 0 if it is disabled. ok
+// is false if name is not an accessibility option.
 func (t *Theme) accessibilityFlag(name fyne.ThemeSizeName) (value float32, ok bool) {
 	var on bool
 	switch name {

@@ -43,8 +43,8 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 
 func premultiplied(v uint8, a float64) uint8 { return uint8(float64(v)*a/255 + 0.5) }
 
-// updateDistances lowers each pixel's entry in distances to its distance from the line segment (x1, y1)-(x2, y2), if
-// that is smaller.
+// updateDistances computes the distance from each pixel to the line segment (x1, y1)-(x2, y2). It stores the result in
+// distances if the result is smaller than the pixel's current entry.
 func updateDistances(distances []float64, width, height int, maxDistance, x1, y1, x2, y2 float64) {
 	fromX, toX := max(int(min(x1, x2)-maxDistance), 0), min(int(max(x1, x2)+maxDistance)+1, width)
 	fromY, toY := max(int(min(y1, y2)-maxDistance), 0), min(int(max(y1, y2)+maxDistance)+1, height)

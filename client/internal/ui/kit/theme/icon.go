@@ -22,13 +22,14 @@ type iconResource struct {
 	color fyne.ThemeColorName
 }
 
-// Name includes the colour and scale, because Fyne caches rendered icons by name.
+// Name returns a resource name that includes the colour and the scale. Fyne caches rendered icons by name, so each
+// colour and scale needs a different name.
 func (r iconResource) Name() string {
 	return fmt.Sprintf("%s-%s-%g.svg", r.name, colorToHex(Color(r.color)), Scale())
 }
 
-// Content returns SVG with straight lines only, because Fyne misreads some arcs. The stroke width is already scaled,
-// because Fyne scales paths but not their width.
+// Content returns the icon as SVG. The SVG uses only straight lines, because Fyne draws some arcs incorrectly. Content
+// scales the stroke width, because Fyne scales only the coordinates of a path.
 func (r iconResource) Content() []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %g %g" fill="none" stroke="%s" stroke-width="%g" stroke-linecap="round" stroke-linejoin="round">`,

@@ -66,7 +66,8 @@ var darkPalette = palette{
 	SharedAnnotationColor: opaqueColor(0xFFB98A), SharedAnnotationBackground: opaqueColor(0x40260F), DialogBackdrop: translucentColor(0x000000, 0xA0), PageBackground: opaqueColor(0xFFFFFF), TextOnPage: opaqueColor(0x474D56),
 }
 
-// High-contrast palettes: text and control borders have at least 10:1, and lines at least 4.5:1.
+// These are the high-contrast palettes. Text and control borders have a contrast ratio of at least 10:1 against the
+// background. Other lines have at least 4.5:1.
 var (
 	lightHighContrast = lightPalette.withOverrides(palette{
 		Background: opaqueColor(0xFFFFFF), Foreground: opaqueColor(0x000000), Secondary: opaqueColor(0x1E2328), Separator: opaqueColor(0x5F5F5F), Border: opaqueColor(0x000000), Muted: opaqueColor(0xF2F2F2),
@@ -89,7 +90,8 @@ func (p palette) withOverrides(overrides palette) palette {
 	return all
 }
 
-// fyneColors maps Fyne's colour names to ours, so that its fields, menus and scroll bars match.
+// fyneColors maps Fyne's colour names to this package's colour names, so that Fyne's built-in fields, menus and scroll
+// bars use the app's palette.
 var fyneColors = map[fyne.ThemeColorName]fyne.ThemeColorName{
 	fynetheme.ColorNameButton:              Surface,
 	fynetheme.ColorNameDisabledButton:      Muted,

@@ -48,7 +48,8 @@ var fixedSizes = map[fyne.ThemeSizeName]float32{
 	fynetheme.SizeNameScrollBarRadius:    4,
 }
 
-// Size returns the named font size or length of the current theme, with the scale applied.
+// Size returns the font size or length that the current theme defines for name. The result is already multiplied by the
+// theme's scale.
 func Size(name fyne.ThemeSizeName) float32 {
 	return fynetheme.Size(name)
 }

@@ -40,7 +40,8 @@ type Options struct {
 	LeftHanded, ReduceMotion bool
 	// HighContrast makes text black or white, and lines as strong as text.
 	HighContrast bool
-	// Projector is for a large screen read from a distance. Its scale depends on its height and may exceed MaxScale.
+	// Projector selects the theme for a large screen that is read from a distance. The scale then depends on the
+	// screen's height and may exceed MaxScale.
 	Projector bool
 }
 
@@ -93,7 +94,8 @@ func (t *Theme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color
 	return fynetheme.DefaultTheme().Color(name, variant)
 }
 
-// Each font has a single resource, because Fyne caches parsed fonts by resource.
+// Each font has only one resource value. Fyne caches parsed fonts by resource, so a second resource would make Fyne
+// parse the font again.
 var (
 	regularFont = fyne.NewStaticResource("NotoSans-Regular.ttf", fonts.NotoSansRegular)
 	boldFont    = fyne.NewStaticResource("NotoSans-Bold.ttf", fonts.NotoSansBold)
@@ -129,7 +131,7 @@ func (t *Theme) Size(name fyne.ThemeSizeName) float32 {
 	return fynetheme.DefaultTheme().Size(name) * t.options.Scale
 }
 
-// Color returns the named colour of the current theme and variant.
+// Color returns the colour that the current theme defines for name, in the current light or dark variant.
 func Color(name fyne.ThemeColorName) color.Color {
 	return fynetheme.Color(name)
 }

@@ -29,8 +29,8 @@ const (
 	HeightExtraLarge = 72
 )
 
-// DoubleTapGuardDelay is how long a button with double-tap protection ignores presses after its label changes. A
-// second press meant for the old label then cannot trigger the new action.
+// DoubleTapGuardDelay is how long a guarded button ignores presses after its label changes. This stops the second tap
+// of a double tap from triggering the button's new action.
 const DoubleTapGuardDelay = time.Second
 
 // Button is a button with a label and an optional leading icon. Long labels wrap.

@@ -118,8 +118,8 @@ type cardMetrics struct {
 	height       float32
 }
 
-// If the text is narrower than these unscaled widths, the chips move below it, and then the badge and chevron move
-// above it. This avoids breaking words.
+// Minimum text widths (not scaled) that avoid broken words. If the text gets less, the chips move below the text, and
+// then the badge and chevron move above it.
 const (
 	minTextWidthBesideChips = 120
 	minTextWidth            = 160

@@ -9,7 +9,8 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// Fyne's painter panics on a negative size, and a card may get almost no width during layout.
+// During layout, a card may get almost no width. No part of the card may then get a negative size, because Fyne's
+// painter would panic.
 func TestCardSurvivesTinyWidth(t *testing.T) {
 	test.NewTempApp(t)
 	c := widget.NewCard(widget.CardData{

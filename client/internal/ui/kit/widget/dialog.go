@@ -54,8 +54,8 @@ type Confirmation struct {
 	Destructive       bool
 }
 
-// NewConfirmDialog creates a confirmation dialog; onYes runs after it closes. The Yes button ignores presses for the
-// first DoubleTapGuardDelay, so that a press meant for the previous screen confirms nothing.
+// NewConfirmDialog creates a confirmation dialog. onYes runs after the dialog closes. The Yes button ignores presses
+// for the first DoubleTapGuardDelay, so that a double tap cannot confirm by accident.
 func NewConfirmDialog(q Confirmation, onYes func()) *Dialog {
 	s := &Dialog{width: 520}
 	kind := Filled
@@ -146,7 +146,7 @@ func (s *Dialog) ShowOn(c fyne.Canvas) {
 		}
 	})
 	s.focusField()
-	// Fyne clears the focus after a mouse click, which may be what opened the dialog.
+	// A mouse click may have opened the dialog. Fyne then clears the focus, so set it again.
 	mainthread.Do(func() { s.focusField() })
 }
 

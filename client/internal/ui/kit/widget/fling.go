@@ -62,7 +62,7 @@ func stopInertialScroll(list fyne.CanvasObject) {
 	}
 }
 
-// stopInertialScrollAt stops inertial scrolling at a canvas position and reports whether there was any. It may be
+// stopInertialScrollAt stops the list at (x, y) on the canvas and reports whether that list was scrolling. It may be
 // called from any goroutine.
 func stopInertialScrollAt(x, y float32) bool {
 	now := activeInertialScroll.Load()

@@ -50,7 +50,8 @@ func TestInertialScrollMovesList(t *testing.T) {
 	}
 }
 
-// A touch stops only the list under it; replacing the content also stops it.
+// A touch stops the inertial scrolling of a list only if the touch is on that list. Replacing the list's content also
+// stops the scrolling.
 func TestTouchStopsInertialScroll(t *testing.T) {
 	s := newLongList(t, 20)
 	begin := func() *inertialScroll {

@@ -158,7 +158,8 @@ func readerGallery() fyne.CanvasObject {
 	return frame
 }
 
-// pageViewsToClose lists the views that the gallery must close.
+// pageViewsToClose lists the PageViews that the gallery test has created. The test must close them to stop their
+// background work.
 var pageViewsToClose []*pageview.PageView
 
 // blockingSource is a Source whose images never arrive.

@@ -56,8 +56,8 @@ func (s *Scroll) distanceOutsideViewport(o fyne.CanvasObject) (above, below floa
 	return above, o.Size().Height + 2*available - above - s.Size().Height
 }
 
-// KeepVisible reveals an object that just gained focus and keeps it visible when the viewport shrinks, as it does when
-// the on-screen keyboard opens shortly after a tap.
+// KeepVisible scrolls to o, which just gained focus. It keeps o visible if the viewport then shrinks, for example when
+// the on-screen keyboard opens.
 func (s *Scroll) KeepVisible(o fyne.CanvasObject) {
 	s.objectToKeepVisible, s.trackedFocus = o, nil
 	if c := fyne.CurrentApp().Driver().CanvasForObject(s); c != nil {
@@ -66,8 +66,8 @@ func (s *Scroll) KeepVisible(o fyne.CanvasObject) {
 	s.ScrollIntoView(o)
 }
 
-// isKeepingObjectVisible reports whether the tracked object is still focused and visible. If the user scrolled it
-// away, it is left there.
+// isKeepingObjectVisible reports whether objectToKeepVisible still has the focus and the user has not scrolled it out
+// of view.
 func (s *Scroll) isKeepingObjectVisible() bool {
 	if s.trackedFocus == nil {
 		return false

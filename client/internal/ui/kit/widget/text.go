@@ -211,8 +211,8 @@ func wrap(text string, s Style, width float32) []string {
 	return lines
 }
 
-// wrapTolerance is how much a line's width can differ from the sum of its word widths. Word widths are cached, but
-// measuring a whole line is slow, so that is done only within this distance of the limit.
+// wrapTolerance is the most that a line's width can differ from the sum of its cached word widths. Measuring a whole
+// line is slow, so it is done only if the sum is this close to the limit.
 const wrapTolerance = 4
 
 // fits reports whether text fits on one line.

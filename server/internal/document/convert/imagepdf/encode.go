@@ -11,7 +11,8 @@ import (
 )
 
 const (
-	// minLongSidePixels is the least number of pixels kept on the longer side when downscaling: 300 dpi.
+	// minLongSidePixels is the minimum length, in pixels, of an image's longer side after downscaling. It corresponds
+	// to 300 dpi on an A4 page.
 	minLongSidePixels = 3_600
 	// maxUnchangedJPEGBytes is the size above which a JPEG is encoded again.
 	maxUnchangedJPEGBytes = 2_500_000
@@ -50,7 +51,7 @@ func encodeImage(s sourceImage) (pdfImage, error) {
 	return jpegImage(scaled, out.Bytes()), nil
 }
 
-// hasPortableColors reports whether all viewers show the same colours for this kind of JPEG.
+// hasPortableColors reports whether a JPEG with the colour model of i shows the same colours in every PDF viewer.
 func hasPortableColors(i image.Image) bool {
 	switch i.(type) {
 	case *image.YCbCr, *image.Gray:

@@ -55,7 +55,8 @@ type sourceImage struct {
 	pixelAspectRatio float64 // pixel width / height; 0 means square
 }
 
-// Write writes a PDF of the images in file to out. It returns a *document.Refusal if the file is at fault.
+// Write converts the images in file to a PDF and writes it to out. If the input file causes the failure, the error is a
+// *document.Refusal.
 func Write(file io.ReaderAt, size int64, maxPages int, out io.Writer) error {
 	head := make([]byte, 12)
 	if n, err := file.ReadAt(head, 0); err != nil && !errors.Is(err, io.EOF) {

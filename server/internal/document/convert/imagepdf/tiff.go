@@ -21,7 +21,7 @@ const (
 	compressionJPEG    = 7
 )
 
-// forEachPage decodes a TIFF file and calls use for each page.
+// forEachPage decodes a TIFF file and passes each page to the use callback.
 func forEachPage(file io.ReaderAt, size int64, maxPages int, use func(sourceImage) error) error {
 	order, at, err := readHeader(file)
 	if err != nil {

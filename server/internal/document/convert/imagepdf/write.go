@@ -10,7 +10,8 @@ import (
 const (
 	a4ShortSidePoints = 595.28
 	a4LongSidePoints  = 841.89
-	// maxPageAspect is the height/width ratio above which an image, such as a chat screenshot, gets a longer page.
+	// maxPageAspect is the largest height/width ratio of an image on an A4 page. A taller image, such as a chat
+	// screenshot, gets a page that is longer than A4.
 	maxPageAspect = 2.2
 )
 

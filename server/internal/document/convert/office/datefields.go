@@ -2,9 +2,9 @@ package office
 
 import "bytes"
 
-// mayUseCurrentDate reports whether a part of an office file may have a field or formula that shows the current date.
-// Such a file must be converted with the clock set to its last save time. The search avoids regexp, which takes seconds
-// on a long file.
+// mayUseCurrentDate reports whether data, one part of an office file, may contain a field or formula that shows the
+// current date. To convert such a file, LibreOffice's clock must be set to the time when the file was last saved. The
+// function avoids package regexp, which takes seconds on a long file.
 func mayUseCurrentDate(data []byte) bool {
 	for _, name := range []string{"SAVEDATE", "CREATEDATE", "PRINTDATE", `"datetime`} {
 		if bytes.Contains(data, []byte(name)) {

@@ -8,16 +8,17 @@ import (
 	"regexp"
 )
 
-// volatilePDFFields matches the timestamp and IDs that change on every LibreOffice run. Replacements keep their
-// length, so that offsets stay valid.
+// volatilePDFFields matches the timestamp and IDs in a PDF that change on every LibreOffice run. Each match is replaced
+// with text of equal length, so that the byte offsets in the PDF stay valid.
 var volatilePDFFields = []*regexp.Regexp{
 	regexp.MustCompile(`/CreationDate\(D:(\d{14})`),
 	regexp.MustCompile(`/ID \[ <([0-9A-F]{32})>\s*<([0-9A-F]{32})> \]`),
 	regexp.MustCompile(`/DocChecksum /([0-9A-F]{32})`),
 }
 
-// makeDeterministic rewrites a PDF so that the same input always gives the same bytes. A second upload of a file then
-// has the same hash, and so replaces a damaged stored copy.
+// makeDeterministic rewrites a PDF so that converting one input file always gives identical bytes. If the file is
+// uploaded again, the new PDF has the same hash as the stored PDF. The new PDF can therefore replace a stored PDF that
+// is damaged.
 func makeDeterministic(file string) error {
 	data, err := os.ReadFile(file) //nolint:gosec // private work directory
 	if err != nil {

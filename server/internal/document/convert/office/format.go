@@ -110,8 +110,8 @@ func detectZipFormat(file string) fileFormat {
 	return found
 }
 
-// detectCFBFormat detects an Office 97-2003 format ([MS-CFB]) by the name of its main stream. Newer password-protected
-// files use the same container.
+// detectCFBFormat detects an Office 97-2003 format ([MS-CFB]) by the name of the file's main stream. Password-protected
+// files from newer Office versions are also CFB files.
 func detectCFBFormat(f io.ReaderAt) fileFormat {
 	c, err := mscfb.New(f)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 // HEIC photos (ISO/IEC 23008-12, used by iPhones) are decoded by libheif's command-line tool, in the same sandbox as
 // LibreOffice.
 
-// findHEICDecoder returns the path of the tool, or "" if it is not installed.
+// findHEICDecoder returns the path of libheif's command-line decoder, or "" if it is not installed.
 func findHEICDecoder() string {
 	for _, name := range []string{"heif-dec", "heif-convert"} { // newer name first
 		if path, err := exec.LookPath(name); err == nil {
@@ -53,6 +53,7 @@ func (c *Converter) heicToJPEG(ctx context.Context, file, work string) (string, 
 		c.log.Info("cannot decode HEIC photo", "error", err, "output", string(output[:min(len(output), 500)]))
 		return "", document.Refuse(document.CodeBroken, "libheif cannot read it")
 	}
-	// Some libheif versions rotate the image but leave the EXIF orientation tag in place.
+	// Some libheif versions rotate the image but keep the EXIF orientation tag. Remove the EXIF data, so that the image
+	// is not rotated a second time.
 	return jpegPath, os.WriteFile(jpegPath, imagepdf.StripExif(data), 0o600) //nolint:gosec // private work directory
 }

@@ -29,7 +29,8 @@ type legacyFont struct {
 	replacementFont string // name of a Unicode font
 }
 
-// lookupLegacyFont returns the legacy font with the given name, if it is one.
+// lookupLegacyFont returns the pre-Unicode Vietnamese font with the given name. It reports false if the name does not
+// belong to such a font.
 func lookupLegacyFont(name string) (legacyFont, bool) {
 	lower := strings.ToLower(name)
 	f := legacyFont{replacementFont: "Times New Roman"}
@@ -49,8 +50,8 @@ func lookupLegacyFont(name string) (legacyFont, bool) {
 	return f, f.toUnicode != nil
 }
 
-// fromPrivateUse returns the font's own code for r. Word stores characters of symbol fonts in the Unicode private use
-// area.
+// fromPrivateUse converts r from the Unicode private use area to the character code in the font. Word stores the
+// characters of symbol fonts in that area.
 func fromPrivateUse(r rune) rune {
 	if r >= 0xf020 && r <= 0xf0ff {
 		return r - 0xf000

@@ -7,16 +7,16 @@ import (
 	"strconv"
 )
 
-// cellFonts records the fonts of a workbook's texts. A cell refers to a format, and the format to a font. Shared
-// strings are stored apart from their cells (ECMA-376, Part 1, 18.8 and 18.4).
+// cellFonts records which font each text in a workbook uses. A cell refers to a cell format, and the cell format refers
+// to a font. Shared strings are stored separately from the cells that show them (ECMA-376, Part 1, 18.8 and 18.4).
 type cellFonts struct {
 	fontByFormat       []string       // font by format index
 	fontBySharedString map[int]string // font by shared string index
 	hasLegacyFont      bool           // some format uses a legacy font
 }
 
-// scanCellFonts scans a workbook and records the fonts in use. It returns nil if no format has a legacy or missing
-// font.
+// scanCellFonts scans a workbook and records the fonts in use. It returns nil if no cell format uses a legacy
+// (pre-Unicode) font or a font that is not installed.
 func (r *conversion) scanCellFonts() *cellFonts {
 	z, err := zip.OpenReader(r.currentFilePath())
 	if err != nil {
@@ -101,7 +101,8 @@ func (c *cellFonts) fontOfCell(cellFont xmlToken) string {
 	return c.fontByFormat[n]
 }
 
-// wrapEditors returns editors that first apply the edit from before and then convert text in legacy fonts to Unicode.
+// wrapEditors adds a step to the edit that the given function selects for each workbook part. The added step runs last
+// and converts text in legacy (pre-Unicode) fonts to Unicode.
 func (c *cellFonts) wrapEditors(before func(string) func([]byte) []byte) func(string) func([]byte) []byte {
 	if c == nil || !c.hasLegacyFont {
 		return before

@@ -101,7 +101,8 @@ func (f odfStyles) fontOfElement(token xmlToken) string {
 	return ""
 }
 
-// transcode converts legacy text and fonts in a part to Unicode and records the fonts in use.
+// transcode converts text in legacy Vietnamese fonts to Unicode and replaces those fonts, in one XML part of the file.
+// It adds the fonts that the part uses to usedFonts.
 func (f odfStyles) transcode(data []byte, usedFonts map[string]bool) []byte {
 	editor := &xmlEditor{data: data}
 	defaultFont := f.fontByStyle["paragraph"]

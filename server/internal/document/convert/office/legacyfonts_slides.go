@@ -34,7 +34,8 @@ func readSlideFonts(file string) slideFontMap {
 	return out
 }
 
-// relatedPart returns the target of a part's relationship of the given type, or "".
+// relatedPart returns the name of the archive part that another part (from) links to with a relationship of type
+// relType. It returns "" if there is no such link.
 func relatedPart(z *zip.Reader, from, relType string) (to string) {
 	data, _ := readPart(z, path.Join(path.Dir(from), "_rels", path.Base(from)+".rels"))
 	editor := &xmlEditor{data: data}

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// readParts returns the parts of an archive by name.
+// readParts reads a ZIP archive and returns a map from each entry's name to its content.
 func readParts(t *testing.T, file string) map[string]string {
 	t.Helper()
 	z, err := zip.OpenReader(file)
@@ -25,7 +25,8 @@ func readParts(t *testing.T, file string) map[string]string {
 	return out
 }
 
-// The legacy font may be set on the run, by a character style, by a paragraph style or by the default.
+// Text in a legacy (pre-Unicode) font is converted wherever the font is set: on the text run, in a character style, in
+// a paragraph style or as the document default.
 func TestLegacyFontsInWord(t *testing.T) {
 	run := func(properties, text string) string {
 		return `<w:r><w:rPr>` + properties + `</w:rPr><w:t xml:space="preserve">` + text + `</w:t></w:r>`

@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// wordStyles holds the fonts that a Word document's styles give to text without its own font (ECMA-376, Part 1, 17.7).
+// wordStyles contains the fonts that the styles of a Word document define. These fonts apply to text that does not set
+// a font directly (ECMA-376, Part 1, 17.7).
 type wordStyles struct {
 	fontByStyle           map[string]string // by style ID; "" is the document default
 	parentByStyle         map[string]string
@@ -163,7 +164,8 @@ func (t *wordTranscoder) replaceLegacyFontNames(token xmlToken) {
 	}
 }
 
-// wordEditors applies editWord and then the legacy font conversion.
+// wordEditors returns a function that selects the edit for each part of a Word file. The edit applies editWord and then
+// converts text in legacy fonts to Unicode.
 func wordEditors(s wordStyles, usedFonts map[string]bool) func(name string) func([]byte) []byte {
 	translate := transcodeWord(s, usedFonts)
 	return func(name string) func([]byte) []byte {

@@ -2,7 +2,8 @@ package office
 
 import "strings"
 
-// editODF returns edits that keep the dates, times and text of an OpenDocument file as its author saw them.
+// editODF returns the edits to apply to an OpenDocument file before conversion. The edits make the PDF show the dates,
+// times and text that the author saw.
 func editODF(f odfStyles, usedFonts map[string]bool) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		if name != "content.xml" && name != "styles.xml" {

@@ -34,8 +34,8 @@ type Converter struct {
 	log             *slog.Logger
 }
 
-// ImageConverter converts photos and scans to PDF without LibreOffice. It returns a *document.Refusal if the file is
-// at fault.
+// ImageConverter converts photos and scans to PDF without LibreOffice. If the input file causes the failure, the error
+// is a *document.Refusal.
 type ImageConverter interface {
 	FromImage(ctx context.Context, file, out string) error
 }
@@ -179,7 +179,8 @@ func (r *conversion) copyInputFile(file string) (err error) {
 	return errors.Join(err, out.Close())
 }
 
-// intermediateFormats maps formats that this package cannot edit to the format they are converted to first.
+// intermediateFormats maps each format that this package cannot edit to an editable format. A file is first converted
+// to the editable format and then to PDF.
 var intermediateFormats = map[fileFormat]fileFormat{formatDOC: docx, rtf: docx, xls: xlsx, ods: xlsx, ppt: pptx}
 
 // exportFilters maps formats to LibreOffice export filter names.
@@ -198,7 +199,8 @@ func (r *conversion) toPDF(ctx context.Context) error {
 	return r.convert(ctx, "pdf", "pdf")
 }
 
-// prepare validates the file and fixes content that LibreOffice would silently change.
+// prepare validates the file. It also edits content that LibreOffice would silently change during conversion, so that
+// the content stays as the author saw it.
 func (r *conversion) prepare() error {
 	if r.format == xlsx {
 		if err := validateWorkbook(r.currentFilePath()); err != nil {
@@ -238,8 +240,8 @@ func (r *conversion) partEditors() func(part string) func([]byte) []byte {
 	return nil
 }
 
-// convert runs LibreOffice to produce another format. Its exit status is unreliable, so success means that the output
-// file exists.
+// convert runs LibreOffice to convert the current file to the given format. LibreOffice's exit status is unreliable, so
+// the conversion counts as successful if the output file exists.
 func (r *conversion) convert(ctx context.Context, to fileFormat, filter string) error {
 	path, err := r.nextPath(to)
 	if err != nil {

@@ -116,7 +116,8 @@ func plainTextRunXML(text string) string {
 	return `<w:r><w:rPr><w:rFonts w:ascii="Times New Roman" w:hAnsi="Times New Roman"/></w:rPr><w:t xml:space="preserve">` + text + `</w:t></w:r>`
 }
 
-// availableSandboxes returns every sandbox that works on this system, and nil for no sandbox.
+// availableSandboxes returns the command prefix of every sandbox that works on this system. The list also has a nil
+// entry, which stands for running without a sandbox.
 func availableSandboxes(c *Converter) [][]string {
 	out := [][]string{nil}
 	for _, isolation := range isolationLevels {
@@ -205,7 +206,8 @@ func TestEmptyDateFieldShowsSaveDate(t *testing.T) {
 	assertText(t, text, []string{"09/05/2026"}) // 18:30 UTC is the next day in Vietnam
 }
 
-// The same input gives the same PDF, so a second upload can replace a damaged stored copy.
+// Converting one file twice gives identical PDFs. Uploading the file again can therefore repair a stored PDF that is
+// damaged.
 func TestConversionIsDeterministic(t *testing.T) {
 	c := newTestConverter(t)
 	from := writeDocx(t, paragraph(plainTextRunXML("Tờ trình")))
@@ -272,7 +274,8 @@ func writeXlsx(t testing.TB, rows string) string {
 	})
 }
 
-// A wide sheet fits one page, numbers use Vietnamese formatting, and "today" is the save date.
+// In the PDF, a wide sheet fits the width of one page and numbers use Vietnamese formatting. A formula for the current
+// date shows the date when the file was last saved.
 func TestWorkbookKeepsValuesAndFitsPage(t *testing.T) {
 	var cells strings.Builder
 	for i := range 30 {
@@ -291,7 +294,8 @@ func TestWorkbookKeepsValuesAndFitsPage(t *testing.T) {
 
 }
 
-// HTML named .doc keeps its first line, and RTF is converted through DOCX. Concurrent conversions do not interfere.
+// An HTML file with a .doc extension keeps its first line. An RTF file is converted to DOCX and then to PDF. Concurrent
+// conversions do not affect each other.
 func TestHTMLAndRTFNamedDoc(t *testing.T) {
 	c := newTestConverter(t)
 	var all sync.WaitGroup

@@ -63,8 +63,8 @@ func convertBatch(t *testing.T, c *Converter, to fileFormat, filter string, runs
 	}
 }
 
-// sampleSaveTime is the last save time of the samples, which date fields must show. The sample files say 18:30 UTC, but
-// LibreOffice writes that time in its own time zone.
+// sampleSaveTime is the time when the sample files were last saved. Date fields in the PDFs must show this time. The
+// files store 18:30 UTC, but LibreOffice writes it as 18:30 in Vietnam's time zone.
 var sampleSaveTime = time.Date(2026, 5, 8, 18, 30, 0, 0, vietnamZone)
 
 func TestFilesFromDifferentProducers(t *testing.T) {

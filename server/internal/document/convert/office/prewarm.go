@@ -24,8 +24,8 @@ type warmProcess struct {
 	exited    chan struct{}
 }
 
-// prewarmer keeps one idle LibreOffice process running while uploads continue. For a short document, starting
-// LibreOffice takes longer than converting.
+// prewarmer keeps one idle LibreOffice process ready for the next conversion, as long as uploads keep arriving. This
+// saves time, because starting LibreOffice takes longer than converting a short document.
 type prewarmer struct {
 	converter *Converter
 
@@ -34,11 +34,12 @@ type prewarmer struct {
 	closed      bool
 }
 
-// warmIdleTimeout is how long an unused process is kept. It uses 140 MB.
+// warmIdleTimeout is how long an idle LibreOffice process is kept running. An idle process uses 140 MB of memory.
 const warmIdleTimeout = 5 * time.Minute
 
-// A running LibreOffice listens on a socket in its /tmp. There it accepts the command lines of later instances that use
-// the same profile (see desktop/source/app/officeipcthread.cxx in LibreOffice).
+// A running LibreOffice process listens on a socket in its /tmp directory. A later instance with the same user profile
+// sends its command line to this socket, and the running process executes it (see
+// desktop/source/app/officeipcthread.cxx in LibreOffice).
 const (
 	socketPrefix      = "OSL_PIPE_"
 	ipcSendArguments  = "InternalIPC::SendArguments\x00"
@@ -48,7 +49,8 @@ const (
 	minStartupTime    = 2 * time.Second // it does not listen earlier
 )
 
-// start starts a process unless one is already waiting. It requires the sandbox, which provides a private /tmp.
+// start launches an idle LibreOffice process, unless one is already waiting. It works only with the sandbox, which
+// gives the process a private /tmp.
 func (s *prewarmer) start() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -15,7 +15,8 @@ import (
 	"phonghop/test/prereq"
 )
 
-// writeSampleWorkbook returns a workbook written by a library, like the exports of other programs.
+// writeSampleWorkbook writes a workbook with a library instead of Excel, and returns its path. The file resembles the
+// workbooks that other programs export.
 func writeSampleWorkbook(t *testing.T) string {
 	t.Helper()
 	f := excelize.NewFile()
@@ -53,7 +54,8 @@ func (c *Converter) waitForWarmProcess(t testing.TB) {
 	t.Fatal("no prewarmed process is ready")
 }
 
-// A pre-warmed process gives the same result. It is not used for a file that needs the save date.
+// A LibreOffice process started in advance produces the same result as a newly started one. Such a process is not used
+// if the clock must be set to the file's last save time.
 func TestWarmProcessConvertsNextFile(t *testing.T) {
 	c := newTestConverter(t)
 	if len(c.sandbox.bwrapPrefix) == 0 {
@@ -82,8 +84,8 @@ func TestWarmProcessConvertsNextFile(t *testing.T) {
 	}
 }
 
-// BenchmarkConvertWord converts ten pages and reports the time relative to plain LibreOffice, without (x-first) and
-// with (x-second) a pre-warmed process.
+// BenchmarkConvertWord converts a ten-page document and reports the time relative to running LibreOffice directly. The
+// metric x-first is measured without a pre-warmed process, and x-second with one.
 func BenchmarkConvertWord(b *testing.B) {
 	c := newTestConverter(b)
 	page := strings.Repeat(paragraph(plainTextRunXML("Căn cứ Luật Tổ chức chính quyền địa phương, Ủy ban nhân dân trình Hội đồng nhân dân xem xét, quyết định.")), 18)

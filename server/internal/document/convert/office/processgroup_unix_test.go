@@ -50,8 +50,8 @@ func TestNothingOutlivesTheServer(t *testing.T) {
 	}
 }
 
-// killServer starts a server that runs command. At the first output, it kills the server and then unblocks the command
-// through gate. It reports whether any process survived.
+// killServer starts a server process that runs command, and kills the server when the first output arrives. It then
+// uses gate to let the blocked command continue. It reports whether any process outlived the server.
 func killServer(t *testing.T, command []string, gate *os.File) (survived bool) {
 	t.Helper()
 	output, stderr, err := os.Pipe()

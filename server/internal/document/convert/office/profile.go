@@ -30,8 +30,9 @@ func writeProfile(dir string) error {
 	return writeFile(filepath.Join(dir, "user", "registrymodifications.xcu"), []byte(b.String()))
 }
 
-// fontconfigTemplate substitutes the bundled fonts for common office fonts. It excludes metric-compatible free fonts
-// that lack Vietnamese glyphs, because one word would then use two fonts. It reuses the system's font cache.
+// fontconfigTemplate is a fontconfig file that replaces common office fonts with the bundled fonts and reuses the
+// system's font cache. It excludes metric-compatible free fonts that lack Vietnamese glyphs. With such a font, the
+// missing letters of a word would be drawn in a second font.
 const fontconfigTemplate = `<?xml version="1.0"?>
 <!DOCTYPE fontconfig SYSTEM "urn:fontconfig:fonts.dtd">
 <fontconfig>
@@ -44,7 +45,7 @@ const fontconfigTemplate = `<?xml version="1.0"?>
 %s</fontconfig>
 `
 
-// fontAliases maps a requested family to its substitutes, in order of preference.
+// fontAliases maps a font family that a document may use to the fonts that replace it, in order of preference.
 var fontAliases = map[string][]string{
 	"Times New Roman": {"Tinos"}, "Liberation Serif": {"Tinos"}, "Times": {"Tinos"}, "serif": {"Tinos"}, "Cambria": {"Tinos"}, "Caladea": {"Tinos"},
 	"Arial": {"Arimo"}, "Liberation Sans": {"Arimo"}, "Helvetica": {"Arimo"}, "sans-serif": {"Arimo"}, "Calibri": {"Carlito", "Arimo"},

@@ -69,8 +69,8 @@ func canSandbox(bwrap []string) bool {
 	return len(bwrap) > 0 && exec.Command(bwrap[0], append(bwrap[1:], "true")...).Run() == nil //nolint:gosec,noctx // exits immediately
 }
 
-// isolationLevels lists bubblewrap namespace options: full isolation first, then a fallback for a systemd service that
-// has no access to kernel settings.
+// isolationLevels lists the sets of bubblewrap namespace options to try, in order. The first set gives full isolation.
+// The second is a fallback for a server that runs as a systemd service without access to kernel settings.
 var isolationLevels = [][]string{
 	{"--unshare-all", "--proc", "/proc"},
 	{"--unshare-user", "--unshare-net", "--unshare-ipc", "--unshare-uts", "--ro-bind", "/proc", "/proc"},

@@ -10,7 +10,8 @@ import (
 	"github.com/richardlehane/msoleps/types"
 )
 
-// lastSaveTime returns the last save time from a file's metadata, or zero. It is used as "today" during conversion.
+// lastSaveTime reads from a file's metadata when the file was last saved. It returns the zero time if that is unknown.
+// During conversion, LibreOffice sees this time as the current time.
 func lastSaveTime(file string, format fileFormat) time.Time {
 	switch format {
 	case docx, xlsx, pptx, odt, ods, odp:

@@ -10,8 +10,8 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// editSheets returns edits that keep sheets as their author saw them and fit each to one page wide. savedAt replaces the
-// current date in headers and footers.
+// editSheets returns the edits to apply to a workbook before conversion. The edits keep each sheet as its author saw it
+// and fit the sheet to the width of one page. In headers and footers, savedAt replaces the current date.
 func editSheets(savedAt time.Time) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		if path.Dir(name) != "xl/worksheets" || path.Ext(name) != ".xml" {
@@ -148,8 +148,8 @@ func (s *sheetEditor) isWiderThanPage() bool {
 	return sum > pageWidthChars
 }
 
-// fitToPageWidth scales the sheet to the width of one page. A wide sheet without an orientation becomes landscape. If
-// the author set a scaling or column breaks, they are kept.
+// fitToPageWidth scales the sheet to the width of one page. A wide sheet that sets no orientation becomes landscape.
+// Any scaling or column breaks that the author set are kept.
 func (s *sheetEditor) fitToPageWidth() {
 	fitted := s.fitProps.to > 0 && (s.fitProps.attr("fitToPage") == "1" || s.fitProps.attr("fitToPage") == "true")
 	if s.root.to == 0 || s.hasColumnBreaks || fitted {

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// editSlides returns edits that keep the dates and text of a presentation as its author saw them, and records the
-// fonts in use.
+// editSlides returns the edits to apply to a presentation before conversion. The edits keep the dates and text as the
+// author saw them. They also add the presentation's fonts to usedFonts.
 func editSlides(t slideFontMap, usedFonts map[string]bool) func(name string) func([]byte) []byte {
 	return func(name string) func([]byte) []byte {
 		switch folder := path.Dir(name); {

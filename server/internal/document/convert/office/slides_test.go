@@ -12,7 +12,8 @@ func slideTree(shapes string) string {
 	return `<p:cSld><p:spTree><p:nvGrpSpPr><p:cNvPr id="1" name=""/><p:cNvGrpSpPr/><p:nvPr/></p:nvGrpSpPr><p:grpSpPr/>` + shapes + `</p:spTree></p:cSld>`
 }
 
-// textShape returns a slide shape with one paragraph: the title if below is 0, otherwise text further down.
+// textShape returns a slide shape with one paragraph. If the argument below is 0, the shape is the slide's title.
+// Otherwise it is a text box lower on the slide.
 func textShape(below int, runs string) string {
 	format := ""
 	if below == 0 {

@@ -50,8 +50,8 @@ func validateWorkbook(file string) error {
 	return nil
 }
 
-// requiredParts returns the parts in a relationships file that are needed to show all rows. The value is true for
-// sheets.
+// requiredParts reads a workbook's relationships file and returns the archive parts that are needed to show all rows.
+// The map key is the part's name. The value is true if the part is a sheet.
 func requiredParts(name string, relations []byte) map[string]bool {
 	out := map[string]bool{}
 	folder := path.Dir(path.Dir(name))

@@ -8,15 +8,15 @@ import (
 	"strings"
 )
 
-// fieldsWithFixedText lists the Word fields that must keep their stored text. LibreOffice would replace it with the
-// conversion date, its own page count, a temporary file name or nothing.
+// fieldsWithFixedText lists the Word fields that must keep their stored text. Otherwise LibreOffice would replace the
+// text with the conversion date, the page count that it computed, a temporary file name or an empty string.
 var fieldsWithFixedText = []string{
 	"DATE", "TIME", "SAVEDATE", "CREATEDATE", "PRINTDATE", "EDITTIME", "NUMPAGES", "SECTIONPAGES", "NUMWORDS", "NUMCHARS", "FILENAME", "FILESIZE",
 	"TITLE", "SUBJECT", "KEYWORDS", "COMMENTS", "INFO", "DOCPROPERTY", "REVNUM", "TEMPLATE", "IF", "MERGEREC", "MERGESEQ", "REF",
 }
 
-// editWord returns the edit that keeps a Word part as its author saw it: fields keep their text and tracked deletions
-// are hidden.
+// editWord returns the edit for the part of a Word file that has the given name. The edit keeps the part as the author
+// saw it: fields keep their stored text, and tracked deletions are hidden.
 func editWord(name string) func([]byte) []byte {
 	switch {
 	case name == "word/settings.xml":
@@ -37,8 +37,8 @@ type wordField struct {
 	hasText       bool // the result is not empty
 }
 
-// shouldFreeze reports whether the field must keep its text. A page reference is recomputed if its bookmark still
-// exists.
+// shouldFreeze reports whether the field must keep its stored text. A page reference whose bookmark still exists is not
+// frozen, so LibreOffice recomputes it.
 func (f *wordField) shouldFreeze(part []byte) bool {
 	words := strings.Fields(f.instruction.String())
 	if !f.hasText || len(words) == 0 {

@@ -16,7 +16,7 @@ const (
 
 var errPartTooLarge = errors.New("archive part is too large to inspect")
 
-// readPart reads the named part of an archive.
+// readPart returns the content of the ZIP archive entry with the given name.
 func readPart(z *zip.Reader, name string) ([]byte, error) {
 	for _, f := range z.File {
 		if f.Name == name {

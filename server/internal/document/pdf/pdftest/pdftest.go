@@ -6,8 +6,9 @@ import (
 	"path/filepath"
 )
 
-// CacheDir returns a per-user directory that caches compiled pdfium code across test runs, because compiling takes
-// longer than the tests. Entries are keyed by code and compiler. The demo sample does not use this cache.
+// CacheDir returns a per-user directory that caches compiled pdfium code across test runs. Compiling pdfium takes
+// longer than running the tests. Cache entries are keyed by the WebAssembly code and the compiler. The demo sample does
+// not use this cache.
 func CacheDir() string {
 	dir, err := os.UserCacheDir()
 	if err != nil {

@@ -28,7 +28,8 @@ func NewCA(t testing.TB, name string) *Signer {
 		KeyUsage: x509.KeyUsageCertSign, NotBefore: startOfYear(2020), NotAfter: startOfYear(2040)})
 }
 
-// Issue issues a personal certificate, valid from the start of year from to the start of year to.
+// Issue creates a personal certificate signed by s. The from and to arguments are years. The certificate is valid from
+// the start of the first year to the start of the second.
 func (s *Signer) Issue(t testing.TB, name, unit string, from, to int) *Signer {
 	t.Helper()
 	return issueCertificate(t, s, &x509.Certificate{Subject: pkix.Name{CommonName: name, Organization: []string{unit}},

@@ -20,16 +20,18 @@ import (
 type Server struct {
 	// RcptReplies maps an address to its RCPT reply, such as "550 5.1.1 unknown". Other addresses are accepted.
 	RcptReplies map[string]string
-	// RefusesConnections refuses connections. Silent accepts them and never responds.
+	// RefusesConnections makes the server refuse connections. NeverResponds makes the server accept connections but
+	// never reply.
 	RefusesConnections, NeverResponds bool
 	// TLS enables STARTTLS, or TLS from the start if ImplicitTLS is set.
 	TLS         *tls.Config
 	ImplicitTLS bool
-	// Authentication is required if User is set. OffersOnlyAuthLogin offers only AUTH LOGIN.
+	// If User is set, clients must authenticate. If OffersOnlyAuthLogin is set, AUTH LOGIN is the only mechanism that
+	// the server offers.
 	User, Password      string
 	OffersOnlyAuthLogin bool
-	// OnMessage is called with the recipient after a message arrives, before the reply. If it returns false, the
-	// connection is closed instead.
+	// OnMessage is called with the recipient's address after a message arrives and before the server replies. If it
+	// returns false, the server closes the connection without replying.
 	OnMessage func(to string) bool
 
 	mu               sync.Mutex

@@ -27,8 +27,8 @@ const (
 	maxOwnerBytes   = 100
 )
 
-// client accesses one bucket. Object names match the file layout of package blob (ab/abcd…), so the two can be copied
-// to each other.
+// client accesses one S3 bucket. Object names match the file paths of package blob (ab/abcd…), so files can be copied
+// directly between a bucket and a local store.
 type client struct {
 	minio.Core
 	bucket, prefix string
@@ -96,7 +96,8 @@ func (c *client) Delete(ctx context.Context, hash string) error {
 // ownerObjectName is the object that contains the ID of the owning room.
 const ownerObjectName = "room"
 
-// claimBucket checks that the bucket is accessible and belongs to this room, and marks it as such if it has no owner.
+// claimBucket checks that the bucket is accessible and belongs to this room. If no room owns the bucket yet, it records
+// this room as the owner.
 func (c *client) claimBucket(ctx context.Context, room string) error {
 	name := path.Join(c.prefix, ownerObjectName)
 	body, _, _, err := c.GetObject(ctx, c.bucket, name, minio.GetObjectOptions{})

@@ -29,7 +29,8 @@ func open(t testing.TB, address, folder string) *blob.Cache {
 	return s
 }
 
-// withEmptyCache returns a function that reopens the store with an empty cache, like another server.
+// withEmptyCache returns a function that reopens the store with an empty cache. This simulates a second server that
+// uses the bucket.
 func withEmptyCache(t *testing.T, address string) func() document.Blobs {
 	cacheDir := t.TempDir()
 	return func() document.Blobs {

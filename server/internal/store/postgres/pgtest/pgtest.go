@@ -130,8 +130,8 @@ func (s *Server) cleanup() {
 	_ = os.RemoveAll(s.dir) // leftovers are in the temp directory
 }
 
-// createDir creates the server's folder. Under root it belongs to another user, because PostgreSQL does not run as
-// root.
+// createDir creates the PostgreSQL server's directory. If the tests run as root, it gives the directory to a non-root
+// user, because PostgreSQL refuses to run as root.
 func (s *Server) createDir() (err error) {
 	if s.dir, err = os.MkdirTemp("", "pg"); err != nil { // a socket path must be short
 		return err

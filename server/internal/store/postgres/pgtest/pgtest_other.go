@@ -23,11 +23,11 @@ func Start(t testing.TB, _ ...string) *Server {
 	return nil
 }
 
-// Database is never called.
+// Database is a stub for unsupported platforms. It is never called, because Start skips the test.
 func (*Server) Database(testing.TB) string { return "" }
 
-// Kill is never called.
+// Kill is a stub for unsupported platforms. It is never called, because Start skips the test.
 func (*Server) Kill() {}
 
-// Run is never called.
+// Run is a stub for unsupported platforms. It is never called, because Start skips the test.
 func (*Server) Run() error { return nil }

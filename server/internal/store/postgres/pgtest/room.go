@@ -8,7 +8,8 @@ import (
 	"phonghop/server/internal/store/postgres"
 )
 
-// AcquireRoom registers a room if needed and acquires it from its current owner, as another node would.
+// AcquireRoom simulates a cluster node that takes over a room from the node that currently serves it. It registers the
+// room first if needed.
 func AcquireRoom(t testing.TB, url, name string) *cluster.Room {
 	t.Helper()
 	registry, err := postgres.OpenRegistry(t.Context(), url)

@@ -94,8 +94,8 @@ func Open(ctx context.Context, dir string) (*Store, error) {
 	return s, nil
 }
 
-// dsn returns the data source name. synchronous=EXTRA also syncs the deletion of the journal; without that, a power
-// cut could roll back an acknowledged commit.
+// dsn returns the data source name. The setting synchronous=EXTRA makes SQLite also sync the deletion of the journal
+// file. Otherwise the journal could reappear after a power cut and roll back an acknowledged commit.
 func dsn(path string) string {
 	slashed := filepath.ToSlash(path)
 	if !strings.HasPrefix(slashed, "/") { // C:/…

@@ -43,7 +43,8 @@ func TestBallots(t *testing.T) {
 	})
 }
 
-// A copy made during a vote has the closed votes, and not one byte of the open one.
+// A copy of the ballot database that is made during a vote contains the closed votes, but no data of the vote that is
+// still open.
 func TestCopyLeavesOutOpenVotes(t *testing.T) {
 	const closed = "meeting/item/closed-vote"
 	dir, to := t.TempDir(), t.TempDir()
@@ -65,7 +66,8 @@ func TestCopyLeavesOutOpenVotes(t *testing.T) {
 	}
 }
 
-// Twenty people vote in a different order in each run, some of them twice. The files must be byte-identical.
+// Twenty people vote in a different order in each run, and some of them vote twice. Every run must produce a database
+// file with exactly the same bytes.
 func TestFileHidesCastingOrder(t *testing.T) {
 	fileFor := func(order []int) []byte {
 		dir := t.TempDir()
@@ -102,7 +104,8 @@ func TestFileHidesCastingOrder(t *testing.T) {
 	}
 }
 
-// The file keeps no key or claim of a closed vote, and no trace of a cancelled vote.
+// The database file keeps neither the key of a closed vote nor its claims (the records of who requested a ballot). It
+// keeps no data of a cancelled vote.
 func TestDeletedDataIsErased(t *testing.T) {
 	dir := t.TempDir()
 	s := openAt(t, dir)

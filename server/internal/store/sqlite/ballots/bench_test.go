@@ -45,8 +45,9 @@ func newBaselineInserter(b *testing.B, n int, settings string) func() {
 	}
 }
 
-// BenchmarkAdd stores batches of ballots for a vote of 1,000 people, alternating with plain inserts. x-raw and x-wal
-// are the times relative to inserts with a rollback journal and with a WAL.
+// BenchmarkAdd stores batches of ballots for a vote of 1,000 people, alternating with plain SQL inserts. The metric
+// x-raw is the time relative to plain inserts with a rollback journal. The metric x-wal is the time relative to plain
+// inserts with a WAL.
 func BenchmarkAdd(b *testing.B) {
 	for _, n := range []int{1, 64, 512} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {

@@ -12,7 +12,7 @@ import (
 // ErrVoteInProgress means that a secret vote is in progress.
 var ErrVoteInProgress = errors.New("a secret vote is under way")
 
-// voteInProgressSQL tests for an open box that at least one voter has used.
+// voteInProgressSQL tests whether there is an open ballot box that at least one voter has used.
 const voteInProgressSQL = `SELECT EXISTS (SELECT 1 FROM box WHERE sealed = 0 AND length(poll) > 0)`
 
 // ClosedVotes lists the closed votes, for moving the room to another store. It returns ErrVoteInProgress during a
@@ -40,13 +40,10 @@ func (s *Store) ClosedVotes(ctx context.Context) (votes []string, err error) {
 	return votes, rows.Err()
 }
 
-// Copy writes the closed votes of a data folder to a new FileName in the folder
-// to, also while a server uses them. If there never was a vote, it writes nothing.
-//
-// The key, claims and ballots of an open vote are never written, not even
-// temporarily: two copies made during one vote would reveal the order of
-// casting. hasOpenVote reports that such a vote was left out. The error wraps ErrDamaged
-// if the source is corrupt.
+// Copy writes the closed votes of the data folder dir to a new ballot database in the destination folder. It can run
+// while a server uses dir, and writes nothing if there never was a vote. No key, voter record or ballot of an open vote
+// is written, not even temporarily, because comparing two copies made during one vote would reveal the order of
+// casting. hasOpenVote reports that an open vote was left out. The error wraps ErrDamaged if the source is corrupt.
 func Copy(ctx context.Context, dir, to string) (hasOpenVote bool, err error) {
 	from, err := filepath.Abs(filepath.Join(dir, FileName))
 	if err != nil {
@@ -77,7 +74,8 @@ func Copy(ctx context.Context, dir, to string) (hasOpenVote bool, err error) {
 	return hasOpenVote, nil
 }
 
-// copyClosedVotesSQL uses a deferred transaction, which takes only a read lock on the source.
+// copyClosedVotesSQL copies the closed votes to another database. It uses a deferred transaction, which takes only a
+// read lock on the source database.
 const copyClosedVotesSQL = `BEGIN;
 	INSERT INTO main.box SELECT * FROM live.box WHERE sealed = 1;
 	INSERT INTO main.claim SELECT * FROM live.claim WHERE vote IN (SELECT vote FROM main.box);

@@ -28,7 +28,7 @@ func Quarantine(dir string) (string, error) {
 		if _, err := os.Lstat(newPath); err == nil {
 			continue
 		}
-		// Move the journal first; otherwise it would be replayed into the new file.
+		// Move the journal file first. Otherwise SQLite would apply the old journal to the new database file.
 		err := os.Rename(path+"-journal", newPath+"-journal")
 		if err == nil || errors.Is(err, fs.ErrNotExist) {
 			err = os.Rename(path, newPath)

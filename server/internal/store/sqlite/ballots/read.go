@@ -11,8 +11,8 @@ import (
 	"phonghop/server/internal/vote/ballotbox"
 )
 
-// Read returns the ballots of a closed vote in a data folder, also while a server uses
-// it. It creates no file. The error wraps ballotbox.ErrNoVote if they are not there.
+// Read returns the ballots of a closed vote from a data folder. It can run while a server uses the folder, and it
+// creates no file. The error wraps ballotbox.ErrNoVote if the folder has no ballots for the vote.
 func Read(ctx context.Context, dir, vote string) (all []ballotbox.Ballot, err error) {
 	path, err := filepath.Abs(filepath.Join(dir, FileName))
 	if err != nil {

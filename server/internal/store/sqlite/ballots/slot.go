@@ -23,8 +23,8 @@ type slotLayout struct {
 	ballotsPerSlot, slotCount int
 }
 
-// newSlotLayout sizes the slots so that they are a quarter full on average when everyone votes, which makes overflow
-// rare.
+// newSlotLayout chooses the number and size of the slots (blocks of ballots). When everyone votes, a slot is a quarter
+// full on average, so a slot rarely overflows.
 func newSlotLayout(marks, voters int) slotLayout {
 	l := slotLayout{BallotBlock: codec.BallotBlockFor(marks), slotCount: 1}
 	l.ballotsPerSlot = max(4, slotBytes/int(l.BallotBlock))
@@ -34,8 +34,8 @@ func newSlotLayout(marks, voters int) slotLayout {
 	return l
 }
 
-// slotOf returns the slot number for a token. Devices generate the tokens, so they are hashed in case they are not
-// uniformly random.
+// slotOf returns the number of the slot (block of ballots) for a ballot's token. It hashes the token first, because
+// devices generate the tokens and their values may not be evenly distributed.
 func (l slotLayout) slotOf(token [poll.TokenSize]byte) int {
 	h := sha256.Sum256(token[:])
 	return int(binary.BigEndian.Uint32(h[:4])) % l.slotCount

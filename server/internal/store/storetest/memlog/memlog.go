@@ -49,7 +49,8 @@ func New(epoch string) *Log {
 	return &Log{epoch: epoch, logByOwner: map[string]*ownerLog{}, summaries: map[string]engine.Summary{}, tasks: map[string]engine.TaskRow{}}
 }
 
-// FailNext makes the next Append fail with err, wrapped, and write nothing. Repeated calls queue further failures.
+// FailNext makes the next call of Append write nothing and return an error that wraps err. Each call of FailNext makes
+// one more Append fail.
 func (l *Log) FailNext(err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -139,7 +140,7 @@ func newOwner() *ownerLog {
 	return &ownerLog{lastSeqByStream: map[string]uint64{}, receipts: map[engine.CommandKey]engine.Receipt{}, snapshots: map[string]snapshot{}}
 }
 
-// checkConflicts returns ErrConflict if b conflicts with stored data. o may be nil.
+// checkConflicts returns ErrConflict if the batch b conflicts with the stored data. The receiver may be nil.
 func (o *ownerLog) checkConflicts(b engine.Batch) error {
 	heads := map[string]uint64{}
 	for _, e := range b.Entries {
@@ -274,7 +275,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, ownerID string, reducerVersion 
 	return nil
 }
 
-// Summaries implements engine.Log. They are ordered by meeting ID.
+// Summaries implements engine.Log. The summaries are ordered by meeting ID.
 func (l *Log) Summaries(ctx context.Context) ([]engine.Summary, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
@@ -312,12 +313,13 @@ func (l *Log) RenewEpoch(ctx context.Context) (string, error) {
 	return l.epoch, nil
 }
 
-// PreviousEpoch implements engine.Log. Private notes are not stored here.
+// PreviousEpoch implements engine.Log. It ignores the person parameter, because this in-memory log stores no private
+// notes.
 func (l *Log) PreviousEpoch(ctx context.Context, _, stream string) (protocol.Position, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return protocol.Position{Stream: stream, Epoch: l.previousEpoch, Seq: l.lastSeqByStreamInPreviousEpoch[stream]}, ctx.Err()
 }
 
-// truncateToMillis truncates t to the precision of a real log.
+// truncateToMillis truncates t to milliseconds, the precision with which the database logs store times.
 func truncateToMillis(t time.Time) time.Time { return time.UnixMilli(t.UnixMilli()).UTC() }

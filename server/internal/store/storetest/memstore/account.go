@@ -29,8 +29,7 @@ func NewAccounts() *Accounts {
 	return &Accounts{secrets: map[roster.PersonID]string{}, accounts: map[roster.PersonID]account.Account{}}
 }
 
-// FailNext makes the next RemoveSecret return an error, wrapped, and change
-// nothing.
+// FailNext makes the next call of RemoveSecret change nothing and return an error that wraps err.
 func (m *Accounts) FailNext(err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -204,7 +203,8 @@ func (m *Accounts) secretEquals(person roster.PersonID, secret string) bool {
 	return ok && current == secret
 }
 
-// revokeSessions marks all of a person's sessions except keepToken with protocol.WipeSynced.
+// revokeSessions ends all of a person's sessions except the one with keepToken. It marks them with protocol.WipeSynced,
+// which tells their devices to erase synced data.
 func (m *Accounts) revokeSessions(person roster.PersonID, keepToken account.TokenHash) (ended []account.StoredSession) {
 	for i, s := range m.sessions {
 		if s.Person == person && s.TokenHash != keepToken && s.PendingWipe == "" {

@@ -102,7 +102,8 @@ func (m *Notes) SaveResults(ctx context.Context, id privatenotes.NotebookID, res
 	return nil
 }
 
-// addResults adds all results, or none if a command already has one.
+// addResults stores the results of several commands. If one of the commands already has a stored result, it stores
+// nothing and returns false.
 func (book *notebook) addResults(results []privatenotes.Result) bool {
 	for _, result := range results {
 		if slices.ContainsFunc(book.results, func(o privatenotes.Result) bool { return o.Client == result.Client && o.Command == result.Command }) {
