@@ -145,8 +145,8 @@ func TestInvalidKeysAreRejected(t *testing.T) {
 	}
 }
 
-// BenchmarkKeySizes measures the ballot operations for each RSA key size: key generation, blinding and unblinding on a
-// device, and signing and verifying on the server.
+// BenchmarkKeySizes measures the ballot operations for each RSA key size: key generation, blinding on a device, and
+// signing and verifying on the server.
 func BenchmarkKeySizes(b *testing.B) {
 	for _, bits := range []int{2048, 3072, 4096} {
 		k := generateKey(bits)

@@ -74,7 +74,7 @@ func (r *Replica) CloseLayer(meetingID string, layerID meeting.LayerID) Effects 
 }
 
 // evictLayer removes the cached state of an annotation layer. It also removes the layer's subscription record, unless
-// the server has yet to answer a subscription request for the layer.
+// the layer is open or a response from the server is still expected.
 func (r *Replica) evictLayer(sub *meetingSubscription, layerID meeting.LayerID, effects *Effects) {
 	l := sub.layers[layerID]
 	if l.hasCachedState {

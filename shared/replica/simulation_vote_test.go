@@ -108,8 +108,8 @@ func (sim *simulation) randomVoteCommand(d *device, item meeting.ItemID) meeting
 	}
 }
 
-// nextVoteCommand returns a command that moves one of the votes known to the device to its next stage. It returns nil
-// if there is no such command.
+// nextVoteCommand returns a command that continues one of the votes known to the device, for example by opening it,
+// casting a ballot or closing it. It returns nil if there is no such command.
 func (sim *simulation) nextVoteCommand(d *device) meeting.Command {
 	s, _ := d.replica.Meeting("m1")
 	for _, item := range simulatedItemIDs {

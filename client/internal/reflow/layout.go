@@ -141,8 +141,7 @@ func (g paragraph) toBlock(p *page) Block {
 	case first.isHeaderOrFooter:
 		out.Kind = Margin
 	case p.isHeading(g, out.Text):
-		// Only a list item has its leading number or bullet split from its text. A numbered heading keeps the number in
-		// its text.
+		// A numbered heading keeps the number in its text. If the number was split off as a list marker, put it back.
 		if out.Kind == ListItem {
 			out.Text, out.Marker = strings.TrimSpace(out.Marker+" "+out.Text), ""
 		}

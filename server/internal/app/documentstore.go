@@ -63,9 +63,9 @@ const (
 )
 
 // checkDocumentStore detects a wrongly configured document store. It returns an error if the configured store differs
-// from the store recorded in the database and lacks any of the room's newest documents. If no store is recorded, as in
-// older versions, the store must contain only one of the newest documents. In that case, an unreachable store postpones
-// the check to the next start.
+// from the store recorded in the database and lacks any of the room's newest documents. Older versions recorded no
+// store. In that case, it is enough that the store contains at least one of the newest documents, and an unreachable
+// store postpones the check to the next start.
 func checkDocumentStore(ctx context.Context, db *postgres.DB, name string, files document.Blobs) error {
 	last, recorded, err := db.Setting(ctx, documentStoreSetting)
 	if err != nil || last == name {

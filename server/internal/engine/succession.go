@@ -63,7 +63,8 @@ func (reg *Registry) ReassignOrphanedMeetings(ctx context.Context, successor ros
 }
 
 // reassignOrphanedMeetings implements ReassignOrphanedMeetings. It repairs every meeting that has no secretary. A
-// meeting that still has a secretary is repaired only if the include callback returns true for it.
+// meeting that still has a secretary is repaired only if one of its participants was removed from the roster and the
+// include callback returns true for it.
 func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, successor roster.Person, include func(summaryBody) bool) error {
 	people := reg.rosterActor.State().People
 	removedByMeeting := map[string][]meeting.PersonID{}

@@ -287,8 +287,8 @@ func TestDocuments(t *testing.T) {
 		}
 	}
 
-	// The server refuses a document of a restricted agenda item. It also refuses a document if the agenda item in the
-	// URL does not contain that document.
+	// The server refuses a document of a restricted agenda item to people who may not see that item. It also refuses a
+	// document if the agenda item in the URL does not contain that document.
 	delegate.expectError("GET", "/v1/meetings/m1/items/closed/documents/"+closed, nil, 404, protocol.CodeNotFound)
 	delegate.expectError("GET", "/v1/meetings/m1/items/open/documents/"+closed+"/pages/1?width=800", nil, 404, protocol.CodeNotFound)
 	delegate.expectError("GET", "/v1/meetings/m1/items/open/documents/..%2f..%2fphonghop.db", nil, 404, protocol.CodeNotFound)

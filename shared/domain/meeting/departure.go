@@ -72,8 +72,8 @@ func (d *decision) returnPresenterToChair(s State, who PersonID) {
 	}
 }
 
-// isPresenterFormerChair reports whether the item's presenter is a former chair, who became the presenter only because
-// they were chairing at the time.
+// isPresenterFormerChair reports whether the item's presenter chaired the meeting earlier, and is now neither the chair
+// nor the item's reporter.
 func (s State) isPresenterFormerChair(c Content) bool {
 	return c.Presenter != s.Presiding && c.Presenter != c.Details.Reporter &&
 		slices.ContainsFunc(s.Sittings, func(x Sitting) bool { return slices.Contains(x.Presided, c.Presenter) })

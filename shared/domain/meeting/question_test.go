@@ -136,8 +136,8 @@ func TestTwoQuestionsToOnePerson(t *testing.T) {
 	}
 }
 
-// When a speaker is called to answer a second question, the extended time limit cannot exceed the maximum. If the
-// second call has no time limit, the first limit is removed.
+// The chair calls a question for a person who already has the floor with a time limit. The new time limit cannot exceed
+// the maximum. If the call has no time limit, the earlier limit is removed.
 func TestSecondAnswerTimeLimit(t *testing.T) {
 	for seconds, want := range map[int]int{0: 0, floor.MaxSeconds: floor.MaxSeconds} {
 		w := newOpenMeeting(t)

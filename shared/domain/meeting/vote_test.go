@@ -445,8 +445,8 @@ func TestVoteInvariants(t *testing.T) {
 	})
 }
 
-// After a vote is tallied, its VoteRecord does not change when participants are renamed or removed, or when an
-// administrator takes over the meeting.
+// After a vote is tallied, its VoteRecord does not change when participants are renamed or removed, or when another
+// person takes over as chair.
 func TestVoteRecordIsFrozenAtTally(t *testing.T) {
 	w := newMeetingWithOpenVote(t, liveVoteID)
 	was := w.state.People[member]

@@ -83,7 +83,8 @@ func (submissions Submissions) CountPending() (n int) {
 }
 
 // Add returns the list with submission p added. If the list already has a submission with the ID of p, nothing changes.
-// If the list exceeds its size limit, Add drops the oldest submissions that were already reviewed.
+// Add keeps at most maxResolvedSubmissions resolved submissions and drops the oldest. Pending submissions do not count
+// towards this limit.
 func (submissions Submissions) Add(p Submission) Submissions {
 	if submissions.index(p.ID) >= 0 {
 		return submissions

@@ -131,8 +131,8 @@ func (d monthDay) dateInYear(year int) time.Time {
 	return time.Date(year, d.month, d.day, 0, 0, 0, 0, VietnamTimeZone)
 }
 
-// fixedHolidays are the holidays with a fixed date. The second day off for National Day is not listed, because it is
-// announced each year as either 1 or 3 September.
+// fixedHolidays are the holidays with a fixed date. The second day off for National Day is announced each year as
+// either 1 or 3 September. This list assumes 1 September.
 var fixedHolidays = []monthDay{{time.January, 1}, {time.April, 30}, {time.May, 1}, {time.September, 1}, {time.September, 2}}
 
 // cultureDayHoliday is the date of Culture Day, which is a public holiday from the year cultureDayFirstYear onwards

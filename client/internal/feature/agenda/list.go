@@ -75,8 +75,8 @@ func recentTakeover(v session.View, m protocol.MeetingSummary, now time.Time) Se
 }
 
 // meetingIDToAutoOpen returns the ID of the meeting to open automatically. It selects the running meeting if there is
-// exactly one, or else today's meeting if there is exactly one. It ignores meetings in other rooms, and meetings that
-// began on an earlier day and were never ended.
+// exactly one. If no meeting is running, it selects today's meeting if there is exactly one. It ignores sittings that
+// were left open on an earlier day, and never selects a meeting in another room.
 func meetingIDToAutoOpen(v MeetingsView) string {
 	at := slices.DeleteFunc(slices.Clone(v.Running), func(m MeetingRow) bool { return m.StaleSitting })
 	if len(at) == 0 {

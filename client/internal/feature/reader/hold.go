@@ -6,8 +6,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// codeReadingAheadForbidden is the error code for turning to a page after the presented page while the chair forbids
-// reading ahead.
+// codeReadingAheadForbidden is the error code for turning past the furthest page presented so far while the chair
+// forbids reading ahead.
 const codeReadingAheadForbidden = "together"
 
 // maxAllowedPage returns the last page that the user may open while the chair forbids reading ahead, or 0 for no limit.

@@ -72,7 +72,7 @@ func (svc *Service) reconcile(_ *device.Login, v session.View) {
 }
 
 // userManagesVote reports whether the user manages the vote. The chair manages all votes. A secretary manages only
-// votes that collect written opinions.
+// advance votes, which are held while their agenda item is not running, such as a written vote before the meeting.
 func (c meetingContext) userManagesVote(v meeting.Voting) bool {
 	return c.State.MayChair(c.Me) || v.Plan.InAdvance && c.State.People[c.Me].HasRole(meeting.Secretary)
 }

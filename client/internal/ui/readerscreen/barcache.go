@@ -19,8 +19,8 @@ type toolbarCache struct {
 	pageTurnControls []pageTurnButtons
 }
 
-// pageTurnButtons contains the previous-page and next-page buttons of one toolbar variant. number is the page number
-// label, or nil if the variant has no space for the label.
+// pageTurnButtons contains the page buttons of one toolbar variant. pageNumberButton shows the page number. It is nil
+// if the variant has no space for it.
 type pageTurnButtons struct {
 	previous, next   *widget.IconButton
 	pageNumberButton *widget.Button

@@ -86,8 +86,8 @@ func (s *Service) comparePIN(ctx context.Context, attempt signInAttempt, budget 
 // roomAlertRate is the rate of failed sign-ins, across all accounts, above which an alert is raised.
 var roomAlertRate = tokenBucketRate{100, time.Minute}
 
-// guessingAlertDuration is how long an alert about PIN guessing stays active. It is also the minimum time before the
-// alert is raised again.
+// guessingAlertDuration is how long an alert about PIN guessing stays active after it was last raised. It is also the
+// minimum time between two notifications about the same alert.
 const guessingAlertDuration = time.Hour
 
 // guessingAlerts tracks the accounts whose PINs are being guessed. The empty person ID means an attack on many

@@ -20,8 +20,8 @@ type itemHistory struct {
 	// concludedBy is the chair to whom the most recently approved conclusion is attributed. It is set only if that
 	// chair may be different from the person who approved the text.
 	concludedBy Person
-	// calledToAnswer is the person who must answer the question that the chair called most recently. It is cleared when
-	// that person starts to speak.
+	// calledToAnswer is the person who must answer the question that was called most recently. It is cleared the next
+	// time anyone is given the floor.
 	calledToAnswer meeting.PersonID
 }
 

@@ -10,8 +10,8 @@ import (
 	"phonghop/server/internal/engine"
 )
 
-// testLogMultiOwnerBatch checks a batch with events for several stream owners, such as meetings. The batch must be
-// stored completely or not at all.
+// testLogMultiOwnerBatch checks a batch with events for several stream owners, such as a task and the task lists of the
+// people involved. The batch must be stored completely or not at all.
 func testLogMultiOwnerBatch(t *testing.T, open func() engine.Log) {
 	l := open()
 	batchFor := func(name string, seq uint64) engine.Batch {

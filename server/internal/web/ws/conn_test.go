@@ -161,7 +161,8 @@ func TestSlowEncodingDoesNotLoseCloseCode(t *testing.T) {
 	})
 }
 
-// The result of a command, such as casting a vote, is sent before broadcasts that are still queued.
+// A connection with a command result, such as the result of casting a vote, is written to before other connections that
+// have only broadcasts queued. The messages within one connection keep their order.
 func TestCommandResultHasPriority(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		h := NewHub(2)

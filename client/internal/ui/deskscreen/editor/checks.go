@@ -94,8 +94,8 @@ func (ed *Editor) choosePresenter(id meeting.ItemID) {
 	h.Stack.Push(p.Page(i18n.T("desk.item_presenter"), h.Back, cancel, i18n.T("desk.nobody_yet")))
 }
 
-// buildPublishCheckCards returns one card for each problem to fix before the meeting is published. Tapping a card opens
-// the page where the user can fix that problem.
+// buildPublishCheckCards returns one card for each problem found by the checks before publishing. Not every problem
+// blocks publishing. Tapping a card opens the page where the user can fix that problem.
 func (ed *Editor) buildPublishCheckCards(list []admin.PublishProblem) []fyne.CanvasObject {
 	if len(list) == 0 {
 		return []fyne.CanvasObject{widget.NewCard(widget.CardData{Badge: widget.Badge{Done: true}, Title: i18n.T("desk.complete"), Compact: true}, nil)}

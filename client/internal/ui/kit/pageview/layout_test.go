@@ -139,7 +139,7 @@ func TestSwitchingPageWithinSpreadMovesNothing(t *testing.T) {
 }
 
 // These rules must hold after any scrolling, zooming and page turning. The pages are stacked without overlap, and the
-// current page is visible. Making another page the current page moves nothing on the screen.
+// current page is visible. When scrolling makes another page the current page, that change moves nothing on the screen.
 func TestContinuousLayoutInvariants(t *testing.T) {
 	restore := mainthread.ReplaceRunner(func(func()) {}) // positions do not depend on images
 	defer restore()

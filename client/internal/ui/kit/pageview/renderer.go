@@ -210,8 +210,8 @@ func (p *pageRenderer) renderAtHighZoom(plan renderPlan) error {
 	return p.renderFromTiles(plan)
 }
 
-// render renders plan several times, first from the low-resolution page image and last from the most suitable
-// resolution. It delivers each result to the view.
+// render renders plan and delivers each result to the view. If the most suitable page image is not cached yet, it first
+// renders from the low-resolution image.
 func (p *pageRenderer) render(plan renderPlan) error {
 	best := p.bestImageWidth(plan)
 	switch {
