@@ -74,8 +74,8 @@ func halfBlockCharacter(top, bottom bool) string {
 	}
 }
 
-// QRImage renders text as a QR code on white, including the quiet zone, with scale pixels per module (1 to 64, or it
-// returns ErrQRScale). It uses error correction level M (15 %), for projectors and print.
+// QRImage returns text as a black-on-white QR code with a blank border. scale is the side of one QR square in
+// pixels; a value outside 1 to 64 returns ErrQRScale. The code stays readable with up to 15 % damage (level M).
 func QRImage(text string, scale int) (image.Image, error) {
 	if scale < 1 || scale > 64 {
 		return nil, ErrQRScale

@@ -72,8 +72,8 @@ type (
 		Defaults bool     `json:"defaults,omitempty"`
 	}
 
-	// PINHandoutRequest is the body of POST /v1/slips. It lists newly set PINs to print and hand out. Address is the
-	// host:port that people type to reach the room. It defaults to the address to which the HTTP request was sent.
+	// PINHandoutRequest is the body of POST /v1/slips, which creates printable slips that tell people their new PINs.
+	// Address is the server host:port to print; it defaults to the address that received the request.
 	PINHandoutRequest struct {
 		Address  string       `json:"address,omitempty"`
 		Handouts []PINHandout `json:"slips"`

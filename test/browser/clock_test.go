@@ -62,7 +62,7 @@ func TestUntrustedServerReceivesNothing(t *testing.T) {
 	own := h.url
 	h.proxy.setDisconnected(true)
 	b.turnPageByKey(all, 2)
-	b.waitPendingPageTurn(2)
+	b.waitForPageTurnInOutbox(2)
 	h.pointProxyAt(other.url)
 	h.proxy.setDisconnected(false)
 	time.Sleep(5 * time.Second)

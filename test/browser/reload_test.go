@@ -58,8 +58,8 @@ func (b *browserTab) countPendingPageTurns(pageNumber int) int {
 		return t.startsWith("outbox/") && JSON.parse(t.slice(at)).pending.some(p => !p.acked && p.stream.startsWith("item/") && p.body.kind === "page.show" && p.body.data.page === `+strconv.Itoa(pageNumber)+`) }`)
 }
 
-// waitPendingPageTurn waits until the command to show the page is stored on the device.
-func (b *browserTab) waitPendingPageTurn(pageNumber int) {
+// waitForPageTurnInOutbox waits until the command to show the page is stored on the device.
+func (b *browserTab) waitForPageTurnInOutbox(pageNumber int) {
 	b.t.Helper()
 	b.waitFor("the command is in the outbox", func() bool { return b.countPendingPageTurns(pageNumber) == 1 })
 }
@@ -146,7 +146,7 @@ func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 
 	h.proxy.setDisconnected(true)
 	b.turnPageByKey(all, 3)
-	b.waitPendingPageTurn(3)
+	b.waitForPageTurnInOutbox(3)
 	sent := b.recordCommands()
 	from = time.Now()
 	b.reload()
@@ -154,7 +154,7 @@ func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 	t.Logf("offline reload: page shown after %v", time.Since(from).Round(10*time.Millisecond))
 	b.saveScreenshot("without-network")
 	b.turnPageByKey(all, 4)
-	b.waitPendingPageTurn(4)
+	b.waitForPageTurnInOutbox(4)
 	if n := b.countPendingPageTurns(3); n != 1 {
 		t.Errorf("the first command is stored %d times, want 1", n)
 	}
@@ -208,7 +208,7 @@ func TestSecondTabSendsCommandsOfClosedTab(t *testing.T) {
 	h.proxy.setDisconnected(true)
 	front(one)
 	one.turnPageByKey(all, 3)
-	one.waitPendingPageTurn(3)
+	one.waitForPageTurnInOutbox(3)
 	if err := chromedp.Cancel(one.ctx); err != nil {
 		t.Fatal(err)
 	}

@@ -140,7 +140,7 @@ func (srv *testServer) replaceServer(b *browserTab, refPages referencePages, pag
 	srv.t.Helper()
 	srv.stop()
 	b.turnPageByKey(refPages, page)
-	b.waitPendingPageTurn(page)
+	b.waitForPageTurnInOutbox(page)
 	srv.serve(program, nil)
 	srv.pointProxyAt(srv.url)
 }

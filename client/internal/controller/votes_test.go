@@ -395,7 +395,8 @@ func TestVoteReport(t *testing.T) {
 	}
 }
 
-// While the server does not respond, the chair sees a pending step and no result.
+// A vote command sent while offline is shown as pending. The vote keeps its previous state, and no result appears,
+// until the server confirms the command.
 func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamedLive})
 	h.openVote()

@@ -82,8 +82,8 @@ func areAllBallotEvents(events []meeting.Event) bool {
 	})
 }
 
-// broadcastBallots sends g to the voters who cast the newest ballots. It also sends g to all other subscribers, unless
-// ballots were broadcast recently.
+// broadcastBallots sends the ballot events in g to subscribers, with a rate limit. If no broadcast timer is
+// running, everyone gets them now. Otherwise only the voters in newest do, and the others wait for flushBallots.
 func (a *MeetingActor) broadcastBallots(g eventGroup, newest []meeting.Event) {
 	if !a.unbroadcastBallots.timerArmed {
 		a.broadcast(g, nil)

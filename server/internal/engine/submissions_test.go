@@ -10,8 +10,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// A person who cannot see a draft meeting submits a document. Until it is approved, only the submitter and the
-// secretaries see it.
+// A person who is asked for a document can submit it to a draft meeting that they cannot see. Until the document
+// is approved, only that person and the secretaries can see it.
 func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()

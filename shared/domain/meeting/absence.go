@@ -101,7 +101,7 @@ func (d *decision) explainAbsence(who PersonID, reason string) {
 	d.events[len(d.events)-1].To = who
 }
 
-func (d *decision) migrateReasons() {
+func (d *decision) migrateLegacyAbsenceReasons() {
 	for _, who := range d.state.PeopleWithUnmigratedReasons() {
 		d.explainAbsence(who, d.state.RSVPs[who].Reason)
 	}

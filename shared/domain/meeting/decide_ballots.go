@@ -145,7 +145,7 @@ func (d *decision) decideServerCommand(c Command) error {
 	case Reassign:
 		return d.reassign(c)
 	case MigrateReasons:
-		d.migrateReasons()
+		d.migrateLegacyAbsenceReasons()
 		return nil
 	}
 	return newRefusal(UnknownKind, c.Kind())

@@ -6,9 +6,8 @@ import (
 	"phonghop/shared/domain/attendance"
 )
 
-// departingPeople returns the people who leave the room because of the current command: guests who leave the running
-// item, and people who leave the sitting or are marked absent. If the current speaker is marked absent, that is treated
-// as a mistake and ignored.
+// departingPeople returns the people whom the current command marks as having left the current item or sitting, or
+// as absent. A current speaker who is marked absent is omitted, because that mark is assumed to be a mistake.
 func (d *decision) departingPeople() (out []PersonID) {
 	for _, e := range d.events {
 		switch b := e.Body.(type) {

@@ -24,13 +24,13 @@ type mapEntry[V any] struct {
 	value V
 }
 
-// avgMapPageEntries is the average number of entries in one page (chunk) of a PersonMap.
-const avgMapPageEntries = 32
+// averageEntriesPerMapChunk is the average number of entries in one page (chunk) of a PersonMap.
+const averageEntriesPerMapChunk = 32
 
 func isMapPageBoundary(who PersonID) bool {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(who))
-	return h.Sum32()%avgMapPageEntries == 0
+	return h.Sum32()%averageEntriesPerMapChunk == 0
 }
 
 // NewPersonMap creates a PersonMap from a map.

@@ -83,9 +83,9 @@ type Reminder struct {
 	Days int
 }
 
-// Schedule gives consecutive numbers to the reminder times. There is one reminder time on the morning of each working
-// day.
-type Schedule struct {
+// ReminderSchedule gives consecutive numbers to the reminder times. There is one reminder time on the morning of each
+// working day.
+type ReminderSchedule struct {
 	timeOfDay time.Duration
 	workdays  workday.Index
 }
@@ -94,19 +94,19 @@ type Schedule struct {
 // reminders yet.
 const reminderScheduleSpan = 2 * 366 * 24 * time.Hour
 
-// NewSchedule creates a schedule around now. timeOfDay is the reminder time as an offset from midnight.
-func NewSchedule(c workday.Calendar, timeOfDay time.Duration, now time.Time) Schedule {
-	return Schedule{timeOfDay, c.Index(now.Add(-reminderScheduleSpan), now.Add(reminderScheduleSpan))}
+// NewReminderSchedule creates a schedule around now. timeOfDay is the reminder time as an offset from midnight.
+func NewReminderSchedule(c workday.Calendar, timeOfDay time.Duration, now time.Time) ReminderSchedule {
+	return ReminderSchedule{timeOfDay, c.Index(now.Add(-reminderScheduleSpan), now.Add(reminderScheduleSpan))}
 }
 
 // MorningIndexAt returns the sequence number of the last reminder time (a working day's morning) at or before t.
-func (schedule Schedule) MorningIndexAt(t time.Time) int {
+func (schedule ReminderSchedule) MorningIndexAt(t time.Time) int {
 	return schedule.workdays.WorkdayNumberAt(t.Add(-schedule.timeOfDay))
 }
 
 // morningIndexOfDueDate returns the sequence number of the reminder time on the due date. If that date is a day off,
 // it uses the next working day.
-func (schedule Schedule) morningIndexOfDueDate(due string) (int, bool) {
+func (schedule ReminderSchedule) morningIndexOfDueDate(due string) (int, bool) {
 	day, err := time.ParseInLocation(time.DateOnly, due, workday.VietnamTimeZone)
 	if err != nil {
 		return 0, false
@@ -117,7 +117,7 @@ func (schedule Schedule) morningIndexOfDueDate(due string) (int, bool) {
 // Reminders returns the task's reminders that became due in the interval (after, now]. It uses the task's reminder
 // rules, or roomRules if the task has none. Even if the interval spans several mornings, each person gets at most one
 // reminder, computed for the last morning. This prevents repeated reminders after the server was down for several days.
-func Reminders(t Task, roomRules ReminderRules, schedule Schedule, after, now time.Time) []Reminder {
+func Reminders(t Task, roomRules ReminderRules, schedule ReminderSchedule, after, now time.Time) []Reminder {
 	span := morningRange{max(schedule.MorningIndexAt(after), schedule.MorningIndexAt(t.AssignedAt)) + 1, schedule.MorningIndexAt(now)}
 	if t.IsFinished() || span.from > span.to {
 		return nil
@@ -149,7 +149,7 @@ func (s morningRange) contains(first, interval int) bool {
 type reminderBuilder struct {
 	task      Task
 	rules     ReminderRules
-	schedule  Schedule
+	schedule  ReminderSchedule
 	mornings  morningRange
 	reminders []Reminder
 }

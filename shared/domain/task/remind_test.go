@@ -15,7 +15,7 @@ import (
 const reminderTimeOfDay = 7*time.Hour + 30*time.Minute
 
 // testSchedule covers the Lunar New Year of 2027, when 4 to 10 February are holidays.
-var testSchedule = task.NewSchedule(nil, reminderTimeOfDay, parseTime("2027-01-15 12:00"))
+var testSchedule = task.NewReminderSchedule(nil, reminderTimeOfDay, parseTime("2027-01-15 12:00"))
 
 // formatRemindersOfRuns computes the reminders for task x at each of the times in runs, in order, and returns them as
 // text.
@@ -195,7 +195,7 @@ func BenchmarkReminders(b *testing.B) {
 		all[n].ID = task.ID(fmt.Sprint(n))
 	}
 	for b.Loop() {
-		m := task.NewSchedule(nil, reminderTimeOfDay, parseTime("2027-01-15 12:00"))
+		m := task.NewReminderSchedule(nil, reminderTimeOfDay, parseTime("2027-01-15 12:00"))
 		var out []task.Reminder
 		for _, x := range all {
 			out = append(out, task.Reminders(x, task.DefaultReminderRules, m, parseTime("2027-01-14 12:00"), parseTime("2027-01-15 12:00"))...)

@@ -334,11 +334,11 @@ func TestCreateDoesNotOverwrite(t *testing.T) {
 	}
 }
 
-// noKeySpaceBackend is an encrypting backend that simulates a full disk: it cannot store a key as long as it contains
+// diskFullBackend is an encrypting backend that simulates a full disk: it cannot store a key as long as it contains
 // any page.
-type noKeySpaceBackend struct{ memoryBackend }
+type diskFullBackend struct{ memoryBackend }
 
-func (c *noKeySpaceBackend) seal(_, name string, data []byte) ([]byte, error) {
+func (c *diskFullBackend) seal(_, name string, data []byte) ([]byte, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for exists := range c.files {
@@ -348,11 +348,11 @@ func (c *noKeySpaceBackend) seal(_, name string, data []byte) ([]byte, error) {
 	}
 	return addChecksum(data), nil
 }
-func (c *noKeySpaceBackend) unseal(string, string, []byte) ([]byte, error) { return nil, errCorrupt }
-func (c *noKeySpaceBackend) rotateKey(string, func() error) error          { return nil }
+func (c *diskFullBackend) unseal(string, string, []byte) ([]byte, error) { return nil, errCorrupt }
+func (c *diskFullBackend) rotateKey(string, func() error) error          { return nil }
 
 func TestEvictsPagesToStoreKey(t *testing.T) {
-	s := newStore(&noKeySpaceBackend{memoryBackend{files: map[string][]byte{}}}, 1<<20, time.Now)
+	s := newStore(&diskFullBackend{memoryBackend{files: map[string][]byte{}}}, 1<<20, time.Now)
 	if err := errors.Join(s.Area("x").PutDocumentPart("doc", "p1", nil), s.Area("y").Save("outbox", nil)); err != nil {
 		t.Error(err)
 	}

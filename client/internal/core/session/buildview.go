@@ -11,7 +11,7 @@ import (
 func (s *Session) rebuildView() {
 	v := View{ConnState: s.connState, EndErr: s.endErr, RoomID: s.replica.Room(), Me: s.opt.Me, Address: s.address, StandbyAddress: s.standbyAddress, Roster: s.replica.Roster(), MeetingList: s.meetingList, MeetingListLoaded: s.meetingListLoaded, SubmissionsDue: s.submissionsDue, TakeoverCandidates: s.takeoverCandidates, OtherRoomMeetings: s.otherRoomMeetings, Maintenance: s.maintenance, RestoreReport: s.restoreReport,
 		Meetings: map[string]meeting.State{}, ErrorCodeByDeniedMeeting: map[string]string{}, Notes: map[string]notes.State{}, NotesLoaded: map[string]bool{}, LiveStrokes: s.pruneLiveStrokes(), Lasers: s.ink.lasers, Followers: s.followers, Viewports: s.viewports,
-		Outbox: s.replica.Pending(), CacheFailing: len(s.persist.saveFailedByDataKind) > 0, DownloadProgressByHash: s.fetches.progressByHash}
+		Outbox: s.replica.Pending(), CacheFailing: len(s.cacheSaveState.saveFailedByDataKind) > 0, DownloadProgressByHash: s.fetches.progressByHash}
 	for _, p := range v.Outbox {
 		if p.Settled {
 			continue

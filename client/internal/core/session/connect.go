@@ -217,7 +217,7 @@ func (s *Session) connect() (accepted bool, err error) {
 		socket.Close()
 		return false, s.ctx.Err()
 	}
-	if len(s.persist.outboxNamesInState(outboxClaimed)) > 0 { // claimed while dialing, when Redial had no socket to close
+	if len(s.cacheSaveState.outboxNamesInState(outboxClaimed)) > 0 { // claimed while dialing, when Redial had no socket to close
 		s.mu.Unlock()
 		socket.Close()
 		return false, errOrphanedOutboxPending

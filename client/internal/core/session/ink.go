@@ -125,7 +125,7 @@ func (s *Session) afterEnqueue(e *effects, result replica.Effects, err error) er
 	case err != nil:
 		return &Error{Code: protocol.CodeInvalid, Err: err}
 	}
-	s.persist.markOutboxDirty()
+	s.cacheSaveState.markOutboxDirty()
 	e.add(result)
 	trySignal(s.wakePersistLoop)
 	return nil

@@ -50,15 +50,15 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 	}
 	s.update(func(e *effects) {
 		s.recordLostMeetings(list)
-		s.meetingList, s.meetingListLoaded, s.persist.meetingListDirty, s.maintenance = list.Meetings, true, true, list.Maintenance
+		s.meetingList, s.meetingListLoaded, s.cacheSaveState.meetingListDirty, s.maintenance = list.Meetings, true, true, list.Maintenance
 		s.submissionsDue, s.takeoverCandidates, s.otherRoomMeetings = list.SubmissionRequests, list.TakeoverCandidates, list.OtherRooms
 		trySignal(s.wakePersistLoop)
 		for id := range s.knownMeetings {
 			// Skip subscribed meetings here, because the server sends their changes through the subscription.
 			if !exists[id] && !s.subscribedMeetings[id] {
 				e.add(s.replica.Evict(id))
-				s.persist.markDirty(protocol.MeetingStream(id))
-				s.persist.saveImmediately = true
+				s.cacheSaveState.markDirty(protocol.MeetingStream(id))
+				s.cacheSaveState.saveImmediately = true
 			}
 		}
 	})

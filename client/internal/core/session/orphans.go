@@ -47,7 +47,7 @@ func (s *Session) claimOrphanedOutboxes() (found bool) {
 	s.opt.UserCache.ReloadRecords()
 	for _, name := range s.opt.UserCache.RecordNames(OutboxRecordName) {
 		s.mu.Lock()
-		known := name == s.opt.OutboxName || s.persist.adoptionStateByOutbox[name] != 0
+		known := name == s.opt.OutboxName || s.cacheSaveState.adoptionStateByOutbox[name] != 0
 		s.mu.Unlock()
 		if known {
 			continue
@@ -57,7 +57,7 @@ func (s *Session) claimOrphanedOutboxes() (found bool) {
 			now, found = outboxClaimed, true
 		}
 		s.mu.Lock()
-		s.persist.adoptionStateByOutbox[name] = now
+		s.cacheSaveState.adoptionStateByOutbox[name] = now
 		s.mu.Unlock()
 		if now == outboxOwnerRunning {
 			s.wg.Go(func() { s.awaitOutboxOwnerExit(name) })
@@ -75,9 +75,9 @@ func (s *Session) awaitOutboxOwnerExit(name string) {
 	s.opt.UserCache.ReloadRecords()
 	_, exists := s.opt.UserCache.Load(name)
 	s.mu.Lock()
-	s.persist.adoptionStateByOutbox[name] = outboxAdoptionDone
+	s.cacheSaveState.adoptionStateByOutbox[name] = outboxAdoptionDone
 	if exists {
-		s.persist.adoptionStateByOutbox[name] = outboxClaimed
+		s.cacheSaveState.adoptionStateByOutbox[name] = outboxClaimed
 	}
 	s.mu.Unlock()
 	if exists {
@@ -124,14 +124,14 @@ func (s *Session) adoptOrphanedOutboxes() {
 			now = outboxAdoptionDeferred
 		}
 		s.mu.Lock()
-		s.persist.adoptionStateByOutbox[name] = now
+		s.cacheSaveState.adoptionStateByOutbox[name] = now
 		s.mu.Unlock()
 	}
 	if !changed {
 		return
 	}
 	s.mu.Lock()
-	s.persist.markOutboxDirty()
+	s.cacheSaveState.markOutboxDirty()
 	trySignal(s.wakePersistLoop)
 	s.rebuildView()
 	s.mu.Unlock()
@@ -142,7 +142,7 @@ func (s *Session) adoptOrphanedOutboxes() {
 func (s *Session) claimedOutboxNames() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return append(s.persist.outboxNamesInState(outboxClaimed), s.persist.outboxNamesInState(outboxAdoptionDeferred)...)
+	return append(s.cacheSaveState.outboxNamesInState(outboxClaimed), s.cacheSaveState.outboxNamesInState(outboxAdoptionDeferred)...)
 }
 
 // deleteAdoptedOutboxes deletes the outboxes of closed tabs, after their commands were saved in this session's outbox.

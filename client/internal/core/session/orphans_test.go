@@ -131,7 +131,7 @@ func TestOrphanedOutboxIsSentOnce(t *testing.T) {
 	})
 }
 
-func TestWakeAdoptsOrphanedOutbox(t *testing.T) {
+func TestCheckConnectionSendsCommandsLeftByClosedTab(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(1 << 20).Area("a")

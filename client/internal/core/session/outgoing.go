@@ -49,7 +49,7 @@ func (s *Session) send(messages ...protocol.Message) {
 	for _, m := range messages {
 		out := queuedMessage{message: m}
 		if m.Type == protocol.TypeCommand {
-			out.requiredSavedSeq = s.persist.outboxSeq
+			out.requiredSavedSeq = s.cacheSaveState.outboxSeq
 		}
 		s.conn.queue = append(s.conn.queue, out)
 	}
@@ -121,7 +121,7 @@ func (c *conn) startReplyTimer() {
 func (s *Session) nextOutgoingMessage(c *conn, includePresence bool) (m protocol.Message, isPresence, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(c.queue) > 0 && c.queue[0].requiredSavedSeq <= s.persist.savedOutboxSeq {
+	if len(c.queue) > 0 && c.queue[0].requiredSavedSeq <= s.cacheSaveState.savedOutboxSeq {
 		m = c.queue[0].message
 		c.queue = c.queue[1:]
 		return m, false, true

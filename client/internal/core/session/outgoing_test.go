@@ -15,7 +15,7 @@ func TestPresenceIsSentAfterEarlierCommands(t *testing.T) {
 	if m, _, ok := s.nextOutgoingMessage(c, true); ok {
 		t.Fatalf("%s was sent before the command was saved", m.Type)
 	}
-	s.persist.savedOutboxSeq = 1
+	s.cacheSaveState.savedOutboxSeq = 1
 	for _, want := range []string{protocol.TypeCommand, protocol.TypePresence} {
 		if m, _, ok := s.nextOutgoingMessage(c, true); !ok || m.Type != want {
 			t.Errorf("next is %q, want %q", m.Type, want)

@@ -101,14 +101,14 @@ func (s *Session) loadFromCache() {
 		}
 		if _, err := s.replica.Import(data); err != nil {
 			_ = s.opt.UserCache.Delete(name)
-			s.persist.deferDocumentDeletion = true
+			s.cacheSaveState.deferDocumentDeletion = true
 			continue
 		}
 		if id, ok := strings.CutPrefix(name, meetingRecordPrefix); ok {
 			s.knownMeetings[id] = true
 		}
 	}
-	s.persist.hasFinishedCommands = s.importOutbox(s.opt.OutboxName) == nil // other instances' outboxes are adopted before the first connection
+	s.cacheSaveState.hasFinishedCommands = s.importOutbox(s.opt.OutboxName) == nil // other instances' outboxes are adopted before the first connection
 	if data, ok := s.opt.UserCache.Load(meetingListRecordName); ok {
 		s.meetingListLoaded = json.Unmarshal(data, &s.meetingList) == nil
 	}
@@ -127,7 +127,7 @@ func (s *Session) loadFromCache() {
 	if data, ok := s.opt.UserCache.Load(rendererVersionRecordName); ok {
 		s.rendererVersions.restore(data)
 	}
-	if !s.persist.deferDocumentDeletion {
+	if !s.cacheSaveState.deferDocumentDeletion {
 		s.pruneDocuments()
 	}
 }
@@ -151,10 +151,10 @@ func (s *Session) persistLoop() {
 		}
 		s.saveOutbox(false)
 		s.mu.Lock()
-		urgent, dirty := s.persist.saveImmediately, len(s.persist.dirtyMeetings) > 0 || s.persist.meetingListDirty || s.persist.hasFinishedCommands
-		s.persist.saveImmediately = false
-		s.persist.deferDocumentDeletion = s.persist.deferDocumentDeletion && s.connState != Live
-		hold := s.persist.deferDocumentDeletion
+		urgent, dirty := s.cacheSaveState.saveImmediately, len(s.cacheSaveState.dirtyMeetings) > 0 || s.cacheSaveState.meetingListDirty || s.cacheSaveState.hasFinishedCommands
+		s.cacheSaveState.saveImmediately = false
+		s.cacheSaveState.deferDocumentDeletion = s.cacheSaveState.deferDocumentDeletion && s.connState != Live
+		hold := s.cacheSaveState.deferDocumentDeletion
 		s.mu.Unlock()
 		if !hold {
 			s.pruneDocuments()
@@ -172,14 +172,14 @@ func (s *Session) persistLoop() {
 // that commands were removed, it saves the outbox only when includeRemovals is set.
 func (s *Session) saveOutbox(includeRemovals bool) {
 	s.mu.Lock()
-	n, count := s.persist.outboxSeq, s.replica.PendingCount()+s.replica.CompletedCommandCount()
-	if n == s.persist.savedOutboxSeq && !(includeRemovals && s.persist.hasFinishedCommands) {
+	n, count := s.cacheSaveState.outboxSeq, s.replica.PendingCount()+s.replica.CompletedCommandCount()
+	if n == s.cacheSaveState.savedOutboxSeq && !(includeRemovals && s.cacheSaveState.hasFinishedCommands) {
 		s.mu.Unlock()
 		return
 	}
-	s.persist.hasFinishedCommands = s.replica.CompletedCommandCount() > 0 // removed once the states are saved
+	s.cacheSaveState.hasFinishedCommands = s.replica.CompletedCommandCount() > 0 // removed once the states are saved
 	data, err := s.replica.ExportOutbox()
-	adopted := s.persist.outboxNamesInState(outboxAdopted)
+	adopted := s.cacheSaveState.outboxNamesInState(outboxAdopted)
 	s.mu.Unlock()
 	if count == 0 {
 		err = s.opt.UserCache.Delete(s.opt.OutboxName)
@@ -192,17 +192,17 @@ func (s *Session) saveOutbox(includeRemovals bool) {
 	s.mu.Lock()
 	if err == nil {
 		for _, name := range adopted {
-			s.persist.adoptionStateByOutbox[name] = outboxAdoptionDone
+			s.cacheSaveState.adoptionStateByOutbox[name] = outboxAdoptionDone
 		}
 	} else {
-		s.persist.hasFinishedCommands = true // the saved outbox may be stale; retry on the next change
+		s.cacheSaveState.hasFinishedCommands = true // the saved outbox may be stale; retry on the next change
 	}
-	s.persist.savedOutboxSeq = n
+	s.cacheSaveState.savedOutboxSeq = n
 	s.recordSaveResult(dataKindOutbox, err)
 	if s.conn != nil {
 		trySignal(s.conn.messageQueued)
 	}
-	again := s.persist.outboxSeq != n
+	again := s.cacheSaveState.outboxSeq != n
 	s.mu.Unlock()
 	if again {
 		trySignal(s.wakePersistLoop)
@@ -219,13 +219,13 @@ const (
 // recordSaveResult records whether saving one kind of data succeeded. The caller holds s.mu.
 func (s *Session) recordSaveResult(dataKind string, err error) {
 	failure := err != nil && !errors.Is(err, cache.ErrNotRetained)
-	if failure == s.persist.saveFailedByDataKind[dataKind] {
+	if failure == s.cacheSaveState.saveFailedByDataKind[dataKind] {
 		return
 	}
 	if failure {
-		s.persist.saveFailedByDataKind[dataKind] = true
+		s.cacheSaveState.saveFailedByDataKind[dataKind] = true
 	} else {
-		delete(s.persist.saveFailedByDataKind, dataKind)
+		delete(s.cacheSaveState.saveFailedByDataKind, dataKind)
 	}
 	s.rebuildView()
 	s.wg.Go(s.notifyChanged) // asynchronous, because the caller may hold other locks
@@ -236,13 +236,13 @@ func (s *Session) saveStates() {
 	s.mu.Lock()
 	records := map[string][]byte{}
 	var errs []error
-	dirty, listed, of := s.persist.dirtyMeetings, s.persist.meetingListDirty, s.replica
+	dirty, listed, of := s.cacheSaveState.dirtyMeetings, s.cacheSaveState.meetingListDirty, s.replica
 	for id := range dirty {
 		name, data, err := s.encodeStateRecord(id)
 		records[name] = data
 		errs = append(errs, err)
 	}
-	if s.persist.meetingListDirty {
+	if s.cacheSaveState.meetingListDirty {
 		data, err := json.Marshal(s.meetingList)
 		records[meetingListRecordName] = data
 		if records[submissionsDueRecordName] = nil; len(s.submissionsDue) > 0 {
@@ -255,7 +255,7 @@ func (s *Session) saveStates() {
 		records[restoreReportRecordName] = before
 		errs = append(errs, err, bad)
 	}
-	s.persist.dirtyMeetings, s.persist.meetingListDirty = map[string]bool{}, false
+	s.cacheSaveState.dirtyMeetings, s.cacheSaveState.meetingListDirty = map[string]bool{}, false
 	settled := s.replica.CompletedCommandCount()
 	s.mu.Unlock()
 	for name, data := range records {
@@ -272,8 +272,8 @@ func (s *Session) saveStates() {
 			of.DiscardCompletedCommands(settled)
 		}
 	} else { // retry on the next change
-		maps.Copy(s.persist.dirtyMeetings, dirty)
-		s.persist.meetingListDirty = s.persist.meetingListDirty || listed
+		maps.Copy(s.cacheSaveState.dirtyMeetings, dirty)
+		s.cacheSaveState.meetingListDirty = s.cacheSaveState.meetingListDirty || listed
 	}
 	if len(records) > 0 {
 		s.recordSaveResult(dataKindMeetingStates, errors.Join(errs...))
@@ -358,7 +358,7 @@ func (s *Session) pruneDocuments() {
 	s.opt.UserCache.ProtectFromEviction(docs.open)
 	if err != nil {
 		s.mu.Lock()
-		s.persist.saveImmediately = true // retry on the next change
+		s.cacheSaveState.saveImmediately = true // retry on the next change
 		s.mu.Unlock()
 	}
 }

@@ -47,7 +47,7 @@ func (s *Session) buildDeviceReport() (r protocol.DeviceReport, live bool) {
 			r.Ready++
 		}
 	}
-	r.Full = len(s.persist.saveFailedByDataKind) > 0
+	r.Full = len(s.cacheSaveState.saveFailedByDataKind) > 0
 	return r, s.replica.IsReady()
 }
 

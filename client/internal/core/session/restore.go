@@ -27,7 +27,7 @@ func (s *Session) recordLostTitles(titles ...string) {
 			continue
 		}
 		s.restoreReport.MissingTitles = append(slices.Clip(s.restoreReport.MissingTitles), t)
-		s.persist.meetingListDirty = true
+		s.cacheSaveState.meetingListDirty = true
 		trySignal(s.wakePersistLoop)
 	}
 }
@@ -58,7 +58,7 @@ func (s *Session) recordLostMeetings(current protocol.Meetings) {
 // DismissRestoreReport clears the restore report after the user has read it.
 func (s *Session) DismissRestoreReport() {
 	s.update(func(*effects) {
-		s.restoreReport, s.persist.meetingListDirty = RestoreReport{}, true
+		s.restoreReport, s.cacheSaveState.meetingListDirty = RestoreReport{}, true
 		trySignal(s.wakePersistLoop)
 	})
 }
@@ -85,7 +85,7 @@ func (s *Session) resendLostNotes(e *effects) {
 			}
 			if _, place := c.(meeting.SaveReadingPosition); !place {
 				s.restoreReport.ResentNotes++
-				s.persist.meetingListDirty = true
+				s.cacheSaveState.meetingListDirty = true
 			}
 		}
 		if !slices.Contains(e.ChangedStreams, stream) {

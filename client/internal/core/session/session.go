@@ -80,7 +80,7 @@ type Session struct {
 	followers           map[string]FollowerCounts
 	viewports           map[string]Viewport
 	isFollowingByStream map[string]bool // last reported follow status, by item stream
-	persist             persistState
+	cacheSaveState      persistState
 	retry               retryState
 	fetches             fetchState
 	rendererVersions    rendererVersions
@@ -106,7 +106,7 @@ func Start(o Options) *Session {
 		wakeConnectLoop: signal(), wakePersistLoop: signal(), wakePrefetchLoop: signal(), wakeMeetingListLoop: signal(), wakeOrphanedOutboxLoop: signal(),
 		replica:       replica.New(replica.Options{Person: o.Me.ID, Client: o.DeviceID, Program: o.ClientVersion}),
 		knownMeetings: map[string]bool{}, subscribedMeetings: map[string]bool{}, followers: map[string]FollowerCounts{}, viewports: map[string]Viewport{},
-		isFollowingByStream: map[string]bool{}, persist: newPersistState(), fetches: newFetchState(), ink: newInkState(),
+		isFollowingByStream: map[string]bool{}, cacheSaveState: newPersistState(), fetches: newFetchState(), ink: newInkState(),
 	}
 	s.loadFromCache()
 	s.mu.Lock()
@@ -312,14 +312,14 @@ func (s *Session) notifyChanged() {
 func (s *Session) applyEffects(e replica.Effects) {
 	s.send(e.MessagesToSend...)
 	for _, stream := range e.ChangedStreams {
-		s.persist.markDirty(stream)
+		s.cacheSaveState.markDirty(stream)
 		if _, held := s.replica.Position(stream); !held {
-			s.persist.saveImmediately = true // the user may have lost access
+			s.cacheSaveState.saveImmediately = true // the user may have lost access
 		}
 	}
 	for _, l := range e.LostStreams {
-		s.persist.markDirty(l.Stream)
-		s.persist.saveImmediately = true
+		s.cacheSaveState.markDirty(l.Stream)
+		s.cacheSaveState.saveImmediately = true
 	}
 	for _, p := range e.Presence {
 		s.receivePresence(p)
@@ -328,10 +328,10 @@ func (s *Session) applyEffects(e replica.Effects) {
 		s.retry.attempts = 0
 	}
 	if len(e.DoneCommandIDs)+len(e.RefusedCommands) > 0 || s.replica.CompletedCommandCount() > 0 {
-		s.persist.hasFinishedCommands = true
+		s.cacheSaveState.hasFinishedCommands = true
 	}
 	if e.SaveOutbox {
-		s.persist.markOutboxDirty()
+		s.cacheSaveState.markOutboxDirty()
 	}
 	if len(e.ChangedStreams)+len(e.LostStreams)+len(e.DoneCommandIDs)+len(e.RefusedCommands) > 0 {
 		trySignal(s.wakePersistLoop)

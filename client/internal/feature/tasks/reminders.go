@@ -35,7 +35,7 @@ func (svc *Service) Reminders() []Reminder {
 		return nil
 	}
 	var all []task.Reminder
-	mornings := task.NewSchedule(v.Roster.DaysOff, reminderTimeOfDay, now)
+	mornings := task.NewReminderSchedule(v.Roster.DaysOff, reminderTimeOfDay, now)
 	for _, x := range v.Tasks.All() {
 		for _, r := range task.Reminders(x, task.DefaultReminderRules, mornings, task.ReminderWatermark(last, now, reminderTimeOfDay), now) {
 			if r.To == v.Me.ID {

@@ -43,13 +43,13 @@ type seatingModel struct {
 	Language       i18n.Language
 }
 
-func (a *Area) openSeats(meetingID string) {
+func (a *Area) openSeatingPlan(meetingID string) {
 	a.Shell.Push(&seatingPage{Area: a, meetingID: meetingID, scroll: pane.NewScroll()})
 }
 
 // seatsCard returns the card that opens the seating plan.
 func (a *Area) seatsCard(meetingID string) fyne.CanvasObject {
-	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T("seats.title"), ShowChevron: true}, func() { a.openSeats(meetingID) })
+	return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.LayoutGrid}, Title: i18n.T("seats.title"), ShowChevron: true}, func() { a.openSeatingPlan(meetingID) })
 }
 
 func (v *seatingPage) Model() any {

@@ -51,7 +51,7 @@ func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *scree
 func seatingCases() []screentest.Case {
 	open := func(s *screentest.Harness) {
 		s.Options.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
-		areaUnderTest(s).openSeats("m")
+		areaUnderTest(s).openSeatingPlan("m")
 	}
 	chosen := func(s *screentest.Harness) {
 		open(s)
@@ -159,7 +159,7 @@ func testAssignSeats(t *testing.T) {
 func TestLargeHallZoomsOnTap(t *testing.T) {
 	f := fakeWithSeating(seating.Hall, 2000, false)()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
-	areaUnderTest(s).openSeats("m")
+	areaUnderTest(s).openSeatingPlan("m")
 	if s.ShowsText("Minh") {
 		t.Error("a large hall shows names before zooming in")
 	}
@@ -179,7 +179,7 @@ func TestLegendCountsSpeakerAndUnseatedAsPresent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		// Of the 17 seated people, 11 are present, including the speaker. One more is present without a seat.
 		s := screentest.New(t, fakeWithSeating(seating.UShape, 19, true)(), screentest.VietnameseOptions(1), screentest.TabletSize)
-		areaUnderTest(s).openSeats("m")
+		areaUnderTest(s).openSeatingPlan("m")
 		var labels []string
 		for _, o := range test.LaidOutObjects(s.Window.Canvas().Content()) {
 			if text, ok := o.(*canvas.Text); ok && strings.HasPrefix(text.Text, "Có mặt") {

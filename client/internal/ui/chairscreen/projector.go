@@ -12,8 +12,8 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// projectorChoices lists the projector modes with their translation keys and icons.
-var projectorChoices = []struct {
+// projectorModeOptions lists the projector modes with their translation keys and icons.
+var projectorModeOptions = []struct {
 	show meeting.ProjectorView
 	key  string
 	icon icons.Name
@@ -29,7 +29,7 @@ var projectorChoices = []struct {
 // projectorModeLabel returns the label of the projector mode that the chair selected. It returns "" for the automatic
 // mode and for the mode that shows the document page.
 func projectorModeLabel(mode meeting.ProjectorView) string {
-	for _, c := range projectorChoices {
+	for _, c := range projectorModeOptions {
 		if c.show == mode && mode != meeting.ProjectorAuto && mode != meeting.ProjectorPage {
 			return i18n.T(c.key)
 		}
@@ -43,7 +43,7 @@ func (s *Screen) pickProjectorMode() {
 		return []any{s.view.ProjectorMode, s.view.HasSeats, s.currentConclusion().Revision > 0}, s.view.CanSetProjectorMode
 	}, func() fyne.CanvasObject {
 		var objects []fyne.CanvasObject
-		for _, c := range projectorChoices {
+		for _, c := range projectorModeOptions {
 			if c.show == meeting.ProjectorSeats && !s.view.HasSeats || c.show == meeting.ProjectorConclusion && s.currentConclusion().Revision == 0 {
 				continue
 			}

@@ -100,7 +100,7 @@ func TestSelectReminderSchedule(t *testing.T) {
 func TestReminderPresetsMatchDescriptions(t *testing.T) {
 	due := time.Date(2026, 10, 16, 8, 0, 0, 0, workday.VietnamTimeZone) // a Friday
 	x := task.Task{ID: "t", Due: due.Format(time.DateOnly), State: task.Accepted, AssignedAt: due.AddDate(0, -1, 0), Assigner: currentUser, Assignee: sampleDirector}
-	mornings := task.NewSchedule(workday.Calendar{}, 7*time.Hour, due)
+	mornings := task.NewReminderSchedule(workday.Calendar{}, 7*time.Hour, due)
 	for _, r := range reminderPresets {
 		x.Rules = r.rules
 		reported := "" // each day from two weeks before to five days after the due date

@@ -65,7 +65,8 @@ type Ballot struct {
 	// statesOfDismissedVotes maps each vote that the user dismissed to its state when dismissed.
 	statesOfDismissedVotes map[agenda.VoteRef]meeting.VoteState
 	updates                voteUpdates
-	// reminderCountsOfSnoozedOpinions maps each snoozed written opinion to its reminder count when snoozed.
+	// reminderCountsOfSnoozedOpinions has an entry for each written opinion (a vote by correspondence) that the user
+	// postponed. The value is the number of reminders that had been sent at that time.
 	reminderCountsOfSnoozedOpinions map[agenda.VoteRef]int
 	drafts                          ballotDrafts
 	storedDraft                     string // draft of the shown opinion as stored on the device

@@ -133,7 +133,7 @@ func (v *voteForm) voterSection() []fyne.CanvasObject {
 		}
 		out = append(out, widget.Column(4, cards...))
 	}
-	return append(out, widget.NewText(i18n.T("vote.desk.electors_count", people.CountAllowedBy(*c)), widget.StyleSecondary), v.standInsNote(people.StandIns))
+	return append(out, widget.NewText(i18n.T("vote.desk.electors_count", people.CountAllowedBy(*c)), widget.StyleSecondary), v.standInVotingRightsLabel(people.StandIns))
 }
 
 // voterCard returns the card of a possible voter. A tap adds or removes them.

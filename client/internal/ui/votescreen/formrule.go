@@ -49,8 +49,8 @@ func (v *voteForm) ruleCard(id roster.RuleID) widget.CardData {
 	return card
 }
 
-// standInsNote explains whether stand-ins vote, which depends on the rule.
-func (v *voteForm) standInsNote(standIns []votes.StandIn) fyne.CanvasObject {
+// standInVotingRightsLabel explains whether stand-ins vote, which depends on the rule.
+func (v *voteForm) standInVotingRightsLabel(standIns []votes.StandIn) fyne.CanvasObject {
 	voteData := v.form.SavedRule.StandIns && v.form.Rule == roster.RuleID(v.form.SavedRule.Set)
 	for _, r := range v.secretaryPanel.committeeRules().CustomRules {
 		if r.Rule.ID == v.form.Rule {

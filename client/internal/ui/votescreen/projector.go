@@ -70,7 +70,7 @@ func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int) []fyne
 			objects = append(objects, widget.NewText(i18n.T("vote.digest", shortDigest(v.Result.BallotListDigest)), widget.StyleSecondary.Colored(theme.Secondary)))
 		}
 	case v.State == meeting.Posed:
-		objects = append(objects, projectorChoices(v, slideIndex)...)
+		objects = append(objects, projectorBallotChoiceObjects(v, slideIndex)...)
 	case v.State == meeting.Polling:
 		objects = append(objects, projectorTurnout(v)...)
 	case v.State == meeting.PollClosed && v.Mode == poll.Secret:
@@ -109,8 +109,8 @@ func projectorResult(result votes.VoteResult, sizeIndex, slideIndex int) []fyne.
 	return append(PageIndicator(from, len(part), len(all)), resultObjects(result, big, true)...)
 }
 
-// projectorChoices shows the choices and the required majority.
-func projectorChoices(v votes.VoteOnProjector, slideIndex int) []fyne.CanvasObject {
+// projectorBallotChoiceObjects shows the choices and the required majority.
+func projectorBallotChoiceObjects(v votes.VoteOnProjector, slideIndex int) []fyne.CanvasObject {
 	out := []fyne.CanvasObject{widget.NewText(translatePhrase(v.Threshold), widget.StyleHeading.Colored(theme.Secondary))}
 	var lines []fyne.CanvasObject
 	part, from := Paginate(v.Choices, maxProjectorChoices, slideIndex)

@@ -77,7 +77,7 @@ func (h *sittingHistory) finish(number int, register attendance.Register) Sittin
 		_, p.Member = h.memberships[id]
 		people[id] = p
 	}
-	rollCalls, visits := rollCallsIn(register), visitsIn(h.atEnd, out)
+	rollCalls, visits := countPresentByRollCall(register), visitsIn(h.atEnd, out)
 	var atOpening []meeting.PersonID
 	for _, p := range byPrecedence(people) {
 		t := traceAttendance(out, h.marksOf(p.Person, register, rollCalls, out))
@@ -183,9 +183,9 @@ type rollCall struct {
 	at time.Time
 }
 
-// rollCallsIn returns a map from each command that recorded attendance to the number of people that the command marked
-// as present.
-func rollCallsIn(register attendance.Register) map[rollCall]int {
+// countPresentByRollCall returns a map from each command that recorded attendance to the number of people that the
+// command marked as present.
+func countPresentByRollCall(register attendance.Register) map[rollCall]int {
 	out := map[rollCall]int{}
 	for _, entries := range register {
 		for _, e := range entries {

@@ -12,17 +12,17 @@ import (
 // workbook builds an Excel file with one sheet, row by row. The printed sheet is as wide as one A4 landscape page. A
 // workbook remembers the first error that occurs.
 type workbook struct {
-	f      *excelize.File
-	sheet  string
-	widths []float64 // of the columns, in characters
-	rows   int
-	err    error
+	f         *excelize.File
+	sheetName string
+	widths    []float64 // of the columns, in characters
+	rows      int
+	err       error
 }
 
 // newWorkbook creates a workbook with one sheet and columns of the given widths, in characters.
 func newWorkbook(sheet string, widths ...float64) *workbook {
 	const a4 = 9 // paper size in ECMA-376
-	b := &workbook{f: excelize.NewFile(), sheet: sheet, widths: widths}
+	b := &workbook{f: excelize.NewFile(), sheetName: sheet, widths: widths}
 	b.recordErr(b.f.SetSheetName("Sheet1", sheet))
 	for i, width := range widths {
 		column, _ := excelize.ColumnNumberToName(i + 1) // cannot fail for a positive number
@@ -60,7 +60,7 @@ func (b *workbook) cell(column int) string {
 func (b *workbook) setStyle(from, to int, style excelize.Style) {
 	id, err := b.f.NewStyle(&style)
 	b.recordErr(err)
-	b.recordErr(b.f.SetCellStyle(b.sheet, b.cell(from), b.cell(to), id))
+	b.recordErr(b.f.SetCellStyle(b.sheetName, b.cell(from), b.cell(to), id))
 }
 
 func sheetFont(bold bool) *excelize.Font {
@@ -71,7 +71,7 @@ func sheetFont(bold bool) *excelize.Font {
 // merged cells, and LibreOffice does not adjust it for wrapped text.
 func (b *workbook) setHeight(lines int) {
 	const lineHeight = 16 // points
-	b.recordErr(b.f.SetRowHeight(b.sheet, b.rows, float64(min(lines*lineHeight, excelize.MaxRowHeight))))
+	b.recordErr(b.f.SetRowHeight(b.sheetName, b.rows, float64(min(lines*lineHeight, excelize.MaxRowHeight))))
 }
 
 // wrappedLines estimates how many lines text takes in a column of width characters, allowing for breaks between words.
@@ -90,8 +90,8 @@ func (b *workbook) addTitles(title string, lines ...string) {
 	}
 	for i, line := range append([]string{title}, lines...) {
 		b.rows++
-		b.recordErr(b.f.SetCellStr(b.sheet, b.cell(1), line))
-		b.recordErr(b.f.MergeCell(b.sheet, b.cell(1), b.cell(len(b.widths))))
+		b.recordErr(b.f.SetCellStr(b.sheetName, b.cell(1), line))
+		b.recordErr(b.f.MergeCell(b.sheetName, b.cell(1), b.cell(len(b.widths))))
 		b.setStyle(1, 1, excelize.Style{Font: sheetFont(i == 0), Alignment: &excelize.Alignment{Horizontal: "center", WrapText: true}})
 		b.setHeight(wrappedLines(line, width))
 	}
@@ -110,7 +110,7 @@ func tableStyle() excelize.Style {
 // addHeader adds the row of column titles.
 func (b *workbook) addHeader(titles []string) {
 	b.rows++
-	b.recordErr(b.f.SetSheetRow(b.sheet, b.cell(1), &titles))
+	b.recordErr(b.f.SetSheetRow(b.sheetName, b.cell(1), &titles))
 	style := tableStyle()
 	style.Font = sheetFont(true)
 	b.setStyle(1, len(b.widths), style)
@@ -128,9 +128,9 @@ func (b *workbook) addRow(cells ...any) {
 		}
 		t, isDate := value.(time.Time)
 		if !isDate {
-			b.recordErr(b.f.SetCellValue(b.sheet, b.cell(i+1), value))
+			b.recordErr(b.f.SetCellValue(b.sheetName, b.cell(i+1), value))
 		} else if !t.IsZero() {
-			b.recordErr(b.f.SetCellValue(b.sheet, b.cell(i+1), time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC)))
+			b.recordErr(b.f.SetCellValue(b.sheetName, b.cell(i+1), time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC)))
 			style, format := tableStyle(), "dd/mm/yyyy"
 			style.CustomNumFmt = &format
 			b.setStyle(i+1, i+1, style)

@@ -32,8 +32,8 @@ type signatureField struct {
 	coveredArea         float64    // of the largest widget, in square points; 0 if invisible
 }
 
-// maxSealArea is the largest page area, in square points, that the seal of a later signature may cover. It is an eighth
-// of an A4 page. A larger seal, or a widget without a signature, could hide content that was signed earlier.
+// maxSealArea limits the size of the visible stamp (seal) of a signature added to an already signed PDF. A larger
+// stamp could hide signed content. The limit is one eighth of an A4 page, in square points.
 const maxSealArea = 595 * 842 / 8
 
 // isHarmless reports whether adding this field leaves earlier signatures valid.

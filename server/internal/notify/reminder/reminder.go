@@ -113,7 +113,7 @@ func (s *Service) hasWorkdayMorning(from, to time.Time) bool {
 	if dateOfLastMorning(from) == dateOfLastMorning(to) {
 		return false
 	}
-	schedule := task.NewSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
+	schedule := task.NewReminderSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
 	return schedule.MorningIndexAt(from) < schedule.MorningIndexAt(to)
 }
 
@@ -141,7 +141,7 @@ func (s *Service) sendReminders(ctx context.Context, from, to time.Time) error {
 	if err != nil {
 		return fmt.Errorf("read tasks: %w", err)
 	}
-	schedule := task.NewSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
+	schedule := task.NewReminderSchedule(s.Tasks.DaysOff(), TimeOfDay, to)
 	batch := Batch{ID: "tasks/" + to.UTC().Format(time.RFC3339), At: to, Tasks: map[task.ID]task.Task{}}
 	var all []task.Reminder
 	for _, t := range open {

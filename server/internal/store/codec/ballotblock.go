@@ -109,7 +109,7 @@ func (block BallotBlock) unpack(record []byte) (b ballotbox.Ballot, err error) {
 	return b, nil
 }
 
-// Ballots decodes all ballots in data, in token order.
+// Ballots decodes the secret ballots stored in data. They are sorted by their tokens, not by when they were cast.
 func (block BallotBlock) Ballots(vote string, data []byte) ([]ballotbox.Ballot, error) {
 	out := make([]ballotbox.Ballot, block.Len(data))
 	for n := range out {

@@ -10,9 +10,8 @@ import (
 	"phonghop/server/internal/store/codec"
 )
 
-// The event log and the audit log use the same hash function, and a recorded head hash may belong to either. An
-// attacker who rewrites the event log must not be able to keep its old head hash valid by inserting an event as an
-// audit row.
+// An audit row can be forged to have the same hash as an event. The verifier must reject such a row. Otherwise an
+// attacker could rewrite the event log and still match a previously recorded hash of its last event.
 func TestEventCannotPassAsAuditRow(t *testing.T) {
 	previous := codec.ChainHash{1}
 	event := codec.EventRow{Owner: "room", Stream: "room", Seq: 1, Command: strings.Repeat("c", 64), At: 1_800_000_000_000, By: strings.Repeat("p", 31), Body: []byte("{}")}

@@ -76,7 +76,7 @@ func BenchmarkTasks(b *testing.B) {
 			if err != nil {
 				b.Fatal(err)
 			}
-			schedule := task.NewSchedule(nil, 7*time.Hour, now)
+			schedule := task.NewReminderSchedule(nil, 7*time.Hour, now)
 			var out []task.Reminder
 			for _, x := range decodeTasks(b, all) {
 				out = append(out, task.Reminders(x, task.DefaultReminderRules, schedule, now.AddDate(0, 0, -1), now)...)

@@ -269,16 +269,16 @@ func (f *Form) SetBusy(busy bool) { f.SubmitButton.SetEnabled(!busy) }
 func (f *Form) Leave() {
 	switch {
 	case f.AutosaveAsync != nil:
-		f.saveThenCall(func(saved bool) { f.closeOrConfirm(saved) })
+		f.saveThenCall(func(saved bool) { f.closeOrAskToDiscard(saved) })
 	case f.Autosave != nil:
-		f.closeOrConfirm(f.Flush())
+		f.closeOrAskToDiscard(f.Flush())
 	default:
-		f.closeOrConfirm(false)
+		f.closeOrAskToDiscard(false)
 	}
 }
 
-// closeOrConfirm closes the form if nothing would be lost, and asks for confirmation otherwise.
-func (f *Form) closeOrConfirm(saved bool) {
+// closeOrAskToDiscard closes the form if nothing would be lost, and asks for confirmation otherwise.
+func (f *Form) closeOrAskToDiscard(saved bool) {
 	if saved && f.isValid() || reflect.DeepEqual(f.initialValues, f.currentValues()) {
 		f.Close()
 		return

@@ -62,7 +62,8 @@ var (
 	_ fyne.Tappable  = (*CropView)(nil)
 )
 
-// NewCropView creates a CropView inside parentScroll; zoom is canvas units per page point at 100 % scale.
+// NewCropView creates a widget that shows a cropped part of a page. parentScroll is the scroll area that contains
+// it. zoom converts page points to canvas units, before the interface scale is applied.
 func NewCropView(crop *CroppedImage, zoom float32, parentScroll *widget.Scroll, onTapped func()) *CropView {
 	c := &CropView{crop: crop, parentScroll: parentScroll, onTapped: onTapped, zoom: zoom}
 	c.ExtendBaseWidget(c)

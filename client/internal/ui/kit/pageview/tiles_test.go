@@ -98,8 +98,8 @@ func stripeColor(x, y int) color.RGBA {
 	return color.RGBA{v, v, v, 255}
 }
 
-// maxRequestCount returns the highest request count of any tile.
-func (s *stripedSource) maxRequestCount() (count int) {
+// maxRequestsForAnyTile returns the highest request count of any tile.
+func (s *stripedSource) maxRequestsForAnyTile() (count int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, n := range s.requestCounts {
@@ -176,7 +176,7 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 		d.runUntil("it is sharp again", d.isFullyRendered)
 		check()
 	}
-	if limit := l.maxRequestCount(); limit > 1 {
+	if limit := l.maxRequestsForAnyTile(); limit > 1 {
 		t.Errorf("a tile was fetched %d times", limit)
 	}
 }

@@ -54,8 +54,8 @@ func (c *Converter) waitForWarmProcess(t testing.TB) {
 	t.Fatal("no prewarmed process is ready")
 }
 
-// A LibreOffice process started in advance produces the same result as a newly started one. Such a process is not used
-// if the clock must be set to the file's last save time.
+// The converter uses an idle LibreOffice process that was started in advance. A file with a date field is the
+// exception: it needs a new process whose clock is set to the time the file was last saved.
 func TestWarmProcessConvertsNextFile(t *testing.T) {
 	c := newTestConverter(t)
 	if len(c.sandbox.bwrapPrefix) == 0 {
