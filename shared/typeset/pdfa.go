@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -95,7 +96,7 @@ func srgbProfile() []byte {
 	header := make([]byte, headerSize)
 	copy(header, uint32s(start+len(data), 0, 0x02100000)+"mntrRGB XYZ "+uint32s(2026<<16|1, 1<<16, 0)+"acsp") // dated 2026-01-01
 	copy(header[68:], white[8:])                                                                              // the illuminant
-	return append(header, table+data...)
+	return slices.Concat(header, []byte(table+data))
 }
 
 // srgbCurve returns the sRGB transfer function as an ICC curve.

@@ -20,11 +20,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 		return out
 	}
 	s := c.State
-	if s.MayChair(c.Me) && s.Presiding != c.Me {
-		out.ActingForName, out.ActsWithoutConsent = c.PersonName(s.Presiding), slices.Contains(s.ActingWithoutConsent, c.Me)
-	} else if len(s.ActingWithoutConsent) > 0 && s.Presiding == c.Me {
-		out.CoveringSecretary = agenda.PersonRowOf(s.People[s.ActingWithoutConsent[0]])
-	}
+	c.fillActingSecretary(&out)
 	out.NextStep, out.Quorum, out.Guests = c.nextStep(), rollcall.ListedQuorumOf(c.MeetingContext), rollcall.BuildGuestsView(c.MeetingContext)
 	if out.NextStep.Kind == StepOpenSitting {
 		out.OpeningQuorum = rollcall.QuorumOf(c.MeetingContext)
@@ -210,4 +206,14 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 		return posed
 	}
 	return prepared
+}
+
+// fillActingSecretary sets for whom the user acts, or which secretary acts for the user without their consent.
+func (c meetingContext) fillActingSecretary(out *ConsoleView) {
+	s := c.State
+	if s.MayChair(c.Me) && s.Presiding != c.Me {
+		out.ActingForName, out.ActsWithoutConsent = c.PersonName(s.Presiding), slices.Contains(s.ActingWithoutConsent, c.Me)
+	} else if len(s.ActingWithoutConsent) > 0 && s.Presiding == c.Me {
+		out.CoveringSecretary = agenda.PersonRowOf(s.People[s.ActingWithoutConsent[0]])
+	}
 }
